@@ -5,56 +5,56 @@ use super::{Block, CHANGE, COUNT, Key, SCALARS, TEXTS, Value};
 
 blocks! {
     ATTRIBUTE_BLOCKS =>
-    ATTRIBUTE + SETTINGS: "One attribute. Rules take these keys too." {
-        "rename": Text => "Its new name.";
-        "rename_from": Text => "The API property that gets this entry's name.";
-        "from": Either(&[Text, Object(&WIRE)]) => "Its property path in responses, and its spelling there. `*` is each element of a list: `roles.*.id`.";
-        "to": Either(&[Text, Object(&WIRE)]) => "Its property path in requests, and its spelling there.";
-        "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
-        "undocumented": Flag => "The API has the attribute, although the document omits it in some or all bodies. It is in requests and responses, unless `computed`, `read: never` or `replace: true` leaves some out, and its `type` holds whatever the document says. Default type: the document's, else `string`.";
-        "inferred": Words(&["keep", "undo"]) => "With `keep`, the other keys change only what they name. With `undo`, any entry for the attribute also turns off what `gen` infers by convention, such as that `updated_at` is computed. Default: `undo`, with a warning where that matters.";
-        "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
-        "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
-        "block": Words(&["single", "list", "set"]) => "In a resource, makes an object or a list of objects a nested block. An object in a `list` or `set` is its only element.";
-        "variants": Words(&["nested", "flat"]) => "A `oneOf` becomes an attribute per variant (the default), or one flat object.";
-        "max_depth": Whole(1, 10) => "How many levels of a recursive schema are expanded before it becomes a JSON string.";
+    ATTRIBUTE + SETTINGS: "The settings of one attribute, written under `attributes`, as in `attributes: {colour: {rename: color}}`. An entry under `rules` takes these keys too." {
+        "rename": Text => "The attribute's new name in Terraform, as in `colour: {rename: color}`.";
+        "rename_from": Text => "The API property to rename. For example, `kind: {rename_from: \"@type\"}` gives the property `@type` the attribute name `kind`.";
+        "from": Either(&[Text, Object(&WIRE)]) => "Where responses have the attribute's value, as in `from: owner.id`. `*` selects each element of a list, as in `roles.*.id`. To convert the value too, write an object with `as` or `jq`.";
+        "to": Either(&[Text, Object(&WIRE)]) => "Where the provider puts the attribute's value in request bodies, as in `to: ownerId`. To convert the value too, write an object with `as` or `jq`.";
+        "extra": Flag => "Adds an attribute that the API does not have, for use in your Rust hooks or in a `body` template such as `{reason: \"{reason}\"}`. The attribute is an optional string by default.";
+        "undocumented": Flag => "Declares that the API has this attribute, although the OpenAPI document omits it from some or all bodies. The provider then sends and reads the attribute. Add `computed: true` if requests lack it, `read: never` if responses lack it, or `replace: true` if updates lack it. A `type` that you give overrides the documented type. If neither exists, the attribute is a string.";
+        "inferred": Words(&["keep", "undo"]) => "Whether `gen` still applies its naming conventions, such as making `updated_at` computed, to an attribute that you list in the mapping. With `keep`, it does. With `undo`, any setting, even a `description`, turns the conventions off for that attribute. Default: `undo`, with a warning if that changes the result.";
+        "version": Value::Name => "For a write-only argument: the name of a number argument to add, such as `password_version`. Users change that number to make the provider send the write-only value again.";
+        "own": Words(&["all", "listed"]) => "Which elements of a collection the provider manages. With `listed`, it manages only the elements that users configure, and leaves the others on the server. Default: `all`.";
+        "block": Words(&["single", "list", "set"]) => "Makes a resource's object or list of objects a nested block with this nesting mode, so that users write `limits { … }`. If you choose `list` or `set` for a single object, that object is the block's only element.";
+        "variants": Words(&["nested", "flat"]) => "How a `oneOf` appears in Terraform. `nested`, the default, gives each alternative its own nested attribute. `flat` puts the attributes of all alternatives into one object.";
+        "max_depth": Whole(1, 10) => "How many levels of a recursive schema become nested attributes. Anything deeper becomes a string that holds JSON.";
     }
-    SETTINGS: "Further keys of an attribute's entry and of a rule." {
-        "ignore": Flag => "Leaves the attribute out. `false` undoes a rule.";
-        "required": Flag => "It must be configured.";
-        "optional": Flag => "It may be configured.";
-        "computed": Flag => "The API sets it; with `optional`, only if it is not configured.";
-        "default": Any => "Its default value, or `server` for optional and computed. With `null`, full bodies have the property as null while it is unset.";
-        "const": Any => "Its only value, sent with every full body.";
-        "hide": Flag => "Keeps a `const` out of the Terraform schema.";
-        "sensitive": Flag => "Terraform hides the value. Removing it then keeps it on the server, unless `clear` is set. `false` confirms that it is not a secret.";
-        "write_only": Flag => "Keeps the value out of plan and state (Terraform 1.11).";
-        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether a change replaces the object. With `false`, updates send it. In mapping version 5, a change is ignored instead if only the create accepts the argument, no read returns it, and it is not a secret.";
-        "stable": Flag => "A computed value survives updates, so plans keep it.";
-        "volatile": Flag => "A computed value may change with every update.";
-        "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays. With `always`, they are read although the document lacks the property.";
-        "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What is sent when it is removed from the configuration. The first two make it optional and not computed. With `reset` it is optional and computed, and the server chooses again.";
-        "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Semantic equality: which representations count as the same value. With `similar`, there is no diff or warning if the server adds a prefix or suffix, makes a slug, or changes the order. `exact` accepts none of that. With `subset`, a JSON or dynamic value may have further members on the server; for a map, use `own`. Default: by `format`.";
-        "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters.";
-        "type": Text => "A Terraform type such as `map(set(string))` or `object({name = string, size = optional(integer)})`, whose members are the API's properties. `list`, `set` and `map` alone keep the elements; `json` is a JSON string, and `dynamic` any value. `reference` sends the id of an object, and `reference(slug)` another of its properties.";
-        "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value. `false` drops those from the document.";
-        "description": Text => "Replaces the document's description.";
-        "example": Any => "A valid value that is fit to publish. It replaces the document's example in pages and tests.";
-        "deprecated": Either(&[Text, Value::False]) => "A deprecation message; `false` removes the document's.";
+    SETTINGS: "More settings of an attribute. Write them under `attributes`, as in `attributes: {name: {required: true}}`, or in an entry under `rules`." {
+        "ignore": Flag => "Leaves the attribute out of the Terraform schema. `false` keeps an attribute that an entry under `rules` would leave out.";
+        "required": Flag => "Users must configure the attribute.";
+        "optional": Flag => "Users may configure the attribute or omit it.";
+        "computed": Flag => "The server sets the attribute's value. If you also write `optional: true`, the server sets the value only when users omit it.";
+        "default": Any => "The value that the attribute gets when users omit it. `default: server` lets the server choose, by making the attribute optional and computed. With `default: null`, requests that send the whole object include the omitted attribute as a JSON null.";
+        "const": Any => "The only value that the attribute can have. The provider includes this value in every request that sends the whole object.";
+        "hide": Flag => "Leaves an attribute with a fixed value (`const`) out of the Terraform schema. The provider still sends the value.";
+        "sensitive": Flag => "Terraform hides the value in its output. If users remove a sensitive argument from their configuration, the server keeps the value, unless you also set `clear`. Write `false` to confirm that an attribute is not a secret.";
+        "write_only": Flag => "Makes the argument write-only, which keeps its value out of the plan and the state. Users need Terraform 1.11 or later.";
+        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether changing the argument replaces the object. With `false`, the provider sends the new value in an update. A mapping with `version: 5` has one exception to `false`: the provider ignores the change if only the create operation accepts the argument, the API never returns it, and it is not a secret.";
+        "stable": Flag => "Declares that updates never change this computed attribute, so plans keep its current value.";
+        "volatile": Flag => "Declares that any update may change this computed attribute, so each planned update shows it as known after apply.";
+        "read": Words(&["never", "always"]) => "Whether the provider reads the attribute from responses. With `never`, the state keeps the configured value whatever the server returns. With `always`, the provider reads the attribute even if the documented response lacks it.";
+        "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What the provider sends when users remove the argument from their configuration. `send_null` sends null, and `send_empty` an empty value such as `\"\"`; both make the argument optional and not computed. `omit` sends an update without the argument. `reset` makes the argument optional and computed, and lets the server choose a value again.";
+        "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Which differences between the configured and the returned value do not count as drift. For example, `case_insensitive` treats `Shop` and `shop` as equal. With `similar`, there is no diff or warning if the server adds a prefix or suffix, turns the value into a slug, or reorders it. `exact` tolerates none of these changes. With `subset`, the server may add properties to a JSON or dynamic value; for a map attribute, use `own: listed` instead. By default, `gen` chooses by the property's OpenAPI `format`.";
+        "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters. With `keep`, a different order on the server is drift; with `ignore`, it is not. `{key: name}` matches elements by their `name` instead of their position.";
+        "type": Text => "Overrides the attribute's type, as in `map(set(string))` or `object({name = string, size = optional(integer)})`. Inside `object(…)`, use the API's property names. A bare `list`, `set` or `map` keeps the documented element type. `json` is a string that holds JSON, and `dynamic` accepts any value. `reference` replaces an object argument with that object's id, and `reference(slug)` with its `slug`.";
+        "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value, as in `{min: 1, max: 9}`. `validate: false` removes the validators that `gen` derives from the OpenAPI document's constraints, such as `maximum`.";
+        "description": Text => "The attribute's description, which replaces the description from the OpenAPI document.";
+        "example": Any => "A valid value for the generated documentation and tests, which replaces the OpenAPI document's example. The value is published, so do not use a real secret.";
+        "deprecated": Either(&[Text, Value::False]) => "Marks the attribute as deprecated, with this message. With `false`, the attribute is not deprecated even if the OpenAPI document says so.";
     }
-    RULE + ATTRIBUTE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {
-        "match": Text => "`RESOURCE:ATTRIBUTE`, in quotes. `*` matches within a name, `**` any number of nesting levels, `{a,b}` either.";
-        "where": Map(&Any) => "Schema keywords or vendor extensions that the property must all have: `{format: password}`. `false` also matches an absent one. `$ref` may be a pattern for the name of its schema, or of its elements' schema: `\"{Brief,Nested}*\"`.";
+    RULE + ATTRIBUTE + SETTINGS ["match"]: "An entry under `rules`, which applies settings to all attributes that match a pattern. If the pattern has a wildcard, `gen` skips attributes that a setting does not suit: `type: string` skips objects, for example." {
+        "match": Text => "A quoted pattern of the form `RESOURCE:ATTRIBUTE`. `*` matches any part of a name, `**` any number of nesting levels, and `{a,b}` either `a` or `b`. For example, `\"*:**.links\"` selects `links` at any depth of any resource.";
+        "where": Map(&Any) => "Limits the rule to properties whose OpenAPI schema has all these keywords or vendor extensions, as in `{format: password}`. The value `false` also matches a schema that lacks the keyword. `{$ref: \"Brief*\"}` selects properties whose schema has a name that begins with `Brief`, and arrays of such a schema.";
     }
-    WIRE: "Where the API has a value, and how it spells it." {
-        "at": Text => "The property path.";
-        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "How the API spells the value, or a table from Terraform's values to the API's: `{\"true\": Y, \"false\": N}`. `null` is an omitted property.";
-        "jq": Text => "A jq expression that converts the value; `type` is then Terraform's type. It is skipped for a null value, unless it begins with `. //`.";
+    WIRE: "The object form of an attribute's `from` (responses) or `to` (requests). It says where the API's JSON has the value, and how to convert it." {
+        "at": Text => "The path of the value in the JSON body, such as `status.power`.";
+        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "How the API represents the value: with `number`, for example, `true` is 1. You can also give a table from Terraform's values to the API's, as in `{\"true\": Y, \"false\": N}`. The table `{free: null}` means that the property is omitted when the value is `free`.";
+        "jq": Text => "A jq expression that converts the value, such as `split(\",\")`. Give the Terraform type in the attribute's `type` key. The provider skips the expression for a null value, unless the expression begins with `. //`, as `. // 0` does.";
     }
-    TRANSFORM ["jq"]: "A change of the API's JSON." {
-        "jq": Text => "A jq expression with exactly one result, and without access to the environment, files or the clock. `$plan` and `$prior` are the resource's values by attribute name. In a request, `$current` is the object as a fresh read returns it.";
+    TRANSFORM ["jq"]: "A conversion of the JSON that the provider sends (`to`) or receives (`from`), for a resource or an operation." {
+        "jq": Text => "A jq expression, which must produce exactly one result and cannot access the environment, files or the clock. `$plan` holds the resource's planned attributes and `$prior` those in the state, as in `$plan.name`. An expression that converts a request can also use `$current`, the object as the server has it now.";
     }
-    VALIDATE: "Validators of a value, or of each element. Each replaces the document's validator of the same kind." {
+    VALIDATE: "Validators of an attribute's value, or of each element of a collection. Each key replaces the matching constraint of the OpenAPI document, as `max` replaces `maximum`." {
         "min": Number => "The minimum value.";
         "max": Number => "The maximum value.";
         "min_length": COUNT => "The minimum number of characters.";
@@ -67,17 +67,17 @@ blocks! {
     ORDER ["key"]: "A list whose elements are matched by a key." {
         "key": Text => "The attribute that identifies an element.";
     }
-    REPLACE ["when"]: "Replacement on some changes only." {
-        "when": Either(&[CHANGE, List(&CHANGE)]) => "A number or collection `shrinks` or `grows`, null is `set`, a value is `unset`, or it changes between given values.";
+    REPLACE ["when"]: "Replaces the object only for certain changes of an argument, as in `replace: {when: shrinks}`." {
+        "when": Either(&[CHANGE, List(&CHANGE)]) => "The changes that replace the object. `shrinks` and `grows` mean that a number or a collection gets smaller or larger. `set` is a change from null to a value, and `unset` the reverse. `{from: paid, to: free}` is a change between those two values.";
     }
-    TRANSITION: "A change between values. A missing side, or `any`, is any value but null." {
-        "from": SCALARS => "The old values.";
-        "to": SCALARS => "The new values.";
+    TRANSITION: "A change of an argument that replaces the object, as in `replace: {when: {from: paid, to: free}}`. If you omit `from` or `to`, or set it to `any`, it matches every value except null." {
+        "from": SCALARS => "The argument's value before the change, or a list of such values.";
+        "to": SCALARS => "The argument's value after the change, or a list of such values.";
     }
-    RELATION: "A constraint on optional attributes of one object, by their final names." {
-        "exactly_one": TEXTS => "Exactly one must be set.";
-        "at_least_one": TEXTS => "At least one must be set.";
-        "conflicts": TEXTS => "At most one may be set.";
-        "requires": Map(&TEXTS) => "If the key is set, the listed ones must be set too.";
+    RELATION: "A constraint between optional attributes of one object, as in `relations: [{conflicts: [ice, steam]}]`. If you have renamed an attribute, use its new name." {
+        "exactly_one": TEXTS => "Users must set exactly one of these attributes.";
+        "at_least_one": TEXTS => "Users must set at least one of these attributes.";
+        "conflicts": TEXTS => "Users may set at most one of these attributes.";
+        "requires": Map(&TEXTS) => "Attributes that need other attributes. With `{certificate: [key]}`, users who set `certificate` must also set `key`.";
     }
 }

@@ -11,72 +11,72 @@ pub(super) const READS: Value = Either(&[
 
 blocks! {
     OPERATION_BLOCKS =>
-    CALL: "One operation." {
-        "call": Text => "`METHOD /path` or an `operationId`. A path parameter may be replaced by `{ATTRIBUTE}` or, unless it ends the path, by a constant.";
+    CALL: "The settings of one API request, such as a resource's `create` or `read`." {
+        "call": Text => "The operation, as `METHOD /path` or an `operationId`. To fill the documented `/widgets/{ref}` from the attribute `name`, write `GET /widgets/{name}`. You can also replace a path parameter with a constant, unless the parameter ends the path.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
-        "where": CONSTANTS => "For `read` and `find`: how to recognise the object in the list. `{title: name}` selects the element whose property `title` equals the attribute `name`. `*` is any element of a list. If several properties name the same attribute, one match is enough.";
-        "query": CONSTANTS => "Query parameters: constants, or `\"{ATTRIBUTE}\"`.";
-        "headers": CONSTANTS => "Headers: constants, or `\"{ATTRIBUTE}\"`. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
-        "cookies": CONSTANTS => "Cookies: constants, or `\"{ATTRIBUTE}\"`.";
-        "wrap": Text => "The property path of the object in the request. `items.0` sends it as the only element of the list `items`.";
-        "unwrap": Text => "The property path of the object in the response; an empty string for no envelope. The step `{ATTRIBUTE}` is the member of that name, and `*` the only object, or for a list operation each element.";
-        "undocumented": Flag => "The document lacks the operation, or describes its bodies without `wrap` and `unwrap`, or without the property that `id` or `soft_delete` names.";
-        "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What is sent: a style, a list of attribute names, or a template in which `\"{ATTRIBUTE}\"` is a value and `\"{*}\"` the object of all other arguments. In a template, the key `...` inserts the members of an object beside the other keys.";
-        "to": Object(&TRANSFORM) => "Changes the whole body, after `wrap`.";
-        "from": Object(&TRANSFORM) => "Changes the whole response, before `unwrap` and all else that reads it.";
+        "where": CONSTANTS => "For `read` and `find`: how to recognise the object in a list response. `{title: name}` selects the element whose property `title` equals the attribute `name`. In a path such as `holders.*.login`, `*` matches any element of a nested list. If you compare several properties with the same attribute, only one of them must match.";
+        "query": CONSTANTS => "Query parameters to send. Each value is a constant or an attribute's name in braces, as in `{view: full, widget: \"{id}\"}`.";
+        "headers": CONSTANTS => "Headers to send. Each value is a constant or an attribute's name in braces, as in `{X-Tenant: \"{tenant}\"}`. `{Idempotency-Key: uuid}` sends a random key, which stays the same when the request is retried.";
+        "cookies": CONSTANTS => "Cookies to send. Each value is a constant or an attribute's name in braces, as in `{tenant: \"{tenant}\"}`.";
+        "wrap": Text => "Where the object goes in the request body. `wrap: widget` sends `{\"widget\": OBJECT}`, and `wrap: items.0` sends `{\"items\": [OBJECT]}`.";
+        "unwrap": Text => "Where the response has the object, such as `data` for `{\"data\": OBJECT}`. An empty string means that the whole response is the object. In `data.{name}`, the provider replaces `{name}` with that attribute's value. The segment `*` selects the only object at its position, or, in a list operation, every element.";
+        "undocumented": Flag => "Set this to `true` if the OpenAPI document lacks this operation. Also set it if the documented bodies lack a property that you name in `wrap`, `unwrap`, or the resource's `id` or `soft_delete`.";
+        "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), Value::Placeholder, List(&Any), Map(&Any)]) => "What the request body contains. `full` sends all planned values, `changed` only the changed values, `json_patch` a JSON Patch, and `none` no body. `echo` reads the object and sends it back with the changes applied. A list such as `[size, note]` sends only those attributes. In a JSON template such as `{key: \"{id}\", spec: \"{*}\"}`, `\"{id}\"` is that attribute's value and `\"{*}\"` is an object of all other arguments. `{key: \"{id}\", ...: \"{*}\"}` sends the other arguments at the same level as `key`.";
+        "to": Object(&TRANSFORM) => "A jq expression that converts the whole request body, including any wrapper that `wrap` has added.";
+        "from": Object(&TRANSFORM) => "A jq expression that converts the whole response body. It runs before the provider extracts the object (`unwrap`) or other values, such as the next page's cursor.";
         "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
         "gone": STATUSES => "Responses to this operation that mean the object does not exist.";
-        "mask": Text => "For `update`: the query parameter or property that lists the changed properties.";
+        "mask": Text => "For `update`: the query parameter or body property, such as `update_mask`, in which the provider sends the names of the changed properties.";
     }
-    THEN + CALL ["call"]: "A follow-up request." {
-        "when": Words(&["create", "update", "before_delete", "delete"]) => "The lifecycle step that sends it. Default: create and update.";
-        "sets": Map(&Any) => "Its effect: attributes, each with a constant, `null`, or `\"{ATTRIBUTE}\"` for the configured value that it sends. With `{status: running}`, `status` becomes an argument, and the request is sent only if users configure `running` and the server has another value.";
-        "requires": Either(&[Words(&["none"]), Map(&Any)]) => "With `sets`: attributes, each with the value or the list of values that it must have before the request. The provider first sends the other requests that set those values, as when it stops a machine to resize it. Default: if another request sets the attribute to null, it must be null, so that a move detaches first.";
+    THEN + CALL ["call"]: "A follow-up request, which the provider sends in addition to a resource's main create, update or delete request." {
+        "when": Words(&["create", "update", "before_delete", "delete"]) => "The step of the resource's lifecycle in which the provider sends this request. Default: both create and update.";
+        "sets": Map(&Any) => "The attribute values that this request produces on the server. With `{status: running}`, `status` becomes an argument, and the provider sends the request only if users configure `running` and the server has another value. `{size: \"{size}\"}` means that the request sets whichever size users configure. `{server: null}` means that the request clears `server`.";
+        "requires": Either(&[Words(&["none"]), Map(&Any)]) => "For a request with `sets`: the values that the object must have beforehand, such as `{state: stopped}` for a resize. A list allows any of its values. The provider first sends the other `then` requests that produce the required values, such as a stop. By default, if one request sets an attribute (attach) and another sets it to null (detach), the provider detaches before it attaches elsewhere. `requires: none` turns that default off.";
     }
-    FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s or `POST`s." {
-        "into": Text => "For a read after the first: the name of the property under which its whole response is added to the object. Default: an object is merged, and anything else is named after the path.";
+    FURTHER_READ + CALL: "One of several requests that together read an object, as in `read: [\"GET /sites/{id}\", \"GET /sites/{id}/usage\"]`. Each request after the first must be a `GET` or a `POST`." {
+        "into": Text => "For the second or a later request under `read`: the property, such as `usage`, under which the provider adds the whole response to the object. By default, a response that is a JSON object is merged into the first response. Any other response, such as an array, becomes a property named after the request's path.";
     }
-    MEMBERS ["add", "remove"]: "A collection with one request for each added, changed or removed element. It is a list of objects with `update` or `id`, or if `add` needs more than the key; otherwise a set of keys." {
-        "list": OPERATION => "The operation that lists the elements. Default: the read returns them under the attribute's name.";
-        "key": Text => "The property path of the value that identifies an element, if the elements are objects. Users choose it.";
-        "id": Text => "For objects: the property path of the value that `update` and `remove` take, from a fresh read. Default: the property that their parameter is named after.";
-        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element, and `\"{NAME.MEMBER}\"` a member of an object. By default, an element that is an object is sent as the body. A plain value is sent as the last path parameter, or as the only property of the body.";
-        "update": OPERATION => "For objects: the operation that changes one, in the same way. Any change that it does not take removes the element and adds it again.";
-        "remove": OPERATION => "The operation that removes one, in the same way.";
+    MEMBERS ["add", "remove"]: "A collection, such as a site's editors, whose elements the API adds, changes and removes with one request each. The attribute is a list of objects if you write `update` or `id`, or if the `add` operation needs more than an element's identifying value (`key`). Otherwise it is a set of the identifying values, such as logins." {
+        "list": OPERATION => "The operation that lists the collection's elements. By default, the provider takes them from the resource's read response, in the property named like the attribute.";
+        "key": Text => "If the elements are objects: the path of the property that identifies an element, such as `name`. This must be a property whose value users choose.";
+        "id": Text => "If the elements are objects: the path of the property, such as `uid`, that identifies an element in `update` and `remove` requests. The provider reads its value from the server first. Default: the property that matches those operations' parameter, such as `id` for `{pool_id}`.";
+        "add": OPERATION => "The operation that adds one element. For a collection named `pools`, write `\"{pools}\"` in `body` or `query` to send the element, or `\"{pools.name}\"` to send its `name`. By default, the provider sends an object element as the body. It sends a string or a number as the last path parameter, or as the body's only property.";
+        "update": OPERATION => "If the elements are objects: the operation that changes one element. It takes the same placeholders as `add`. If users change an attribute that this operation does not accept, the provider removes the element and adds it again.";
+        "remove": OPERATION => "The operation that removes one element, such as `DELETE /widgets/{id}/parts/{part}`. It takes the same placeholders as `add`.";
     }
-    PAGINATION: "How to get the next page. Parameters are in the query, or `body:PATH`; property paths use dots or are JSON pointers." {
+    PAGINATION: "How the provider gets the next page of a list. Name a query parameter directly, or a property of the request body as `body:PATH`. Name a response property with dots (`meta.next`) or a JSON pointer (`/meta/next`)." {
         "cursor": Text => "The parameter that takes the cursor.";
-        "next": Text => "With `cursor`: its property path in the response, or `header:NAME`.";
-        "after": Text => "The parameter that takes a property of the last object.";
-        "property": Text => "With `after`: that property. Default: `id`.";
+        "next": Text => "With `cursor`: where the response has the next page's cursor, as a property path such as `meta.next`, or as `header:NAME`.";
+        "after": Text => "The parameter, such as `since`, in which the provider sends the id (or another `property`) of the previous page's last object.";
+        "property": Text => "Which property of the previous page's last object the provider sends in the parameter that `after` names. Default: `id`.";
         "page": Text => "The parameter that takes the page number.";
         "first": COUNT => "The first page number (default 1) or offset (default 0).";
         "offset": Text => "The parameter that takes the number of objects to skip.";
         "next_url": Text => "The response property with the next page's URL.";
-        "size": Either(&[Text, Map(&COUNT)]) => "The page size parameter, or `{PARAMETER: SIZE}`.";
+        "size": Either(&[Text, Map(&COUNT)]) => "The name of the page size parameter. To choose the size too, write for example `{limit: 100}`.";
         "more": Text => "The response property that is true while there are more pages.";
         "total": Text => "The response property with the total count.";
         "max": Whole(1, 1_000_000_000) => "Stop after this many objects, with a warning if there are more.";
     }
     GONE ["status"]: "A response that means the object does not exist." {
-        "status": Whole(200, 599) => "Its HTTP status. A 2xx status also needs `body`.";
-        "body": Any => "Properties that its body must have, or a string that is part of its error text. `{}` means an empty object.";
+        "status": Whole(200, 599) => "The response's HTTP status code. For a 2xx code, you must also give `body`.";
+        "body": Any => "What the response must contain to mean that the object is missing: properties such as `{code: NOT_FOUND}`, or a string that is part of the error text. `{}` matches an empty JSON object.";
     }
-    WAIT: "Polling after a write." {
-        "after": List(&Words(&["create", "update", "delete"])) => "The lifecycle steps to wait after. Default: create and update for `field`, all for `operation`. `[delete]` alone waits until the object is gone.";
-        "field": Text => "The attribute with the object's state.";
-        "done": List(&Any) => "The states that mean ready. `null` is an absent or empty value.";
-        "fail": List(&Scalar) => "The states that mean failed.";
+    WAIT: "How the provider polls until a create, update or delete has finished." {
+        "after": List(&Words(&["create", "update", "delete"])) => "The lifecycle steps after which the provider waits. By default, it polls a status attribute (`field`) after create and update, and a long-running operation (`operation`) after all three steps. `wait: {after: [delete]}`, with no other keys, waits until the object no longer exists.";
+        "field": Text => "The attribute that holds the object's status, such as `phase`.";
+        "done": List(&Any) => "The status values that mean the object is ready. List `null` to accept an absent or empty status.";
+        "fail": List(&Scalar) => "The status values that mean the create, update or delete has failed.";
         "message": Text => "The attribute that explains a failure.";
         "every": Value::Duration => "The interval between polls. Default: growing from 1 to 15 seconds.";
         "delay": Value::Duration => "The delay before the first poll.";
         "operation": Object(&JOB) => "Poll a long-running operation instead of the object.";
     }
-    JOB ["url"]: "A long-running operation." {
-        "url": Text => "Its URL: `header:NAME`, a response property, or a path such as `/jobs/{job.id}`.";
-        "field": Text => "The property with its state. Without it, the operation is done when the HTTP status is no longer 202.";
-        "done": List(&Any) => "The states that mean done. `null` is an absent or empty value.";
-        "fail": List(&Scalar) => "The states that mean failed.";
+    JOB ["url"]: "A job (long-running operation) that a request starts on the server, and that the provider polls. Write these keys under `wait.operation`." {
+        "url": Text => "Where the provider gets the URL to poll: a response header (`header:Location`), a response property, or a path filled from the response, such as `/jobs/{job.id}`.";
+        "field": Text => "The property that holds the job's status. If you omit `field`, the job is done when polling no longer returns HTTP 202.";
+        "done": List(&Any) => "The status values that mean the job is done. List `null` to accept an absent or empty status.";
+        "fail": List(&Scalar) => "The status values that mean the job has failed.";
         "message": Text => "The property that explains a failure.";
         "error": Text => "A property that has a value only after a failure.";
         "result": Text => "The property with the finished object or its URL.";

@@ -9,99 +9,99 @@ use super::{
 blocks! {
     PROVIDER_BLOCKS =>
     MAPPING: "The mapping file of `gen`. Every key is optional." {
-        "$schema": Text => "The URL of this schema, for editors. `gen` does not fetch it.";
-        "version": Whole(1, 5) => "Which rules apply. Default: the version of the existing crate, or 5 for a new provider.";
-        "include": TEXTS => "More mapping files, relative to this one, with `*`, `**` and `{a,b}`. They must be inside the main mapping's folder.";
+        "$schema": Text => "The URL of the mapping file's JSON Schema, for editors. `gen` does not fetch it.";
+        "version": Whole(1, 5) => "The version of the rules by which `gen` infers a provider and interprets this file. Default: 5 for a new provider; a regenerated provider keeps the version that it was generated with.";
+        "include": TEXTS => "More mapping files to load, as paths relative to this file. Paths may have the wildcards `*`, `**` and `{a,b}`, as in `mapping/*.yaml`. The files must be inside the main mapping file's folder.";
         "provider": Object(&PROVIDER) => "The provider's name, documents, server and authentication.";
-        "generate": Object(&GENERATE) => "What is generated.";
-        "defaults": Object(&DEFAULTS) => "Settings for all resources that have none of their own.";
-        "rules": List(&Object(&RULE)) => "Attribute settings by pattern. A later rule overrides an earlier one; an attribute's own entry overrides both.";
-        "resources": Map(&Either(&[Text, Object(&RESOURCE)])) => "Resources by name, without the provider's prefix. A string is short for `at`.";
-        "data_sources": Map(&Either(&[Text, Object(&DATA_SOURCE)])) => "Data sources that belong to no resource, by name. A string is short for `call`.";
-        "actions": Map(&Either(&[Text, Object(&ACTION)])) => "Actions by name. A string is short for `call`.";
-        "ephemeral": Map(&Either(&[Text, Object(&EPHEMERAL)])) => "Ephemeral resources by name. A string is short for `open`.";
+        "generate": Object(&GENERATE) => "Which resources, data sources, other types, documentation and tests `gen` generates.";
+        "defaults": Object(&DEFAULTS) => "Default settings for all resources. A resource's own settings override them.";
+        "rules": List(&Object(&RULE)) => "Settings for all attributes whose names match a pattern. A later rule overrides an earlier rule, and settings under a resource's `attributes` override all rules.";
+        "resources": Map(&Either(&[Text, Object(&RESOURCE)])) => "Resources by name, without the provider's prefix. `widget: /widgets` is short for `widget: {at: /widgets}`.";
+        "data_sources": Map(&Either(&[Text, Object(&DATA_SOURCE)])) => "Data sources that have no matching resource, by name. `weather: GET /weather` is short for `weather: {call: GET /weather}`.";
+        "actions": Map(&Either(&[Text, Object(&ACTION)])) => "Terraform actions by name. `reboot: POST /reboot` is short for `reboot: {call: POST /reboot}`.";
+        "ephemeral": Map(&Either(&[Text, Object(&EPHEMERAL)])) => "Ephemeral resources by name. `session: POST /sessions` is short for `session: {open: POST /sessions}`.";
         "custom": Object(&CUSTOM) => "Resources, data sources and functions that you write by hand.";
         "parameters": TEXTS => "Optional query, header and cookie parameters that become attributes of every resource that has them.";
         "ignore": TEXTS => "What to leave out: a resource name, `/path`, `METHOD /path` or `tag:NAME`. `*` matches within a name or segment, `**` any number of segments.";
         "overlays": TEXTS => "The same as `provider.overlays`.";
-        "extensions": List(&Words(FAMILIES)) => "The families of vendor extensions to interpret. Default: none.";
-        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "What `gen` should no longer report, by type name: changes that a regeneration has offered, and questions of the review as `{ID: REASON}`. Questions under `\"*\"` are dismissed for all resources. `gen` prints the line to add with each offer and question.";
-        "lint": Object(&LINT) => "Findings that should warn or fail the run.";
+        "extensions": List(&Words(FAMILIES)) => "The OpenAPI vendor extensions that `gen` interprets, by prefix: `x-ms` stands for the `x-ms-…` extensions. Default: none.";
+        "declined": Map(&List(&Either(&[Text, Map(&Text)]))) => "Suggestions that `gen` should stop reporting, by resource or other type name. An entry is the id of a change that `gen` offered when regenerating, or `{ID: REASON}` for a question from `gen review`. To dismiss a question for all resources, use `\"*\"` as the type name. `gen` prints the line to copy here with each suggestion.";
+        "lint": Object(&LINT) => "Whether problems such as unused API operations make `gen` warn or fail.";
     }
     PROVIDER: "The provider as a whole." {
         "name": Value::ProviderName => "The prefix of all type names. Default: derived from the document's title.";
         "registry": Text => "The source address, such as `acme/kiosk`.";
-        "specs": List(&Either(&[Text, Object(&SPEC)])) => "OpenAPI documents, relative to this file. They are added to those of `--spec`, which becomes optional.";
-        "overlays": TEXTS => "OpenAPI Overlays 1.0, relative to this file, applied to the documents first.";
-        "endpoint": Text => "Short for `server.url`.";
+        "specs": List(&Either(&[Text, Object(&SPEC)])) => "The OpenAPI documents to read, relative to this file. With `specs`, you can omit the `--spec` flag; if you give both, `gen` reads all the documents.";
+        "overlays": TEXTS => "OpenAPI Overlay 1.0 files, relative to this file. `gen` applies them to the OpenAPI documents before it infers anything.";
+        "endpoint": Text => "The API's base URL. `endpoint: URL` is short for `server: {url: URL}`.";
         "server": Object(&SERVER) => "The API's base URL. Default: the first server of the document that has a host.";
-        "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "Parameters and properties that the provider block can set for all resources. A string is short for `default_env`.";
-        "headers": CONSTANTS => "Headers of every request. `{version}` and `{terraform_version}` are filled in.";
-        "auth": Map(&Object(&AUTH)) => "Authentication methods, by attribute name. Default: the document's security schemes.";
+        "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "API parameters and body properties that users can set once in the provider block for all resources. `shop: ACME_SHOP` is short for `shop: {default_env: ACME_SHOP}`, which names the environment variable.";
+        "headers": CONSTANTS => "Headers to send with every request. In a value, `{version}` becomes the provider's version and `{terraform_version}` Terraform's.";
+        "auth": Map(&Object(&AUTH)) => "Authentication methods, each under the name of its attribute in the provider block, such as `api_key`. Default: the OpenAPI document's security schemes.";
         "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
         "http": Object(&HTTP) => "Retries and limits of requests.";
-        "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
-        "default_values": List(&Either(&[Text, Object(&DEFAULT_VALUES)])) => "Attributes, such as `labels` or `metadata.labels`, to which the provider block's `default_labels` adds entries in every resource. `labels_all` has the result. A string is short for `at`.";
-        "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
-        "hook_points": Words(&["basic", "all"]) => "Where `encode`, `decode` and `after_read` hooks run. `basic` leaves out body templates, deletes, elements, further reads and the results of `then` and `wait`, as the releases up to 0.1.4 did. Default: the points of the existing crate, or `all` for new hooks.";
-        "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
-        "beside": Either(&[Text, Object(&BESIDE)]) => "An old provider that keeps its provider block, and each of its types until that has `takes_over`. A string is short for `executable`.";
+        "extra_headers": Flag => "Adds the map `headers` to the provider block, in which users can set headers for every request.";
+        "default_values": List(&Either(&[Text, Object(&DEFAULT_VALUES)])) => "Attributes, such as `labels` or `metadata.labels`, that get default entries from the provider block. With `[labels]`, the provider block gains `default_labels`, which the provider merges into each resource's labels. The computed attribute `labels_all` holds the merged result. `labels` is short for `{at: labels}`.";
+        "hooks": List(&Words(&["before_request"])) => "Makes `gen` create `src/hooks/before_request.rs` once, for you to edit. Its Rust function can sign or change each HTTP request, including retries.";
+        "hook_points": Words(&["basic", "all"]) => "Which requests and responses your Rust hooks `encode`, `decode` and `after_read` run on. With `basic`, the hooks skip `body` templates, deletes, entries of a parent object (`element`), all but the first request under `read`, and the responses to follow-up requests (`then`) and polls (`wait`). `gen` 0.1.4 and earlier always behaved like `basic`. Default: `all`, except that a provider that already has hooks keeps its previous setting when you regenerate it.";
+        "arguments": Map(&Object(&ARGUMENT)) => "String arguments to add to the provider block, by name. Your Rust hook `before_request` can read them, for example to get a signing key.";
+        "beside": Either(&[Text, Object(&BESIDE)]) => "An existing provider that runs beside the generated provider while you migrate. Users keep their provider block, and the old provider serves each type until you move that type with `takes_over`. `beside: PATH` is short for `beside: {executable: PATH}`.";
     }
-    DEFAULT_VALUES ["at"]: "An attribute that takes entries from the provider block." {
-        "at": Text => "Its dotted address. It is a map, a list or a set of strings, or a list or a set of objects with a key and a `value`.";
-        "lists": Flag => "Whether lists of strings, and objects with a key and a `value`, take the entries too. Default: `true`, unless a resource has a map or a set of strings of this name at its top level.";
+    DEFAULT_VALUES ["at"]: "A resource attribute, such as `labels`, that gets default entries from the provider block." {
+        "at": Text => "The attribute that gets the default entries, such as `labels` or `metadata.labels`. It must be a map, a list or set of strings, or a list or set of objects with a key and a `value`.";
+        "lists": Flag => "Whether the default entries also apply to resources in which the attribute is a list of strings or holds key-value objects. Default: `true`, unless some resource has a top-level attribute of the same name that is a map or a set of strings.";
     }
     BESIDE: "An old provider that runs beside the generated one. Paths are relative to this file." {
-        "executable": Text => "Its executable for this machine, which `gen` runs to read the schema. Default: this machine's entry of `platforms`.";
-        "arguments": Map(&Either(&[Text, TEXTS])) => "For arguments of the generated provider, or entries such as `headers.X-Team`, where the value is: an old argument, `env:VARIABLE`, or a string with those in braces. If you give a list, the first that is set is used. Default: the old argument of the same name and type; without one, the argument is added to the block.";
+        "executable": Text => "The old provider's executable, which `gen` runs to read its schema. Default: the entry under `platforms` for the machine that runs `gen`.";
+        "arguments": Map(&Either(&[Text, TEXTS])) => "Where each argument of the generated provider, or a map entry such as `headers.X-Team`, gets its value. Give an argument of the old provider, `env:VARIABLE`, or a template with either in braces, as in `endpoint: \"{address}/v1\"`. If you list several sources, the first that is set wins. By default, the value comes from the old provider's argument of the same name and type. If there is no such argument, `gen` adds the new argument to the provider block.";
         "takes_over": TEXTS => "The data sources, ephemeral resources and actions that move to the generated provider: `data.acme_pet`, `ephemeral.acme_key`, `action.acme_ring`.";
-        "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "The old provider's executables to include in a release, by platform such as `linux_amd64`. A string is short for `file`. Default: `executable`, for this machine's platform.";
-        "licence": Text => "Its licence file. Default: the files named `LICENSE*`, `LICENCE*`, `COPYING*` or `NOTICE*` beside each executable.";
+        "platforms": Map(&Either(&[Text, Object(&PLATFORM)])) => "The old provider's executables to include in a release, by platform. `linux_amd64: PATH` is short for `linux_amd64: {file: PATH}`. Default: only the file under `executable`, for the platform on which `gen` runs.";
+        "licence": Text => "The old provider's licence file. Default: the files named `LICENSE*`, `LICENCE*`, `COPYING*` or `NOTICE*` beside each executable.";
     }
     PLATFORM ["file"]: "The old provider for one platform." {
         "file": Text => "The path or `https` URL of the executable, or of a release's zip archive.";
-        "sha256": Text => "The checksum of that file. A URL needs it. Default: that of the file when the crate is generated.";
+        "sha256": Text => "The SHA-256 checksum of the executable or archive under `file`. It is required if `file` is a URL. For a local file, `gen` by default computes the checksum when it generates the provider.";
     }
     ARGUMENT: "An attribute of the provider block for the `before_request` hook." {
-        "env": Text => "Its environment variable. Default: `PROVIDER_ARGUMENT`.";
-        "sensitive": Flag => "Whether it is masked in logs and errors. Default: `true`.";
-        "description": Text => "Its documentation.";
+        "env": Text => "The environment variable that can set the argument. Default: the provider's and the argument's names in capitals, such as `ACME_SIGNING_KEY`.";
+        "sensitive": Flag => "Whether the argument's value is masked in logs and errors. Default: `true`.";
+        "description": Text => "The argument's description in the provider's documentation.";
     }
     SPEC ["file"]: "One OpenAPI document." {
-        "file": Text => "Its path or URL.";
-        "prefix": Text => "A prefix for each of its paths, in requests and in this mapping: `/admin`.";
+        "file": Text => "The path or URL of the OpenAPI document.";
+        "prefix": Text => "A prefix for every path of this OpenAPI document. With `/admin`, the documented `/users` becomes `/admin/users`, both in requests and in this mapping.";
     }
     SERVER: "The API's base URL." {
-        "url": Text => "The default of `endpoint`, with variables in braces; or `unix:///PATH`.";
-        "env": Text => "The environment variable for `endpoint`.";
-        "variables": Map(&Either(&[Text, Number, Object(&VARIABLE)])) => "Variables of the URL. A plain value is short for `default`.";
+        "url": Text => "The default value of the provider block's `endpoint` argument. It may have variables, as in `https://{region}.acme.example`, or name a Unix socket as `unix:///PATH`.";
+        "env": Text => "The environment variable that can set the provider block's `endpoint` argument.";
+        "variables": Map(&Either(&[Text, Number, Object(&VARIABLE)])) => "Settings for the variables in the base URL, such as `{region}`. `region: eu` is short for `region: {default: eu}`.";
     }
     VARIABLE: "A variable of the server's URL." {
-        "default": Either(&[Text, Number]) => "Its value when none is configured.";
-        "env": Text => "Its environment variable.";
+        "default": Either(&[Text, Number]) => "The value of the URL variable when users do not configure it.";
+        "env": Text => "The environment variable that can set the URL variable.";
     }
     PARAMETER: "A parameter or property that the provider block can set." {
-        "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
+        "default_env": Text => "The environment variable that can set the parameter. Default: the provider's and the parameter's names in capitals, such as `ACME_SHOP`.";
         "in": List(&Words(&["path", "query", "body", "header"])) => "Where in a request the provider block's value is used. `[]` removes a parameter that `gen` has added to the provider block by itself. Default: `[path]`.";
     }
     AUTH: "One authentication method." {
-        "scheme": Text => "The security scheme that this entry replaces. Without it or `to`, the entry is one more way to get a bearer token.";
-        "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. The last two send `oidc_token` as the grant, and not as a client assertion. The default is the flow whose credentials are listed under `env`, or else all flows of the scheme. An entry that is named `token`, or whose `env` is a single variable, takes a plain bearer token.";
-        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
-        "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
-        "token_url": Text => "The token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl`; for `refresh_token`, the `refreshUrl` or `tokenUrl` of `authorizationCode` or `password`.";
+        "scheme": Text => "The name of the OpenAPI security scheme whose inferred settings this entry replaces. An entry with neither `scheme` nor `to` adds another way for users to get a bearer token.";
+        "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. `jwt_bearer` and `token_exchange` send the provider's `oidc_token` argument as the grant, and not as a client assertion. The default is the flow whose credentials you list under `env`, or else all flows of the security scheme. If the `auth` entry is named `token`, or its `env` is a single variable, users supply a ready bearer token instead.";
+        "env": Either(&[Text, Map(&Text)]) => "The environment variable that holds the credential. For a method with several values, give a map to variable names, with keys from `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
+        "scopes": TEXTS => "The OAuth 2 scopes to request; `[]` lets the server choose. By default, the `client_credentials` and `password` flows request the scopes of all operations that the provider uses, except scopes that the OpenAPI document lists only for other flows.";
+        "token_url": Text => "The OAuth 2 token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl` in the OpenAPI document. The `refresh_token` flow defaults to the `refreshUrl` or `tokenUrl` of the document's `authorizationCode` or `password` flow.";
         "fields": CONSTANTS => "More fields of the token request, such as `audience`.";
-        "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the client's id and secret are sent. `private_key_jwt` replaces `client_secret` by `private_key` and `private_key_id`. Default: `header`.";
+        "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the OAuth 2 token request has the client's id and secret. With `private_key_jwt`, users configure `private_key` and `private_key_id` instead of `client_secret`. Default: `header`.";
         "discovery_url": Text => "The OpenID Connect issuer or its discovery document, which names the token endpoint. Default: the scheme's `openIdConnectUrl`.";
-        "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: for `scheme: digest` in the document.";
-        "to": Text => "How the credential is sent, whatever the document says: `header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`. Without `scheme`, every request gets it.";
-        "prefix": Text => "Text before the key in its header: `Token token=`.";
+        "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: `true` if the OpenAPI security scheme has `scheme: digest`.";
+        "to": Text => "How the credential is sent, whatever the document says: `header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`. If this entry names no security scheme (`scheme`), the provider sends the credential with every request.";
+        "prefix": Text => "Text that the provider puts before the API key in the header's value, such as `Token token=`.";
         "call": Text => "A login: a `POST` that takes a user name and a password and returns a token.";
-        "undocumented": Flag => "The document does not have the login's path.";
+        "undocumented": Flag => "Set this to `true` if the OpenAPI document lacks the login operation that you name in `call`.";
         "token": Text => "Where the login response has the token: a property, a JSON pointer or `header:NAME`. Default: the only property with a name like `token` or `jwt`.";
-        "names": Object(&LOGIN) => "The properties of the login request. Default: found by names like `email`, `login` and `pass`.";
-        "from": List(&Words(&["command", "file"])) => "Adds the attributes `NAME_command` and `NAME_file` as sources of the token.";
-        "ignore": Flag => "Leaves the scheme out.";
+        "names": Object(&LOGIN) => "Which properties of the login request take the user name and the password. By default, `gen` looks for names like `email`, `login` and `pass`.";
+        "from": List(&Words(&["command", "file"])) => "Lets users get the token from a command or a file. For an `auth` entry named `token`, the provider block gains `token_command` or `token_file`.";
+        "ignore": Flag => "Leaves this entry's security scheme out of the provider.";
     }
     LOGIN: "The properties of a login request." {
         "username": Text => "The property for the user name.";
@@ -117,42 +117,42 @@ blocks! {
         "codes": List(&Whole(400, 599)) => "The statuses to retry. A `POST` is repeated only if the server rejected it without processing it.";
         "max": Whole(0, 20) => "The number of retries. Default: 3.";
     }
-    GENERATE: "What is generated: all that is inferred (`auto`), what the mapping names (`listed`), or nothing (`none`)." {
-        "resources": EXTENT => "Resources. Default: `auto`.";
-        "data_sources": EXTENT => "Data sources. With `listed`, an entry of `resources` may name a read-only path. Default: `auto`.";
+    GENERATE: "What `gen` generates. For resources and each other kind of type, choose everything that `gen` infers (`auto`), only what the mapping names (`listed`), or nothing (`none`)." {
+        "resources": EXTENT => "Which resources to generate. Default: `auto`, all that `gen` infers.";
+        "data_sources": EXTENT => "Which data sources to generate. With `listed`, you can get the data sources of a read-only API path by naming that path under the top-level `resources`. Default: `auto`, all that `gen` infers.";
         "list": EXTENT => "List resources, for `terraform query`. Default: `auto`.";
-        "actions": EXTENT => "Actions. Default: `listed`.";
-        "ephemeral": EXTENT => "Ephemeral resources. Default: `listed`.";
-        "confidence": Words(&["high", "medium", "low"]) => "The minimum confidence at which an unlisted resource is generated. Default: `medium`.";
+        "actions": EXTENT => "Which actions to generate. Default: `listed`, only those that the mapping names.";
+        "ephemeral": EXTENT => "Which ephemeral resources to generate. Default: `listed`, only those that the mapping names.";
+        "confidence": Words(&["high", "medium", "low"]) => "`gen` rates how sure it is of each resource that it infers. It leaves out resources rated below this level, unless the mapping names them. Default: `medium`.";
         "docs": Flag => "Whether `docs/` and `examples/` are written. Default: `true`.";
         "tests": Words(&["mock", "none"]) => "Whether to generate tests against a mock API. Default: `mock`.";
     }
-    DEFAULTS: "Settings for all resources that have none of their own." {
+    DEFAULTS: "Default settings for all resources. A resource's own settings override them." {
         "timeouts": Object(&TIMEOUTS) => "Timeouts of create, read, update and delete.";
         "gone": STATUSES => "Responses that mean the object does not exist. Default: 404 and 410.";
-        "server_defaults": Words(&["never", "optional_in_response", "all_optional"]) => "Which optional attributes are also computed: only those with a documented default; also those in responses that are not nullable (the default); or all in responses.";
-        "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
-        "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
-        "refresh": Words(&["read", "list"]) => "With `list`, every resource that can is refreshed from its list.";
+        "server_defaults": Words(&["never", "optional_in_response", "all_optional"]) => "Which optional attributes are also computed, so that the server can choose their values. `never` selects only attributes with a documented default. `optional_in_response`, the default, adds attributes that appear in responses and are not nullable. `all_optional` adds all optional attributes that appear in responses.";
+        "unwrap": Text => "The property or JSON pointer at which responses have the object, such as `data` for `{\"data\": OBJECT}`. It applies only to responses with that property. Default: `auto`, which lets `gen` infer the wrapper.";
+        "undocumented": Flag => "Declares that every response wraps the object in the property that `defaults.unwrap` names, although the OpenAPI document shows no wrapper.";
+        "refresh": Words(&["read", "list"]) => "With `list`, the provider refreshes objects from their list operation instead of reading each object, for every resource type where that is possible.";
         "data_sources": Object(&DEFAULT_LOOKUPS) => "Attributes by which data sources can search, for every type that has them.";
-        "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
-        "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
+        "order": Object(&COLLECTIONS) => "Whether the API's arrays become Terraform lists or sets. An attribute's own `order` overrides this setting.";
+        "takes_over": Words(&["sdkv2", "framework"]) => "Makes all resources accept state written by an earlier provider that was built with Terraform's Plugin SDK v2 (`sdkv2`) or Plugin Framework (`framework`). Do not remove this key after you have released a provider with it.";
     }
-    DEFAULT_LOOKUPS: "The data sources of all types." {
-        "one": Object(&ONE) => "Further attributes by which every data source for one object can search, unless a resource has its own `by`.";
+    DEFAULT_LOOKUPS: "Default settings for all data sources, written under `defaults.data_sources`." {
+        "one": Object(&ONE) => "More attributes by which every single-object data source can find its object, as in `{by: [slug]}`. A resource's own `data_sources.one.by` overrides this list.";
     }
-    COLLECTIONS: "What arrays become. `ignore` is a list whose order does not matter." {
-        "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";
-        "unique": COLLECTION => "Arrays with `uniqueItems`. Default: `set`.";
+    COLLECTIONS: "The Terraform type of the API's arrays, written under `defaults.order`. The value `ignore` gives a list whose order does not matter." {
+        "arrays": COLLECTION => "The Terraform type of arrays without `uniqueItems`. Default: `list`.";
+        "unique": COLLECTION => "The Terraform type of arrays with `uniqueItems`. Default: `set`.";
     }
-    CUSTOM: "What you write by hand. A stub for each is written once to `src/custom/`." {
+    CUSTOM: "Resources, data sources and functions that you write in Rust yourself. `gen` creates a stub for each in `src/custom/` once, for you to edit." {
         "resources": List(&Value::Name) => "Names of resources.";
         "data_sources": List(&Value::Name) => "Names of data sources.";
         "functions": List(&Value::Name) => "Names of provider functions.";
     }
-    LINT: "Findings that should warn or fail the run." {
-        "unused_operations": LEVEL => "Operations that are neither used nor ignored (G206). Default: `allow`.";
-        "unmarked_secrets": LEVEL => "Likely secrets without a `sensitive` setting (G307). Default: a note.";
-        "low_confidence": LEVEL => "Resources of low confidence, or held back by `generate.confidence` (G206). Default: `allow`.";
+    LINT: "Checks that can make `gen` print a warning (`warn`) or fail (`error`)." {
+        "unused_operations": LEVEL => "Reports API operations that the provider does not use and that you have not listed under `ignore` (diagnostic G206). Default: `allow`.";
+        "unmarked_secrets": LEVEL => "Reports attributes that look like secrets but have no `sensitive` setting (diagnostic G307). By default, `gen` prints only a note.";
+        "low_confidence": LEVEL => "Reports resources that `gen` inferred with low confidence, or left out because their confidence is below `generate.confidence` (diagnostic G206). Default: `allow`.";
     }
 }
