@@ -71,11 +71,14 @@ pub fn run() -> Result<Matrix> {
 const INTRODUCTION: &str = "\
 # Fault matrix
 
-Each cell runs a provider against a server that fails one request, then applies again with a healthy server. The fault occurs once or
-persists; the last two columns add Ctrl-C, or kill the provider, during the request. In a fault's name, `done` means that the server
-processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
-silently orphaned. Faults with the same results share a row, and operations with the same results a table.
-The fault `version moved` applies only with `If-Match`.
+These tables show what a provider does when an API request fails. For each cell, a test applies a change on a server that fails one
+request, and then applies again on a healthy server. In every cell the second apply succeeds, the next plan is empty, and no object is
+lost, falsely recorded or silently orphaned.
+
+A row names the fault, which either occurs once or persists. In the last two columns, the user also presses Ctrl-C during the request,
+or the provider is killed. If a fault's name has the word `done`, the server had processed the request before the fault occurred.
+The fault `version moved` means that the object's `ETag` has changed, so it applies only to requests with `If-Match`.
+Faults with the same results share a row, and operations with the same results share a table.
 
 `UPDATE=1 cargo test -p faults -- --ignored` writes this page, and a test keeps it current.
 
