@@ -2,10 +2,10 @@
 
 use super::apply::run;
 use super::expression::{CURRENT, Expression, PLAN, PRIOR, Variables};
-use super::restore::BodyConversion;
+use super::restore::{BodyConversion, configured_by_create};
 use super::transforms::{Direction, Role, Transforms};
 use super::{Evidence, Json, Outgoing};
-use crate::declaration::{Attribute, Body, Operation};
+use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::failure::Failure;
 use crate::value::{places, pointer};
 use crate::wire::request::rewrite::{self, Rewrite, StoredValues};
@@ -283,7 +283,12 @@ impl Rewrite for Rewriter<'_> {
         let may_send_difference = expressions
             .iter()
             .any(|to| to.names(PLAN) || to.names(PRIOR));
+        let configured = self.decision.and_then(|decision| {
+            let kind = Kind::Object(decision.attributes);
+            configured_by_create(decision.phase, &kind, decision.content().config)
+        });
         let to = BodyConversion {
+            configured,
             expressions,
             convert: &convert,
             replaces: matches!(self.role, Role::Create | Role::Update) && !may_send_difference,

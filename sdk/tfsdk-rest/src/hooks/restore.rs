@@ -10,10 +10,13 @@ use crate::declaration::Kind;
 use crate::value::hidden::{self, Change, Difference};
 use crate::value::secrets::mask;
 use crate::value::{decode_exactly, decode_quietly, embedded};
-use crate::wire::request::encoded;
+use crate::wire::request::{Phase, encoded};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
+
+/// JSON texts, each after the name of its property.
+type NamedValues = BTreeSet<(String, String)>;
 
 /// Decides which hidden differences a request undoes.
 struct Policy<'a> {
@@ -22,6 +25,8 @@ struct Policy<'a> {
     expressions: &'a [Expression],
     /// The values that `to` makes of the read itself. Any other one comes from the plan.
     reconverted: BTreeSet<String>,
+    /// The values that a create has from the configuration. Its plan shows them as new, so they are sent exactly.
+    configured: NamedValues,
     /// The least depth at which properties and elements are added; `None` if none are.
     adds_from_depth: Option<usize>,
 }
@@ -51,7 +56,10 @@ impl Policy<'_> {
         };
         match change {
             _ if place.is_doubtful => false,
-            Change::Rounded => may_replace && is_reconverted(new),
+            Change::Rounded => {
+                let value = (place.property.clone(), new.to_string());
+                may_replace && is_reconverted(new) && !self.configured.contains(&value)
+            }
             // Elsewhere it is a constant or a revision, which the mapping means to send.
             Change::Overwritten => {
                 may_replace
@@ -85,16 +93,19 @@ pub(super) struct BodyConversion<'a> {
     pub convert: &'a dyn Fn(&Json) -> Option<Json>,
     /// Whether the collections and objects in the body replace the stored ones.
     pub replaces: bool,
+    /// The configured object, if the request is a create.
+    pub configured: Option<Json>,
 }
 
 impl Transforms<'_> {
-    /// The result of an attribute's `to` for `sent`, with the hidden parts of `stored`.
+    /// The result of an attribute's `to` for `sent`, with the hidden parts of `stored`. Only a create has `configured`.
     pub(super) fn restored_value(
         self,
         evidence: &Evidence,
         kind: &Kind,
         [to, from]: [Expression; 2],
         [stored, sent]: [&Json; 2],
+        configured: Option<Json>,
     ) -> Option<Json> {
         let encode = |json: &Json| to.apply(json, self.variables()).ok();
         let decode =
@@ -108,6 +119,7 @@ impl Transforms<'_> {
             evidence,
             expressions: &[to, from],
             reconverted: all_values(&reconverted),
+            configured: converted_values(configured, &encode),
             adds_from_depth: Some(1),
         };
         let new = encode(sent)?;
@@ -151,6 +163,7 @@ impl Transforms<'_> {
             evidence,
             expressions: &expressions,
             reconverted,
+            configured: converted_values(to.configured, to.convert),
             adds_from_depth: to.replaces.then_some(2),
         };
         let merged = hidden::merge([stored, new], &decode, &mut |found| policy.undoes(found));
@@ -201,14 +214,34 @@ fn stands_for_secret(property: &str, text: &str) -> bool {
 
 /// The JSON texts of `json` and of all values in it.
 fn all_values(json: &Json) -> BTreeSet<String> {
-    let mut texts = BTreeSet::new();
-    embedded::walk("", json, &mut |_, value| {
-        texts.insert(value.to_string());
+    BTreeSet::from_iter(named_values("", json).into_iter().map(|(_, text)| text))
+}
+
+fn named_values(name: &str, json: &Json) -> NamedValues {
+    let mut values = NamedValues::new();
+    embedded::walk(name, json, &mut |name, value| {
+        values.insert((name.to_owned(), value.to_string()));
         if let Some((items, _)) = value.as_str().and_then(hidden::items) {
-            texts.extend(all_values(&items));
+            values.extend(named_values(name, &items));
         }
     });
-    texts
+    values
+}
+
+fn converted_values(json: Option<Json>, convert: &dyn Fn(&Json) -> Option<Json>) -> NamedValues {
+    match json.as_ref().and_then(convert) {
+        Some(converted) => named_values("", &converted),
+        None => NamedValues::new(),
+    }
+}
+
+/// The JSON of `config` if the request is a create, which finds a stored value only in an existing object such as a singleton.
+pub(super) fn configured_by_create(phase: Phase, kind: &Kind, config: &Value) -> Option<Json> {
+    if phase == Phase::Create && !config.is_null() {
+        encoded(kind, config)
+    } else {
+        None
+    }
 }
 
 /// `body` with the properties of `stored` that it lacks, which a `from` may need.

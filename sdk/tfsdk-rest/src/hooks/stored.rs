@@ -2,6 +2,7 @@
 //! need not have an exact inverse, so converting a value that came from a read could change it.
 
 use super::expression::Expression;
+use super::restore::configured_by_create;
 use super::transforms::{Direction, Transforms};
 use super::{Evidence, Json};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Wire};
@@ -278,6 +279,7 @@ impl Finder<'_> {
             &attribute.kind,
             [to, from],
             [stored, value.sent],
+            configured_by_create(self.decision.phase, &attribute.kind, &value.config),
         )
     }
 
@@ -310,6 +312,7 @@ impl Finder<'_> {
             &attribute.kind,
             [to, from],
             [stored, &empty],
+            None,
         )?;
         (remains != cleared).then_some(remains)
     }

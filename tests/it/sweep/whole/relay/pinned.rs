@@ -3,7 +3,7 @@
 use super::paths::{MAIN, in_main};
 use super::run::{Edit, Script, Step};
 use super::server::Trouble;
-use super::shape::{Conversion, Feature, Rewrite, Role, Shape, Update};
+use super::shape::{Conversion, Feature, Level, Rewrite, Role, Shape, Update};
 use crate::random::known_failures::UNSEEN_ROTATION;
 use crate::sweep::transcript::Transcript;
 use crate::sweep::whole::terraform::{Engine, Terraform};
@@ -77,6 +77,32 @@ async fn an_unchanged_value_is_not_converted_again() {
                 ..Shape::default()
             };
             require_right(shape, json!({}), &[change(json!({"note": "amber"}))]).await;
+        }
+    }
+}
+
+/// Both stored durations read as 16 minutes. Only `ttl` is configured, so it becomes 960 seconds, and `grace` stays.
+#[tokio::test]
+async fn the_create_of_a_singleton_stores_a_configured_value_exactly() {
+    for level in [Level::Attribute, Level::Resource, Level::Operation] {
+        for update in [Update::Put, Update::Echo, Update::Patch] {
+            let shape = Shape {
+                role: Role::Singleton,
+                conversion: Conversion::Rounding,
+                level,
+                update,
+                ..Shape::default()
+            };
+            let mut step = create(&shape, json!({"ttl": 16}));
+            step.drift
+                .extend(edits(json!({"ttl": 1005, "limits.grace": 1005})));
+            let script = Script {
+                shape,
+                steps: vec![step],
+                ..Script::default()
+            };
+            let mut terraform = Terraform::new(Engine::Simulated, Transcript::new("relay", true));
+            script.run(&mut terraform).await.unwrap();
         }
     }
 }
