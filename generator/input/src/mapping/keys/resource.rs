@@ -35,7 +35,7 @@ blocks! {
         "to": Object(&TRANSFORM) => "A jq expression that converts the object before the provider sends it in a create or an update request.";
         "from": Object(&TRANSFORM) => "A jq expression that converts the object in each response, including responses to the resource's data sources.";
         "etag": Either(&[Words(&["auto", "never", "required"]), Object(&ETAG)]) => "Whether writes send the object's version, so that the server can detect concurrent changes. With `auto`, the default, the provider sends the last `ETag` if the OpenAPI document declares an `If-Match` header. Use `required` if the server needs that header but the document omits it.";
-        "lock": Text => "The name of a lock that the provider holds during each write, with attributes in braces. With `shop/{shop}`, writes to objects in the same shop run one at a time.";
+        "lock": Text => "The name of a lock that the provider holds during each write. The provider replaces an attribute's name in braces with its value: with `shop/{shop}`, writes to objects in the same shop run one at a time.";
         "parameters": TEXTS => "Optional query, header and cookie parameters that become attributes.";
         "variants": Either(&[Words(&["nested", "flat", "split"]), Object(&SPLIT)]) => "How a resource whose schema is a `oneOf` appears in Terraform. `nested`, the default, gives each alternative its own nested attribute. `flat` puts the attributes of all alternatives side by side. `split` generates a resource type for each alternative.";
         "wait": WAITS => "How the provider polls until a create, update or delete has finished. `none` turns off the polling that `gen` has inferred.";
