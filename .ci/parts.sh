@@ -85,17 +85,17 @@ part_random() {
 }
 
 part_sweeps() {
-  needs linted_tests
+  needs optimised_build
   fixed_seeds sweeps
 }
 
 part_episodes() {
-  needs linted_tests
+  needs optimised_build
   fixed_seeds episodes
 }
 
 part_conversions() {
-  needs linted_tests
+  needs optimised_build
   fixed_seeds conversions
 }
 
@@ -132,11 +132,11 @@ part_servers() {
 
 # A part of its own, because this build takes as long as the parts that need it.
 part_optimised() {
-  needs optimised_gen
+  needs optimised_build
 }
 
 part_scenarios() {
-  needs programs optimised_gen
+  needs programs optimised_build
   check "scenarios" tests/scenarios/run
 }
 
@@ -147,41 +147,41 @@ growth() {
 }
 
 part_regeneration() {
-  needs corpus programs optimised_gen
+  needs corpus programs optimised_build
   check "real documents that grow" growth
   check "real documents with other names" scripts/check/grown-documents --kind parameters --kind names --seeds 742
 }
 
 part_histories() {
-  needs histories programs optimised_gen
+  needs histories programs optimised_build
   check "real documents that change" scripts/check/changed-documents "$CORPUS/histories"
   check "states after those changes" scripts/check/changed-states "$CORPUS"/histories/*/
 }
 
 part_lines() {
-  needs corpus optimised_gen
+  needs corpus optimised_build
   local documents=(generator/lower/tests/it/local_lines.yaml "$CORPUS"/labelled/{epilot,laravel,netskope,nuodb,singlestore,uberspace}.json.gz)
   check "single mapping lines" scripts/check/local-lines --draws 30 "${documents[@]}"
   check "lines on moved arguments" scripts/check/local-lines --draws 30 --only moved "${documents[@]}"
 }
 
 part_styles() {
-  needs programs optimised_gen
+  needs programs optimised_build
   check "a mapping for each style" scripts/check/styles each dense:1-40
 }
 
 part_fixes() {
-  needs programs optimised_gen
+  needs programs optimised_build
   check "--fix on invented APIs" scripts/check/fixed-styles 4-20 28 32
 }
 
 part_further_fixes() {
-  needs programs optimised_gen
+  needs programs optimised_build
   check "--fix on further styles" scripts/check/fixed-styles --plugin tests/styles/further.py each
 }
 
 part_nautobot() {
-  needs root programs optimised_gen
+  needs root programs optimised_build
   check "the recorded live test of Nautobot" env PORT=18100 tests/servers/nautobot/sample
 }
 
