@@ -25,3 +25,28 @@ fn a_fresh_seed_fails_the_gate_only_once_it_is_fixed() {
     );
     repository.run(".ci/full random", 1);
 }
+
+#[test]
+#[ignore = "needs git"]
+fn only_the_sweeps_use_the_optimised_build() {
+    let repository = Repository::new();
+    repository.replace_cargo(
+        r#"echo "test ${*: -1} in ${*:3:2}, linted by ${RUSTC_WORKSPACE_WRAPPER##*/}.""#,
+    );
+    let rows = [
+        "random first::draws 0 DRAWS=1\n",
+        "sweeps second::draws 0 DRAWS=1\n",
+        "random third::draws 0 DRAWS=1\n",
+    ];
+    repository.write(".ci/seeds", &rows.concat());
+    for command in [".ci/explore", ".ci/full random sweeps"] {
+        let printed = repository.run(command, 0);
+        for expected in [
+            "test first::draws in --test *, linted by linting-rustc.",
+            "test second::draws in --profile checked, linted by .",
+            "test third::draws in --test *, linted by linting-rustc.",
+        ] {
+            assert!(printed.contains(expected), "{command}\n{printed}");
+        }
+    }
+}
