@@ -200,6 +200,35 @@ impl Rewriter<'_> {
         expression.filter(|_| matches!(self.role, Role::Create | Role::Update))
     }
 
+    /// `object` after the resource's `to`. With an `envelope`, it is then wrapped, and passes the operation's `to`.
+    fn converted(
+        &self,
+        object: &Json,
+        envelope: Option<&str>,
+        variables: Variables<'_>,
+    ) -> Option<Json> {
+        let apply = |expression: Option<Expression>, input: Json| match expression {
+            Some(expression) => expression.apply(&input, variables).ok(),
+            None => Some(input),
+        };
+        let object = apply(self.of_object(), object.clone())?;
+        let wrapped = pointer::wrap(envelope.unwrap_or_default(), object);
+        apply(envelope.and(self.of_body()), wrapped)
+    }
+
+    /// The body that the configuration of a create gives by itself.
+    fn configured_body(&self, envelope: Option<&str>) -> Option<Json> {
+        let decision = self.decision?;
+        let kind = Kind::Object(decision.attributes);
+        let configured = configured_by_create(decision.phase, &kind, decision.content().config)?;
+        // With the real `$current`, `$current + .` would make the server's own values look configured.
+        let variables = Variables {
+            current: Some(&configured),
+            ..self.variables
+        };
+        self.converted(&configured, envelope, variables)
+    }
+
     fn of_body(&self) -> Option<Expression> {
         self.transforms.of_operation(self.role, Direction::To)
     }
@@ -272,23 +301,12 @@ impl Rewrite for Rewriter<'_> {
         if expressions.is_empty() {
             return None;
         }
-        let apply = |expression: Option<Expression>, input: Json| match expression {
-            Some(expression) => expression.apply(&input, self.variables).ok(),
-            None => Some(input),
-        };
-        let convert = |object: &Json| {
-            let object = apply(self.of_object(), object.clone())?;
-            apply(of_body, pointer::wrap(envelope.unwrap_or_default(), object))
-        };
+        let convert = |object: &Json| self.converted(object, envelope, self.variables);
         let may_send_difference = expressions
             .iter()
             .any(|to| to.names(PLAN) || to.names(PRIOR));
-        let configured = self.decision.and_then(|decision| {
-            let kind = Kind::Object(decision.attributes);
-            configured_by_create(decision.phase, &kind, decision.content().config)
-        });
         let to = BodyConversion {
-            configured,
+            configured: self.configured_body(envelope),
             expressions,
             convert: &convert,
             replaces: matches!(self.role, Role::Create | Role::Update) && !may_send_difference,

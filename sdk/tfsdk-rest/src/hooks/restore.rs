@@ -93,7 +93,7 @@ pub(super) struct BodyConversion<'a> {
     pub convert: &'a dyn Fn(&Json) -> Option<Json>,
     /// Whether the collections and objects in the body replace the stored ones.
     pub replaces: bool,
-    /// The configured object, if the request is a create.
+    /// The body that the configuration alone gives, if the request is a create.
     pub configured: Option<Json>,
 }
 
@@ -119,7 +119,7 @@ impl Transforms<'_> {
             evidence,
             expressions: &[to, from],
             reconverted: all_values(&reconverted),
-            configured: converted_values(configured, &encode),
+            configured: values_in(configured.as_ref().and_then(encode)),
             adds_from_depth: Some(1),
         };
         let new = encode(sent)?;
@@ -163,7 +163,7 @@ impl Transforms<'_> {
             evidence,
             expressions: &expressions,
             reconverted,
-            configured: converted_values(to.configured, to.convert),
+            configured: values_in(to.configured),
             adds_from_depth: to.replaces.then_some(2),
         };
         let merged = hidden::merge([stored, new], &decode, &mut |found| policy.undoes(found));
@@ -228,9 +228,9 @@ fn named_values(name: &str, json: &Json) -> NamedValues {
     values
 }
 
-fn converted_values(json: Option<Json>, convert: &dyn Fn(&Json) -> Option<Json>) -> NamedValues {
-    match json.as_ref().and_then(convert) {
-        Some(converted) => named_values("", &converted),
+fn values_in(json: Option<Json>) -> NamedValues {
+    match json {
+        Some(json) => named_values("", &json),
         None => NamedValues::new(),
     }
 }

@@ -58,6 +58,7 @@ fn the_draws_that_once_failed_pass() {
         295_183_642, // An element's update restored a rotated secret silently.
         295_183_274, // It encoded a rotated secret twice.
         295_184_100, // A new member got the secret of a removed one.
+        295_183_190, // A singleton's create rounded a value that its `to` took from `$current`.
     ]);
 }
 

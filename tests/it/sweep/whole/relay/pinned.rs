@@ -84,13 +84,20 @@ async fn an_unchanged_value_is_not_converted_again() {
 /// Both stored durations read as 16 minutes. Only `ttl` is configured, so it becomes 960 seconds, and `grace` stays.
 #[tokio::test]
 async fn the_create_of_a_singleton_stores_a_configured_value_exactly() {
+    let writes = [
+        (Update::Put, Rewrite::None),
+        (Update::Put, Rewrite::OntoCurrent),
+        (Update::Echo, Rewrite::None),
+        (Update::Patch, Rewrite::None),
+    ];
     for level in [Level::Attribute, Level::Resource, Level::Operation] {
-        for update in [Update::Put, Update::Echo, Update::Patch] {
+        for (update, rewrite) in writes {
             let shape = Shape {
                 role: Role::Singleton,
                 conversion: Conversion::Rounding,
                 level,
                 update,
+                rewrite,
                 ..Shape::default()
             };
             let mut step = create(&shape, json!({"ttl": 16}));
