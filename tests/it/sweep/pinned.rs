@@ -192,6 +192,11 @@ fn a_variant_takes_its_members_with_it() {
     )
     .field(Type::Set, Plain, &[OwnListed])
     .passes(&[RemoveHolder, RestoreHolder]);
+    for collection in [Type::Set, Type::Map] {
+        draw(Update::Put, Merge::Replace, Place::Variant, &[Flat])
+            .field(collection, Plain, &[OwnListed])
+            .passes(&[SwitchVariant, RestoreHolder]);
+    }
     draw(Update::Patch, Merge::Top, Place::Variant, &[Wait, Flat])
         .field(Type::Text, Plain, &[Key::Default])
         .passes(&[SwitchVariant, ChangeNote, RestoreHolder]);

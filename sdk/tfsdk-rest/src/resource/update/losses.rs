@@ -3,12 +3,12 @@
 use super::unplanned::warn;
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
-use crate::declaration::Kind;
+use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::settle::{Written, plan_or_prior};
 use crate::value::{at, declared, elements, enum_members, is_zero, member, pointer, untyped};
-use crate::wire::request::{Decision, Masks, Phase};
+use crate::wire::request::{Content, Decision, Masks, Phase, is_of_another_variant};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
@@ -138,14 +138,21 @@ impl RestResource {
                 Kind::Map(_) => !is_zero(&old) && is_zero(&new),
                 _ => elements(&new).len() < elements(&old).len(),
             };
-            let is_holder_removed = address.rsplit_once('.').is_some_and(|(holder, _)| {
-                at(content.plan, holder).is_null() && !at(content.prior, holder).is_null()
-            });
-            if has_lost && !is_holder_removed {
+            if has_lost && !plan_removes_collection(content, address, attribute) {
                 exchange.ledger().add_side_effects([address.to_owned()]);
             }
         }
     }
+}
+
+/// Whether the plan removes the object around the collection at `address`, or selects a variant that lacks it.
+fn plan_removes_collection(content: Content<'_>, address: &str, collection: &Attribute) -> bool {
+    let Some((holder, _)) = address.rsplit_once('.') else {
+        return is_of_another_variant(collection, content.plan);
+    };
+    let [planned, prior] = [content.plan, content.prior].map(|object| at(object, holder));
+    let is_holder_removed = planned.is_null() && !prior.is_null();
+    is_holder_removed || is_of_another_variant(collection, planned)
 }
 
 /// Whether the write clears a value or switches a mode. A server then empties what depends on it, as `enabled = true`
