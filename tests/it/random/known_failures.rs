@@ -130,12 +130,6 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
     KnownDraw {
         subject: "whole",
-        seed: 9_000_338,
-        kind: Kind::ChangeNotStored,
-        reason: "while reads lag by eight requests, an element's write restores its parent's labels",
-    },
-    KnownDraw {
-        subject: "whole",
         seed: 9_000_606,
         kind: Kind::RemovedValueStays,
         reason: "a member that reads omit from a reordered list is not removed, and nothing warns",

@@ -71,6 +71,11 @@ fn the_known_failures_still_fail() {
     WIDGETS_AND_TEAMS.require_known_failures();
 }
 
+#[test]
+fn the_write_of_an_element_keeps_a_map_that_its_parent_has_sent_twice() {
+    WIDGETS_AND_TEAMS.require_passes(&[9_000_338, 9_000_429]);
+}
+
 /// A removed create-only value, a first version, a value that became write-only, and an unreturned member of a
 /// substitute.
 #[test]
