@@ -26,6 +26,7 @@ mod secrets;
 pub(crate) mod substitutes;
 pub(crate) mod takeover;
 mod theirs;
+mod unchanged;
 pub(crate) mod unconfigured;
 pub(crate) mod unplanned;
 pub(crate) mod variants;
@@ -49,3 +50,4 @@ pub(crate) use secrets::{
     renew_secrets, without_write_only,
 };
 pub(crate) use theirs::Theirs;
+pub(crate) use unchanged::keep_unchanged_lists;

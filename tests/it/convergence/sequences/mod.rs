@@ -196,11 +196,13 @@ fn each_known_failure_still_occurs_on_its_seed() {
 fn seeds_that_have_shown_a_fault_pass() {
     for seed in [
         135, 574, 1645, 1698, 2359, 2733, 5260, 10133, 11277, 11726, 701037, 2400675, 115587788,
-        115588001, 295182928,
+        115588001, 295182875, 295182928,
     ] {
         run_seed(Refresh::Read, seed).unwrap();
     }
-    run_seed(Refresh::List, 295182928).unwrap();
+    for seed in [295182875, 295182928] {
+        run_seed(Refresh::List, seed).unwrap();
+    }
 }
 
 #[test]
