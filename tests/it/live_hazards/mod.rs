@@ -1,6 +1,7 @@
 //! `--fix` against random servers on which other people have objects too.
 //!
-//! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up.
+//! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up. A repeat must add
+//! nothing to the mapping, unless it follows the report's advice to raise the budget.
 //! `HAZARDS` sets the number of servers, and `SEED` the first seed.
 
 mod document;
@@ -118,6 +119,10 @@ impl Trial {
     fn converge(&self) -> Verdict {
         let first = self.report(FIX)?;
         expect_clean(&self.world(), &first, false)?;
+        if first.to_string().contains("again with a higher `--budget`") {
+            let advised = self.report(&format!("{FIX} --budget 5000 --journal advised.json"))?;
+            expect_clean(&self.world(), &advised, false)?;
+        }
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
         let written = files();
         let second = self.report(&format!("{FIX} --journal second.json"))?;

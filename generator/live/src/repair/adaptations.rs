@@ -61,7 +61,7 @@ impl Repair<'_, '_> {
     /// Tries the lines for the remaining adaptations together. If only some end theirs, it tries those again.
     pub(super) async fn try_ending_adaptations(&mut self) {
         let mut fixes = self.lines_for_adaptations();
-        while !fixes.is_empty() && self.can_afford_lifecycle() {
+        while !fixes.is_empty() && self.grant_lifecycle(&fixes) {
             let new = Vec::from_iter(fixes.iter().map(|fix| Line::new(fix.clone(), Kind::Remedy)));
             let lines = [self.best.lines.clone(), new.clone()].concat();
             let Some(attempt) = self
