@@ -90,6 +90,8 @@ pub(crate) struct Ledger {
     secrets: RewrittenSecrets,
     /// The paths of the values of others that the writes have changed.
     side_effects: BTreeSet<String>,
+    /// The addresses of the values that the writes have set in the elements of others, and that no read shows.
+    unread_overwrites: BTreeSet<String>,
     /// The addresses of the planned values that a read after the write has lacked.
     lost: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
@@ -163,6 +165,14 @@ impl Ledger {
 
     pub(crate) fn take_side_effects(&mut self) -> BTreeSet<String> {
         std::mem::take(&mut self.side_effects)
+    }
+
+    pub(crate) fn add_unread_overwrite(&mut self, address: String) {
+        self.unread_overwrites.insert(address);
+    }
+
+    pub(crate) fn take_unread_overwrites(&mut self) -> BTreeSet<String> {
+        std::mem::take(&mut self.unread_overwrites)
     }
 
     pub(crate) fn confirm_removal(&mut self) {

@@ -1,7 +1,7 @@
 //! The exact requests and messages for some draws.
 
 use super::draw::{Address, Draw, Feature, Intrusion, Limit, Trouble, Update};
-use super::run::{CLUSTER, Run};
+use super::run::{CLUSTER, OVERWRITTEN_PASSWORD, Run};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::{Failure, unknown};
 
@@ -261,4 +261,22 @@ async fn the_overwritten_values_of_a_shared_element_are_named() {
     let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
     let warnings = format!("{:?}", run.core.apply_plan(&plan, config).await.unwrap());
     assert!(warnings.contains("`pools.size` has changed"), "{warnings}");
+}
+
+#[tokio::test]
+async fn a_secret_that_is_set_in_an_existing_element_is_not_said_to_have_changed() {
+    let draw = Draw {
+        features: vec![Feature::Secrets, Feature::Shared],
+        ..Draw::default()
+    };
+    let pools = [with(pool("a", 1), "password", "hunter-a")];
+    let mut run = created(draw, &pools).await;
+    run.core.set_state(CLUSTER, None);
+    run.core.import(CLUSTER, "c1").await.unwrap();
+    let config = run.config(&json!(pools));
+    let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
+    let warnings = run.core.apply_plan(&plan, config).await.unwrap();
+    let summaries = Vec::from_iter(warnings.iter().map(|warning| &warning.summary));
+    assert_eq!(summaries, [OVERWRITTEN_PASSWORD]);
+    assert!(!warnings[0].detail.contains("hunter-a"));
 }

@@ -7,9 +7,12 @@ use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::transcript::Transcript;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
+use tfsdk_testing::value::to_json;
 use tfsdk_testing::{Action, Core, Failure, Plan};
 
 pub const CLUSTER: &str = "acme_cluster.c";
+pub const OVERWRITTEN_PASSWORD: &str =
+    "The apply may have overwritten `pools.password` in an existing element";
 
 pub struct Run {
     draw: Draw,
@@ -129,7 +132,10 @@ impl Run {
                     .for_each(|pool| pool.token = None);
                 Ok(true)
             }
-            Ok(warnings) => {
+            Ok(mut warnings) => {
+                if self.sets_password_of_unlisted(step, &plan, &before) {
+                    warnings.retain(|warning| warning.summary != OVERWRITTEN_PASSWORD);
+                }
                 require(warnings.is_empty(), Kind::UnexcusedWarning, || {
                     warnings[0].to_string()
                 })?;
@@ -146,6 +152,20 @@ impl Run {
             }
             Err(other) => Err(other.into()),
         }
+    }
+
+    /// Whether the plan adds a pool with a password, although the server has that pool. A shared list hides it, as after
+    /// an import.
+    fn sets_password_of_unlisted(&self, step: &Step, plan: &Plan, pools: &[Pool]) -> bool {
+        let prior: Json = serde_json::from_str(&to_json(&plan.prior)).unwrap();
+        let listed = Vec::from_iter(prior["pools"].as_array().into_iter().flatten());
+        let mut wanted = step.pools.iter().flatten();
+        self.draw.has(Feature::Shared)
+            && wanted.any(|pool| {
+                pool["password"].is_string()
+                    && pools.iter().any(|stored| pool["name"] == stored.name())
+                    && listed.iter().all(|own| own["name"] != pool["name"])
+            })
     }
 
     /// Whatever happens, a pool goes only if the plan has shown that, and keeps what Terraform does not manage.

@@ -47,6 +47,7 @@ impl RestResource {
                 diagnostics,
             );
         }
+        warn_of_unread_overwrites(exchange, diagnostics);
     }
 
     fn unmanaged_losses(
@@ -142,6 +143,20 @@ impl RestResource {
                 exchange.ledger().add_side_effects([address.to_owned()]);
             }
         }
+    }
+}
+
+fn warn_of_unread_overwrites(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
+    let addresses = exchange.ledger().take_unread_overwrites();
+    for address in addresses {
+        diagnostics.warning(
+            format!("The apply may have overwritten `{address}` in an existing element"),
+            format!(
+                "The plan showed a new element, but the API already had one with its key, so the provider has updated \
+                 that one. It now has the configured `{address}`. No response shows whether it had another value \
+                 before. If it had, give the new value to those who used the old one."
+            ),
+        );
     }
 }
 

@@ -42,11 +42,14 @@ impl Session<'_> {
             && is_foreign
             && let Some(trace) = self.traces.get(&slot)
         {
-            let addresses = trace
-                .members
-                .iter()
-                .map(|member| format!("{}.{}", list.attribute.name, member.name));
-            self.exchange.ledger().add_side_effects(addresses);
+            let mut ledger = self.exchange.ledger();
+            for member in &trace.members {
+                let address = format!("{}.{}", list.attribute.name, member.name);
+                match trace.shows_change_of(member) {
+                    true => ledger.add_side_effects([address]),
+                    false => ledger.add_unread_overwrite(address),
+                }
+            }
         }
     }
 
