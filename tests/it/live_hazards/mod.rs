@@ -1,7 +1,7 @@
 //! `--fix` against random servers on which other people have objects too.
 //!
 //! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up. A repeat must add
-//! nothing to the mapping, unless it follows the report's advice to raise the budget.
+//! nothing to the mapping, unless the first report says that its budget left those lines untried.
 //! `HAZARDS` sets the number of servers, and `SEED` the first seed.
 
 mod document;
@@ -21,7 +21,7 @@ use serde_json::{Value as Json, json};
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, mpsc};
 use std::time::Duration;
-use verdicts::{Verdict, expect_clean, expect_passes};
+use verdicts::{Verdict, adds_only_untried, expect_clean, expect_passes};
 use world::{Collision, Hazards, Ids, Key, World};
 
 /// The timeout outlasts the wait for a deleted object whose id a look-alike has taken.
@@ -119,17 +119,19 @@ impl Trial {
     fn converge(&self) -> Verdict {
         let first = self.report(FIX)?;
         expect_clean(&self.world(), &first, false)?;
-        if first.to_string().contains("again with a higher `--budget`") {
-            let advised = self.report(&format!("{FIX} --budget 5000 --journal advised.json"))?;
-            expect_clean(&self.world(), &advised, false)?;
-        }
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
-        let written = files();
-        let second = self.report(&format!("{FIX} --journal second.json"))?;
+        let mut written = files();
+        let mut second = self.report(&format!("{FIX} --journal second.json"))?;
+        if adds_only_untried(&first, &second) {
+            expect_clean(&self.world(), &second, false)?;
+            expect_passes(self.world().hazards, &second)?;
+            written = files();
+            second = self.report(&format!("{FIX} --journal third.json"))?;
+        }
         expect_clean(&self.world(), &second, false)?;
         if files() != written {
             return Err(format!(
-                "after {}, a second run adds {}",
+                "after {}, a later run adds {}",
                 first["fixes"], second["fixes"]
             ));
         }
