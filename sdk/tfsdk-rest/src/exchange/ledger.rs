@@ -80,6 +80,16 @@ pub(crate) struct MemberEntry {
     pub adaptations: Adaptations,
 }
 
+/// The update of someone else's element, which the plan has shown as an addition.
+#[derive(Clone, Debug)]
+pub(crate) struct Takeover {
+    pub list: &'static str,
+    /// The name and value of the element's key, as messages show them.
+    pub key: String,
+    /// The members that the update has set or removed.
+    pub sent: Vec<&'static str>,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
     entries: Vec<Entry>,
@@ -90,8 +100,7 @@ pub(crate) struct Ledger {
     secrets: RewrittenSecrets,
     /// The paths of the values of others that the writes have changed.
     side_effects: BTreeSet<String>,
-    /// The addresses of the values that the writes have set in the elements of others, and that no read shows.
-    unread_overwrites: BTreeSet<String>,
+    takeovers: Vec<Takeover>,
     /// The addresses of the planned values that a read after the write has lacked.
     lost: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
@@ -167,12 +176,12 @@ impl Ledger {
         std::mem::take(&mut self.side_effects)
     }
 
-    pub(crate) fn add_unread_overwrite(&mut self, address: String) {
-        self.unread_overwrites.insert(address);
+    pub(crate) fn add_takeover(&mut self, takeover: Takeover) {
+        self.takeovers.push(takeover);
     }
 
-    pub(crate) fn take_unread_overwrites(&mut self) -> BTreeSet<String> {
-        std::mem::take(&mut self.unread_overwrites)
+    pub(crate) fn take_takeovers(&mut self) -> Vec<Takeover> {
+        std::mem::take(&mut self.takeovers)
     }
 
     pub(crate) fn confirm_removal(&mut self) {

@@ -1,7 +1,7 @@
 //! The exact requests and messages for some draws.
 
 use super::draw::{Address, Draw, Feature, Intrusion, Limit, Trouble, Update};
-use super::run::{CLUSTER, OVERWRITTEN_PASSWORD, Run};
+use super::run::{CLUSTER, Run};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::{Failure, unknown};
 
@@ -259,8 +259,13 @@ async fn the_overwritten_values_of_a_shared_element_are_named() {
         with(pool("other2", 1), "zone", "east")
     ]));
     let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
-    let warnings = format!("{:?}", run.core.apply_plan(&plan, config).await.unwrap());
-    assert!(warnings.contains("`pools.size` has changed"), "{warnings}");
+    let warnings = run.core.apply_plan(&plan, config).await.unwrap();
+    let summary = "`pools` already had an element with the `name` \"other2\"";
+    let warning = warnings.iter().find(|one| one.summary == summary);
+    assert!(
+        warning.is_some_and(|one| one.detail.contains("`pools.size`")),
+        "{warnings:?}"
+    );
 }
 
 #[tokio::test]
@@ -277,6 +282,14 @@ async fn a_secret_that_is_set_in_an_existing_element_is_not_said_to_have_changed
     let plan = run.core.plan(CLUSTER, config.clone()).await.unwrap();
     let warnings = run.core.apply_plan(&plan, config).await.unwrap();
     let summaries = Vec::from_iter(warnings.iter().map(|warning| &warning.summary));
-    assert_eq!(summaries, [OVERWRITTEN_PASSWORD]);
+    assert_eq!(
+        summaries,
+        ["`pools` already had an element with the `name` \"a\""]
+    );
+    assert!(
+        warnings[0]
+            .detail
+            .contains("may have overwritten its values for `pools.password`.")
+    );
     assert!(!warnings[0].detail.contains("hunter-a"));
 }

@@ -11,8 +11,6 @@ use tfsdk_testing::value::to_json;
 use tfsdk_testing::{Action, Core, Failure, Plan};
 
 pub const CLUSTER: &str = "acme_cluster.c";
-pub const OVERWRITTEN_PASSWORD: &str =
-    "The apply may have overwritten `pools.password` in an existing element";
 
 pub struct Run {
     draw: Draw,
@@ -133,9 +131,8 @@ impl Run {
                 Ok(true)
             }
             Ok(mut warnings) => {
-                if self.sets_password_of_unlisted(step, &plan, &before) {
-                    warnings.retain(|warning| warning.summary != OVERWRITTEN_PASSWORD);
-                }
+                let expected = self.takeovers_of_passwords(step, &plan, &before);
+                warnings.retain(|warning| !expected.contains(&warning.summary));
                 require(warnings.is_empty(), Kind::UnexcusedWarning, || {
                     warnings[0].to_string()
                 })?;
@@ -154,18 +151,24 @@ impl Run {
         }
     }
 
-    /// Whether the plan adds a pool with a password, although the server has that pool. A shared list hides it, as after
-    /// an import.
-    fn sets_password_of_unlisted(&self, step: &Step, plan: &Plan, pools: &[Pool]) -> bool {
+    /// The warnings for each pool with a password that the plan adds, although the server has it. A shared list hides
+    /// such pools, as after an import.
+    fn takeovers_of_passwords(&self, step: &Step, plan: &Plan, pools: &[Pool]) -> Vec<String> {
         let prior: Json = serde_json::from_str(&to_json(&plan.prior)).unwrap();
         let listed = Vec::from_iter(prior["pools"].as_array().into_iter().flatten());
-        let mut wanted = step.pools.iter().flatten();
-        self.draw.has(Feature::Shared)
-            && wanted.any(|pool| {
-                pool["password"].is_string()
-                    && pools.iter().any(|stored| pool["name"] == stored.name())
-                    && listed.iter().all(|own| own["name"] != pool["name"])
-            })
+        let taken = step.pools.iter().flatten().filter(|pool| {
+            self.draw.has(Feature::Shared)
+                && pool["password"].is_string()
+                && pools.iter().any(|stored| pool["name"] == stored.name())
+                && listed.iter().all(|own| own["name"] != pool["name"])
+        });
+        let summary = |pool: &Json| {
+            format!(
+                "`pools` already had an element with the `name` {}",
+                pool["name"]
+            )
+        };
+        taken.map(summary).collect()
     }
 
     /// Whatever happens, a pool goes only if the plan has shown that, and keeps what Terraform does not manage.

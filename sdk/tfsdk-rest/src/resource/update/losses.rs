@@ -5,6 +5,7 @@ use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Attribute, Kind};
 use crate::exchange::Exchange;
+use crate::exchange::ledger::Takeover;
 use crate::resource::RestResource;
 use crate::resource::settle::{Written, plan_or_prior};
 use crate::value::{at, declared, elements, enum_members, is_zero, member, pointer, untyped};
@@ -47,7 +48,7 @@ impl RestResource {
                 diagnostics,
             );
         }
-        warn_of_unread_overwrites(exchange, diagnostics);
+        warn_of_takeovers(exchange, diagnostics);
     }
 
     fn unmanaged_losses(
@@ -146,15 +147,16 @@ impl RestResource {
     }
 }
 
-fn warn_of_unread_overwrites(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
-    let addresses = exchange.ledger().take_unread_overwrites();
-    for address in addresses {
+/// Says what was sent, and not what has changed: reads may hide a secret, or a part of an object.
+fn warn_of_takeovers(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
+    let takeovers = exchange.ledger().take_takeovers();
+    for Takeover { list, key, sent } in takeovers {
+        let sent = Vec::from_iter(sent.iter().map(|name| format!("`{list}.{name}`"))).join(", ");
         diagnostics.warning(
-            format!("The apply may have overwritten `{address}` in an existing element"),
+            format!("`{list}` already had an element with {key}"),
             format!(
-                "The plan showed a new element, but the API already had one with its key, so the provider has updated \
-                 that one. It now has the configured `{address}`. No response shows whether it had another value \
-                 before. If it had, give the new value to those who used the old one."
+                "The plan showed a new element, but the provider has updated the existing one. The request may have \
+                 overwritten its values for {sent}. Check whether anything else relies on the earlier values."
             ),
         );
     }

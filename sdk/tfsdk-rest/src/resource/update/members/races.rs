@@ -5,8 +5,10 @@ use super::slots::{Need, Slot};
 use super::snapshot::Snapshot;
 use crate::convergence::unplanned::has_another_id;
 use crate::declaration::Equality;
+use crate::exchange::ledger::Takeover;
 use crate::failure::Failure;
 use crate::value::changes::value_changed;
+use crate::value::member;
 
 impl Session<'_> {
     /// Marks the slots whose key belongs to an element that someone else has added since the plan of an update.
@@ -41,15 +43,14 @@ impl Session<'_> {
         if has_existed
             && is_foreign
             && let Some(trace) = self.traces.get(&slot)
+            && !trace.members.is_empty()
         {
-            let mut ledger = self.exchange.ledger();
-            for member in &trace.members {
-                let address = format!("{}.{}", list.attribute.name, member.name);
-                match trace.shows_change_of(member) {
-                    true => ledger.add_side_effects([address]),
-                    false => ledger.add_unread_overwrite(address),
-                }
-            }
+            let key = self.exchange.shown(member(element, list.key.name));
+            self.exchange.ledger().add_takeover(Takeover {
+                list: list.attribute.name,
+                key: format!("the `{}` {key}", list.key.name),
+                sent: Vec::from_iter(trace.members.iter().map(|one| one.name)),
+            });
         }
     }
 

@@ -103,11 +103,6 @@ impl Trace {
         }
     }
 
-    /// Whether reads can show that the update has changed `member`.
-    pub(super) fn shows_change_of(&self, member: &Attribute) -> bool {
-        self.visible.contains(&member.name)
-    }
-
     pub(super) fn is_addition(&self) -> bool {
         self.edit == ElementEdit::Add
     }
