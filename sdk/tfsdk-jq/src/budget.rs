@@ -103,9 +103,12 @@ pub(crate) fn isolated<T: Send + 'static>(
         // Nobody listens after the time limit.
         let _ = sender.send(outcome);
     });
-    started.map_err(|error| format!("its thread cannot be started: {error}"))?;
-    let outcome = receiver.recv_timeout(time);
-    let outcome = outcome.unwrap_or(Err(TOO_LONG));
+    let thread = started.map_err(|error| format!("its thread cannot be started: {error}"))?;
+    let Ok(outcome) = receiver.recv_timeout(time) else {
+        return Err(TOO_LONG.to_owned());
+    };
+    // Dropping the handle would detach the thread, and glibc may then read its stack after the thread has freed that.
+    let _ = thread.join();
     outcome.map_err(str::to_owned)
 }
 
@@ -268,6 +271,22 @@ impl<'a> HasLut<'a, Machine> for Metered<'a> {
 mod tests {
     use super::*;
     use crate::pattern::Pattern;
+    use std::sync::atomic::{AtomicBool, Ordering};
+
+    #[test]
+    fn the_thread_of_a_finished_run_is_joined() {
+        static HAS_ENDED: AtomicBool = AtomicBool::new(false);
+        struct SlowEnd;
+        impl Drop for SlowEnd {
+            fn drop(&mut self) {
+                std::thread::sleep(Duration::from_millis(50));
+                HAS_ENDED.store(true, Ordering::SeqCst);
+            }
+        }
+        thread_local!(static END: SlowEnd = const { SlowEnd });
+        assert_eq!(isolated(0, || END.with(|_| 7)), Ok(7));
+        assert!(HAS_ENDED.load(Ordering::SeqCst));
+    }
 
     #[test]
     fn a_search_ends_its_own_thread_after_the_deadline() {

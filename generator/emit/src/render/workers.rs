@@ -38,17 +38,24 @@ pub fn in_order<Job: Sync, T: Send>(
 ) -> Result<(), Problem> {
     let count = thread::available_parallelism().map_or(1, |count| count.get().min(MAX_THREADS));
     thread::scope(|scope| {
-        let (mut queues, work) = (Vec::new(), &work);
+        let (mut queues, mut workers, work) = (Vec::new(), Vec::new(), &work);
         for first in 0..count {
             let (sender, queue) = sync_channel(AHEAD);
             let mut own = jobs.iter().skip(first).step_by(count);
-            spawn(scope, move || own.all(|job| sender.send(work(job)).is_ok()))?;
+            let send_all = move || own.all(|job| sender.send(work(job)).is_ok());
+            workers.push(spawn(scope, send_all)?);
             queues.push(queue);
         }
-        // A queue ends early only if its thread panicked, which the scope reports.
+        // A queue ends early only if its thread panicked, which `join` reports.
         let turns = queues.iter().cycle().take(jobs.len());
-        turns
+        let received = turns
             .map_while(|queue| queue.recv().ok())
-            .try_for_each(&mut receive)
+            .try_for_each(&mut receive);
+        drop(queues);
+        // Dropping a handle would detach its thread, which can crash in glibc if the thread ends at that moment.
+        for worker in workers {
+            join(worker);
+        }
+        received
     })
 }
