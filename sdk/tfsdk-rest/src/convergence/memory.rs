@@ -173,6 +173,12 @@ impl Memory {
         self.0.remove(key);
     }
 
+    pub(super) fn rename_keys(&mut self, rename: impl Fn(&str) -> String) {
+        for (key, facts) in std::mem::take(&mut self.0) {
+            self.0.insert(rename(&key), facts);
+        }
+    }
+
     pub(super) fn unset(&mut self, key: &str, fact: Fact) {
         if let Some(Json::Object(facts)) = self.0.get_mut(key) {
             facts.retain(|name, _| name != fact.name());

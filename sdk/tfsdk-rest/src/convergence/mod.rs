@@ -17,6 +17,7 @@ mod import;
 pub(crate) mod losses;
 mod lowered;
 mod memory;
+mod moves;
 pub(crate) mod observations;
 pub(crate) mod order;
 pub(crate) mod plan;
@@ -26,15 +27,14 @@ mod secrets;
 pub(crate) mod substitutes;
 pub(crate) mod takeover;
 mod theirs;
-mod unchanged;
 pub(crate) mod unconfigured;
 pub(crate) mod unplanned;
 pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_first, compare_read, compare_write,
-    has_same_letters, is_proven_equal, is_respelled, settles_after_create,
+    Against, Carried, Compared, Leniency, compare, compare_first, compare_read, compare_refresh,
+    compare_write, has_same_letters, is_proven_equal, is_respelled, settles_after_create,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
@@ -50,4 +50,3 @@ pub(crate) use secrets::{
     renew_secrets, without_write_only,
 };
 pub(crate) use theirs::Theirs;
-pub(crate) use unchanged::keep_unchanged_lists;

@@ -2,7 +2,7 @@
 //! object may need *further reads* after the main one, for attributes that have an endpoint of their own.
 
 use super::RestResource;
-use crate::convergence::{compare_read, order, substitutes, without_write_only};
+use crate::convergence::{compare_read, compare_refresh, order, substitutes, without_write_only};
 use crate::declaration::Method;
 use crate::exchange::{Exchange, Reply, check_types, further_reads, warn_of_misfits};
 use crate::failure::Failure;
@@ -98,13 +98,14 @@ impl RestResource {
         let confirmed = self.confirmed_by(&decoded.value);
         let stored = self.managed_part(prior, decoded.value);
         let attributes = self.declaration.attributes;
-        let mut state = compare_read(attributes, &self.memory(), prior, &stored);
+        let (mut state, mut moves) = compare_refresh(attributes, &self.memory(), prior, &stored);
         let objects = [prior, &state, &stored];
         if self.finds_shuffled(&exchange, prior, objects).await {
-            state = compare_read(attributes, &self.memory(), prior, &stored);
+            (state, moves) = compare_refresh(attributes, &self.memory(), prior, &stored);
         }
         let is_first = loaded.is_being_imported() || self.has_predecessor && loaded.is_foreign();
-        if !is_first && self.is_same_state(&state, request.prior) {
+        let has_drifted = !self.is_same_state(&state, request.prior);
+        if !is_first && !has_drifted {
             self.private.get().revert_to(loaded);
         }
         (self.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
@@ -115,6 +116,9 @@ impl RestResource {
         }
         if let Some(memory) = without_write_only(attributes, &self.memory(), prior) {
             self.private.get().memory = memory.into();
+        }
+        if has_drifted {
+            moves.apply(Arc::make_mut(&mut self.private.get().memory));
         }
         response.state = Some(state);
         Ok(())

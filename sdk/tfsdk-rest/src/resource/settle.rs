@@ -7,8 +7,7 @@ use super::update::Round;
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{
     Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
-    keep_secrets, keep_unchanged_lists, observations, removal, replace_lowered, restore_filled,
-    substitutes,
+    keep_secrets, observations, removal, replace_lowered, restore_filled, substitutes,
 };
 use crate::declaration::{Attribute, When};
 use crate::exchange::Exchange;
@@ -79,10 +78,7 @@ impl RestResource {
     /// The state after a read.
     pub(super) fn refreshed(&self, prior: &Value, stored: Value) -> Value {
         let stored = self.managed_part(prior, stored);
-        let attributes = self.declaration.attributes;
-        let mut state = compare_read(attributes, &self.memory(), prior, &stored);
-        keep_unchanged_lists(attributes, [prior, &stored], &mut state);
-        state
+        compare_read(self.declaration.attributes, &self.memory(), prior, &stored)
     }
 
     /// `stored` with the secrets that were returned only once, and without the elements that are not Terraform's.

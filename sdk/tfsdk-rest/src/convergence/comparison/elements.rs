@@ -11,6 +11,7 @@ use crate::value::pairing::{Pairing, pair, resembles};
 use crate::value::{Resemblance, collection, elements};
 use std::collections::BTreeSet;
 use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
 
 /// The configured and the prior counterpart of each expected element, which locate its facts in the memory.
 struct Counterparts<'a> {
@@ -93,6 +94,7 @@ impl Comparison<'_> {
             if keeps_order {
                 compared.sort_by_key(|(at, _)| *at);
             }
+            self.record_moves(node, partners, &compared);
         } else if differs {
             added.extend(partners.iter().flatten());
             added.sort_unstable();
@@ -104,6 +106,32 @@ impl Comparison<'_> {
             node.kind,
             compared.into_iter().map(|(_, one)| one).collect(),
         )
+    }
+
+    /// Records where a read puts each element of the state. `compared` has the new elements in the order of the new
+    /// list, and both it and `partners` identify an element by its position on the server.
+    fn record_moves(
+        &mut self,
+        node: &Node<'_>,
+        partners: &[Option<usize>],
+        compared: &[(usize, Value)],
+    ) {
+        let (Some(keys), Against::State) = (&node.keys, self.against) else {
+            return;
+        };
+        let mut in_state = Vec::from_iter(compared);
+        if matches!(node.kind, Kind::Set(_)) {
+            // As in `Value::set`.
+            in_state.sort_by_key(|(_, element)| element);
+            in_state.dedup_by_key(|(_, element)| element);
+        }
+        let mut new_positions = vec![None; elements(node.stored).len()];
+        for (new, (on_server, _)) in in_state.into_iter().enumerate() {
+            new_positions[*on_server] = Some(new);
+        }
+        let kept = (partners.iter().enumerate())
+            .filter_map(|(old, on_server)| Some((old, new_positions[(*on_server)?]?)));
+        self.moves.record(&keys.old, kept.into_map());
     }
 
     /// Whether a different order counts as a difference. Learns from a write if the server does not keep the order.

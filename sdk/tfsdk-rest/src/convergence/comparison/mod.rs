@@ -29,6 +29,7 @@ pub(crate) use tolerance::{has_same_letters, is_proven_equal, is_respelled};
 
 use super::Memory;
 use super::findings::Difference;
+use super::moves::Moves;
 use crate::declaration::Attribute;
 use node::Node;
 use tfsdk::Value;
@@ -70,6 +71,7 @@ struct Comparison<'a> {
     leniency: Option<Leniency>,
     carried: &'a Carried,
     result: Compared,
+    moves: Moves,
 }
 
 /// Compares by the declaration alone, without a memory.
@@ -90,12 +92,22 @@ pub(crate) fn compare_read(
     state: &Value,
     stored: &Value,
 ) -> Value {
+    compare_refresh(attributes, memory, state, stored).0
+}
+
+/// Like [`compare_read`], for a state that is saved. Also returns the moves that make `memory` fit that state.
+pub(crate) fn compare_refresh(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    state: &Value,
+    stored: &Value,
+) -> (Value, Moves) {
     let mut root = Node::root(state, stored);
     if memory.has_values() {
         root = root.tracked();
     }
-    let comparison = Comparison::new(Against::State, memory, None);
-    comparison.run(attributes, &root).value
+    let mut comparison = Comparison::new(Against::State, memory, None);
+    (comparison.object(attributes, &root), comparison.moves)
 }
 
 /// Compares the object after a write, and learns how the server normalises it. `prior` is the state that `memory`
@@ -154,6 +166,7 @@ impl<'a> Comparison<'a> {
             leniency,
             carried: &Carried::Everything,
             result: Compared::default(),
+            moves: Moves::default(),
         }
     }
 

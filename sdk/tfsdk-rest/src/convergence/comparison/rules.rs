@@ -112,7 +112,11 @@ impl Comparison<'_> {
             return Some(Verdict::Rekeyed(stored));
         }
         if !self.is_learning() {
-            (!self.memory.has(&keys.old, Fact::Added)).then_some(())?;
+            // The state shows the stored value, so a recorded rewrite belongs to an element that is gone.
+            let is_other_element = node.within.list && node.expected == node.stored;
+            if is_other_element || self.memory.has(&keys.old, Fact::Added) {
+                return None;
+            }
             let state = Some(node.expected).filter(|state| !state.is_unknown());
             let values = [state.unwrap_or(&Value::Null), node.stored];
             return self
