@@ -35,6 +35,7 @@ mod refreshing;
 mod refusals;
 mod repairs;
 mod replacing;
+mod resent;
 mod resets;
 mod respellings;
 mod responses;

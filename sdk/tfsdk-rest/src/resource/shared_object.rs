@@ -116,7 +116,7 @@ impl RestResource {
         let Some(object) = self.shared_object(exchange, write.arguments) else {
             return;
         };
-        let unchanged = self.decision(Content::unchanged(decision.content().prior));
+        let unchanged = self.decision(Content::unchanged(&decision.object_before()));
         let sides = [&unchanged, decision];
         let plain = sides.map(|side| element_body(side, None).unwrap_or_default());
         let converted = LazyCell::new(|| sides.map(|side| exchange.element_body(side).ok()));

@@ -140,7 +140,7 @@ impl RestResource {
             .any(|one| std::ptr::eq(one, follow_up.operation));
         let others = self.in_body(follow_up.operation).filter(|_| is_then);
         for name in others.map(|one| &one.name).chain(&follow_up.names) {
-            decision.resend(name);
+            decision.resend_over(name, Value::Null);
         }
         decision
     }

@@ -84,7 +84,7 @@ impl RestResource {
             return None;
         }
         self.keep_servers_values(written, observed, &goal, &mut repair);
-        self.repeat_unchanged(written, &causes, &mut repair);
+        self.repeat_unchanged(written, &goal, &causes, &mut repair);
         self.repeat_changed(written, &mut repair);
         if repair.proves_resets() {
             self.repeat_theirs(written.exchange, written.content, &mut repair.decision);
@@ -285,7 +285,13 @@ impl RestResource {
     }
 
     /// Sends the lost values with all other arguments, since the server may need them or reset them again.
-    fn repeat_unchanged(&self, written: Written<'_>, causes: &Causes, repair: &mut Repair) {
+    fn repeat_unchanged(
+        &self,
+        written: Written<'_>,
+        goal: &Goal,
+        causes: &Causes,
+        repair: &mut Repair,
+    ) {
         let expects_resets = repair.expects_resets() || self.memory().blanks_omitted();
         if repair.lost.is_empty() && !expects_resets {
             return;
@@ -298,7 +304,8 @@ impl RestResource {
         }
         for name in names.iter().chain(&repair.lost) {
             if !repair.kept.contains(name) && causes.get(name) != Some(&Cause::Others) {
-                repair.decision.resend(name);
+                let stored = member(&goal.refreshed, name);
+                repair.decision.resend_over(name, stored.clone());
             }
         }
     }

@@ -41,7 +41,25 @@ impl Decision {
 
     /// Sends the top-level attribute although it is unchanged.
     pub(crate) fn resend(&mut self, name: &str) {
+        let stored = self.resent.get(name).unwrap_or(member(&self.prior, name));
+        self.resend_over(name, stored.clone());
+    }
+
+    /// Sends the whole top-level attribute to an object that has `stored` for it.
+    pub(crate) fn resend_over(&mut self, name: &str, stored: Value) {
+        Arc::make_mut(&mut self.resent).insert(name.to_owned(), stored);
         put(self.prior_mut(), name, Value::Null);
+    }
+
+    /// What the object has before the request, also for the attributes that are sent again.
+    pub(crate) fn object_before(&self) -> Value {
+        let mut object = Value::clone(&self.prior);
+        for (name, stored) in self.resent.iter() {
+            if member(&object, name).is_null() {
+                put(&mut object, name, stored.clone());
+            }
+        }
+        object
     }
 
     /// Takes the object to have `value` at `address`, whatever the state says.
@@ -143,6 +161,7 @@ impl Decision {
         Self {
             phase: Phase::Update,
             prior: Arc::new(object),
+            resent: Arc::default(),
             sides: Arc::default(),
             ..self.clone()
         }

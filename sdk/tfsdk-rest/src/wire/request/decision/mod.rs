@@ -11,7 +11,7 @@ use super::{Element, RewrittenSecrets};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
 use crate::value::changes::value_changed;
 use crate::value::{at, changed, configured, elements, member, pair, put};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
 
@@ -38,6 +38,8 @@ pub(crate) struct Decision {
     aligned: Option<Arc<Value>>,
     plan: Arc<Value>,
     prior: Arc<Value>,
+    /// The object's values of the top-level attributes that are null in `prior` only so that they are sent again.
+    resent: Arc<BTreeMap<String, Value>>,
     /// The top-level attributes in which an unknown planned value stands for a removal, each with null in its place.
     removals: Arc<Vec<(&'static str, Value)>>,
     unchanged: Vec<(&'static str, &'static str)>,
@@ -73,6 +75,7 @@ impl Decision {
             aligned: None,
             prior: shared(content.prior),
             plan,
+            resent: Arc::default(),
             removals: Arc::default(),
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
@@ -99,6 +102,7 @@ impl Decision {
             plan: Arc::new(plan),
             prior: Arc::new(prior),
             ignored: Arc::new(ignored),
+            resent: Arc::default(),
             removals: Arc::default(),
             unchanged: content.unchanged.to_vec(),
             missing_parents: BTreeSet::new(),
