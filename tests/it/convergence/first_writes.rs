@@ -124,3 +124,38 @@ async fn the_first_write_of_a_singleton_names_the_unread_secret_of_an_object_tha
         );
     }
 }
+
+/// Both stored durations read as 16 units, and only `ttl` is configured.
+#[tokio::test]
+async fn a_singletons_configured_value_is_exact_if_its_to_needs_a_value_of_the_server() {
+    let integer = json!({"type": "integer"});
+    let properties = json!({"ttl": integer, "grace": integer, "unit": integer});
+    let body = content(&json!({"type": "object", "properties": properties}));
+    let mut document = singleton("put");
+    document["paths"]["/widget"] = json!({
+        "get": {"responses": {"200": body}},
+        "put": {"requestBody": body, "responses": {"200": body}},
+    });
+    let from = json!({"jq": ".unit as $unit | (.ttl, .grace) |= (. / $unit | floor)"});
+    for unit in ["$current.unit", "($current.unit // 1)"] {
+        let to = format!("$current + . | (.ttl, .grace | numbers) *= {unit}");
+        let write = json!({"to": {"jq": to}, "from": from});
+        let mapping = json!({"resources": {"widget": {
+            "at": "/widget",
+            "read": {"from": from},
+            "create": write,
+            "update": write,
+        }}});
+        let mut api = api(&document, &mapping.to_string(), |store, _, body| {
+            if !body.is_null() {
+                store.widgets.insert("w1".to_owned(), body.clone());
+            }
+            (200, store.widgets["w1"].clone())
+        })
+        .await;
+        let stored = json!({"ttl": 1005, "grace": 1005, "unit": 60});
+        api.store().widgets.insert("w1".to_owned(), stored);
+        api.converges(&json!({"ttl": 16})).await;
+        assert_eq!(api.first(), json!({"ttl": 960, "grace": 1005, "unit": 60}));
+    }
+}

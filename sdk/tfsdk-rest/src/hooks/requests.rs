@@ -2,7 +2,7 @@
 
 use super::apply::run;
 use super::expression::{CURRENT, Expression, PLAN, PRIOR, Variables};
-use super::restore::{BodyConversion, configured_by_create};
+use super::restore::{BodyConversion, Configured, configured_by_create};
 use super::transforms::{Direction, Role, Transforms};
 use super::{Evidence, Json, Outgoing};
 use crate::declaration::{Attribute, Body, Kind, Operation};
@@ -216,17 +216,18 @@ impl Rewriter<'_> {
         apply(envelope.and(self.of_body()), wrapped)
     }
 
-    /// The body that the configuration of a create gives by itself.
-    fn configured_body(&self, envelope: Option<&str>) -> Option<Json> {
+    /// What the configuration sets, if the request is a create.
+    fn configured(&self, envelope: Option<&str>) -> Option<Configured> {
         let decision = self.decision?;
         let kind = Kind::Object(decision.attributes);
-        let configured = configured_by_create(decision.phase, &kind, decision.content().config)?;
+        let object = configured_by_create(decision.phase, &kind, decision.content().config)?;
         // With the real `$current`, `$current + .` would make the server's own values look configured.
         let variables = Variables {
-            current: Some(&configured),
+            current: Some(&object),
             ..self.variables
         };
-        self.converted(&configured, envelope, variables)
+        let body = self.converted(&object, envelope, variables);
+        Some(Configured { object, body })
     }
 
     fn of_body(&self) -> Option<Expression> {
@@ -306,7 +307,7 @@ impl Rewrite for Rewriter<'_> {
             .iter()
             .any(|to| to.names(PLAN) || to.names(PRIOR));
         let to = BodyConversion {
-            configured: self.configured_body(envelope),
+            configured: self.configured(envelope),
             expressions,
             convert: &convert,
             replaces: matches!(self.role, Role::Create | Role::Update) && !may_send_difference,

@@ -93,8 +93,24 @@ pub(super) struct BodyConversion<'a> {
     pub convert: &'a dyn Fn(&Json) -> Option<Json>,
     /// Whether the collections and objects in the body replace the stored ones.
     pub replaces: bool,
-    /// The body that the configuration alone gives, if the request is a create.
-    pub configured: Option<Json>,
+    /// `None` unless the request is a create.
+    pub configured: Option<Configured>,
+}
+
+/// The configuration of a create.
+pub(super) struct Configured {
+    pub object: Json,
+    /// The body that `object` gives by itself. `None` if a `to` needs more, as `.ttl * $current.unit` does.
+    pub body: Option<Json>,
+}
+
+impl Configured {
+    /// The values that the `sent` object has from the configuration: those of `body`, and those at a configured path.
+    fn values(self, sent: &Json) -> NamedValues {
+        let mut values = values_in(self.body);
+        values.extend(values_at_paths_of(&self.object, "", sent));
+        values
+    }
 }
 
 impl Transforms<'_> {
@@ -163,7 +179,8 @@ impl Transforms<'_> {
             evidence,
             expressions: &expressions,
             reconverted,
-            configured: values_in(to.configured),
+            configured: (to.configured)
+                .map_or_else(NamedValues::new, |configured| configured.values(new)),
             adds_from_depth: to.replaces.then_some(2),
         };
         let merged = hidden::merge([stored, new], &decode, &mut |found| policy.undoes(found));
@@ -225,6 +242,30 @@ fn named_values(name: &str, json: &Json) -> NamedValues {
             values.extend(named_values(name, &items));
         }
     });
+    values
+}
+
+/// The values of the property `name`, which is `sent`, at the paths where `configured` has a value.
+fn values_at_paths_of(configured: &Json, name: &str, sent: &Json) -> NamedValues {
+    let mut values = NamedValues::new();
+    match (configured, sent) {
+        (Json::Object(members), _) => {
+            for (name, member) in members.iter() {
+                if let Some(sent) = sent.get(name) {
+                    values.extend(values_at_paths_of(member, name, sent));
+                }
+            }
+        }
+        (Json::Array(elements), Json::Array(sent)) => {
+            for (element, sent) in elements.iter().zip(sent) {
+                values.extend(values_at_paths_of(element, name, sent));
+            }
+        }
+        (Json::Null | Json::Array(_), _) | (_, Json::Object(_) | Json::Array(_)) => {}
+        _ => {
+            values.insert((name.to_owned(), sent.to_string()));
+        }
+    }
     values
 }
 
