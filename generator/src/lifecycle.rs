@@ -183,18 +183,26 @@ fn in_parallel(
     let threads = 2 * std::thread::available_parallelism().map_or(1, usize::from);
     let (sender, outcomes) = mpsc::channel();
     std::thread::scope(|scope| {
+        let mut workers = Vec::new();
         for sender in std::iter::repeat_n(sender, threads) {
-            scope.spawn(move || {
+            workers.push(scope.spawn(move || {
                 while let Some(name) = next() {
                     let _ = sender.send((name, test(name)));
                 }
-            });
+            }));
         }
-        outcomes
+        let reports = outcomes
             .iter()
             .inspect(|(name, _)| finished(name))
             .flat_map(|(_, outcomes)| outcomes)
-            .collect()
+            .collect();
+        // Dropping a handle would detach its thread, which can crash in glibc if the thread ends at that moment.
+        for worker in workers {
+            if let Err(panic) = worker.join() {
+                std::panic::resume_unwind(panic);
+            }
+        }
+        reports
     })
 }
 

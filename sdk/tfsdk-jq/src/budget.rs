@@ -87,7 +87,8 @@ pub(crate) fn isolated<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, String> {
     let time = Duration::from_micros(MICROSECONDS.for_input(input_bytes) as u64);
-    let (sender, receiver) = mpsc::channel();
+    // Without a buffer, the thread cannot end while `receiver` exists and has not taken the outcome.
+    let (sender, receiver) = mpsc::sync_channel(0);
     let thread = std::thread::Builder::new().stack_size(STACK);
     let started = thread.spawn(move || {
         STEPS_LEFT.set(STEPS.for_input(input_bytes));
@@ -105,6 +106,8 @@ pub(crate) fn isolated<T: Send + 'static>(
     });
     let thread = started.map_err(|error| format!("its thread cannot be started: {error}"))?;
     let Ok(outcome) = receiver.recv_timeout(time) else {
+        // Detaches the thread before it can end.
+        drop(thread);
         return Err(TOO_LONG.to_owned());
     };
     // Dropping the handle would detach the thread, and glibc may then read its stack after the thread has freed that.

@@ -40,7 +40,21 @@ pub struct Lock {
 #[derive(Debug)]
 struct ReadAhead {
     path: PathBuf,
-    model: JoinHandle<Option<Provider>>,
+    /// `None` once it is joined.
+    thread: Option<JoinHandle<Option<Provider>>>,
+}
+
+impl ReadAhead {
+    fn join(&mut self) -> Option<Provider> {
+        self.thread.take()?.join().ok()?
+    }
+}
+
+impl Drop for ReadAhead {
+    /// Detaching the thread as it ends can crash in glibc.
+    fn drop(&mut self) {
+        self.join();
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -164,17 +178,18 @@ impl Lock {
         };
         let file = path.clone();
         let thread = std::thread::Builder::new().stack_size(STACK);
-        if let (Ok(model), Ok(mut ahead)) = (
+        if let (Ok(thread), Ok(mut ahead)) = (
             thread.spawn(move || replay::baseline(&file)),
             self.ahead.lock(),
         ) {
-            *ahead = Some(ReadAhead { path, model });
+            let thread = Some(thread);
+            *ahead = Some(ReadAhead { path, thread });
         }
     }
 
     fn read_earlier(&self, path: &Path) -> Option<Provider> {
-        let ahead = self.ahead.lock().ok()?.take()?;
-        (ahead.path == path).then(|| ahead.model.join().ok()?)?
+        let mut ahead = self.ahead.lock().ok()?.take()?;
+        (ahead.path == path).then(|| ahead.join())?
     }
 
     /// Ignores the previous model, as `--no-lock` does, but keeps its mapping version.

@@ -148,9 +148,9 @@ fn in_parallel(builder: &Builder<'_>, texts: &[&str]) -> Option<Vec<Member>> {
         };
         let threads = Vec::from_iter(groups.map(start));
         let others = threads.into_iter().map(|one| one.ok()?.join().ok()?);
-        std::iter::once(job(first)())
-            .chain(others)
-            .collect::<Option<Vec<_>>>()
+        // Joins every thread also after a failure: detaching one as it ends can crash in glibc.
+        let results = Vec::from_iter(std::iter::once(job(first)()).chain(others));
+        results.into_iter().collect::<Option<Vec<_>>>()
     });
     let (members, shares): (Vec<_>, Vec<_>) = built?.into_iter().unzip();
     builder.reunite(shares);

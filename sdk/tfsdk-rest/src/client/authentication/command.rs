@@ -84,13 +84,17 @@ pub(super) async fn run(
 /// Reads in its own thread: a process that the program leaves running may hold the pipe open.
 fn read(mut pipe: impl Read + Send + 'static) -> oneshot::Receiver<Vec<u8>> {
     let (sender, receiver) = oneshot::channel();
+    let (is_attached, until_detached) = std::sync::mpsc::channel::<()>();
     std::thread::spawn(move || {
+        // Detaching a thread as it ends can crash in glibc.
+        let _ = until_detached.recv();
         let mut bytes = Vec::new();
         // A broken pipe ends the output.
         let _ = pipe.by_ref().take(LIMIT + 1).read_to_end(&mut bytes);
         let _ = sender.send(bytes);
         let _ = std::io::copy(&mut pipe, &mut std::io::sink());
     });
+    drop(is_attached);
     receiver
 }
 
