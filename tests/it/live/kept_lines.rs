@@ -209,6 +209,21 @@ fn the_update_that_completes_a_create_is_stated() {
 }
 
 #[test]
+fn an_adaptation_gets_its_line_also_when_the_budget_is_spent() {
+    let shop = vans("", &[], |call| {
+        if call.method == "POST" {
+            call.body["description"] = "".into();
+        }
+        call.usual()
+    });
+    shop.project.json("van --fix --budget 0", 0);
+    assert_eq!(
+        entry(&shop, "van")["then"],
+        json!([{"when": "create", "call": "PATCH /vans/{id}"}])
+    );
+}
+
+#[test]
 fn a_full_body_is_stated_if_every_update_needs_it() {
     let shop = vans("", &[], |call| match call.method {
         "PATCH" if call.body["name"].is_null() => refusal("name", "This field is required."),

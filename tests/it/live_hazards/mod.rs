@@ -1,7 +1,6 @@
 //! `--fix` against random servers on which other people have objects too.
 //!
-//! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up. A repeat must add
-//! nothing to the mapping, unless the first report says that its budget left those lines untried.
+//! The run of every third seed goes to its end and is repeated; the others are killed and cleaned up.
 //! `HAZARDS` sets the number of servers, and `SEED` the first seed.
 
 mod document;
@@ -21,7 +20,7 @@ use serde_json::{Value as Json, json};
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, mpsc};
 use std::time::Duration;
-use verdicts::{Verdict, adds_only_untried, expect_clean, expect_passes};
+use verdicts::{Verdict, expect_clean, expect_passes};
 use world::{Collision, Hazards, Ids, Key, World};
 
 /// The timeout outlasts the wait for a deleted object whose id a look-alike has taken.
@@ -120,18 +119,12 @@ impl Trial {
         let first = self.report(FIX)?;
         expect_clean(&self.world(), &first, false)?;
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
-        let mut written = files();
-        let mut second = self.report(&format!("{FIX} --journal second.json"))?;
-        if adds_only_untried(&first, &second) {
-            expect_clean(&self.world(), &second, false)?;
-            expect_passes(self.world().hazards, &second)?;
-            written = files();
-            second = self.report(&format!("{FIX} --journal third.json"))?;
-        }
+        let written = files();
+        let second = self.report(&format!("{FIX} --journal second.json"))?;
         expect_clean(&self.world(), &second, false)?;
         if files() != written {
             return Err(format!(
-                "after {}, a later run adds {}",
+                "after {}, a second run adds {}",
                 first["fixes"], second["fixes"]
             ));
         }

@@ -61,21 +61,3 @@ pub fn expect_clean(world: &World, report: &Json, was_killed: bool) -> Verdict {
         false => Err(format!("a reported object does not exist: {leftovers}")),
     }
 }
-
-/// Whether the `second` run adds lines, all for what the `first` has named when its budget ran out.
-pub fn adds_only_untried(first: &Json, second: &Json) -> bool {
-    let is_named = |fix: &Json| {
-        let line = fix["line"].as_str().unwrap_or_default();
-        let name_after = |start: &str| line.split_once(start)?.1.split([':', '.']).next();
-        let type_name = format!("acme_{}", name_after("resources: {").unwrap_or_default());
-        let subject = match name_after("attributes: {") {
-            Some(argument) => format!("`{argument}`"),
-            None => "the whole object".to_owned(),
-        };
-        let notes = first["resources"][type_name]["notes"].as_array();
-        let mut notes = notes.into_iter().flatten().filter_map(Json::as_str);
-        notes.any(|note| note.contains("higher `--budget`") && note.contains(&subject))
-    };
-    let fixes = second["fixes"].as_array();
-    fixes.is_some_and(|fixes| !fixes.is_empty() && fixes.iter().all(is_named))
-}

@@ -59,9 +59,11 @@ impl Repair<'_, '_> {
     }
 
     /// Tries the lines for the remaining adaptations together. If only some end theirs, it tries those again.
+    ///
+    /// The budget does not apply: the next run would find these lines, and change a mapping that has already passed.
     pub(super) async fn try_ending_adaptations(&mut self) {
         let mut fixes = self.lines_for_adaptations();
-        while !fixes.is_empty() && self.grant_lifecycle(&fixes) {
+        while !fixes.is_empty() {
             let new = Vec::from_iter(fixes.iter().map(|fix| Line::new(fix.clone(), Kind::Remedy)));
             let lines = [self.best.lines.clone(), new.clone()].concat();
             let Some(attempt) = self

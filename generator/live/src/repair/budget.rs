@@ -4,7 +4,6 @@
 
 use super::Repair;
 use crate::body;
-use crate::derive::Fix;
 use crate::outcome::{Cell, Key, attribute_of};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,19 +39,6 @@ impl Repair<'_, '_> {
 
     pub(super) fn can_afford_lifecycle(&self) -> bool {
         self.spent() + self.budget.lifecycle.get() <= self.limit()
-    }
-
-    /// Whether the budget has room for a whole lifecycle that tries `fixes`. If not, the report names their arguments.
-    pub(super) fn grant_lifecycle(&mut self, fixes: &[Fix]) -> bool {
-        let is_granted = self.can_afford_lifecycle();
-        if !is_granted {
-            let paths = fixes
-                .iter()
-                .map(|fix| fix.attribute_path().unwrap_or_default());
-            let arguments = paths.map(|path| body::root(path).to_owned());
-            self.budget.denied.extend(arguments);
-        }
-        is_granted
     }
 
     fn limit(&self) -> u32 {
