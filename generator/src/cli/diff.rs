@@ -49,22 +49,27 @@ pub struct DiffArguments {
     proofs: ProofArguments,
 }
 
-/// Without NEW, the project gives the new side, and without OLD or an old provider also the old one.
+/// Without NEW, the project gives the new side, and without OLD or an old provider the lock is the old one.
 pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
     if arguments.new.is_some() {
         return Ok(());
     }
     project::complete(&mut arguments.input)?;
     let input = &arguments.input;
-    if arguments.old.is_some() || input.beside.is_some() || input.lock.is_some() {
+    if arguments.old.is_some() || input.beside.is_some() {
         return Ok(());
     }
     let mapping = project::mapping(input).map(|path| project::Outline::of(&path));
-    if mapping
+    if !mapping
         .as_ref()
         .is_none_or(project::Outline::lacks_old_provider)
-        && let Some(lock) =
-            project::Locks::of(input).before_run(input, &mapping.unwrap_or_default())
+    {
+        return Ok(());
+    }
+    if input.lock.is_some() {
+        arguments.old = arguments.input.lock.take();
+    } else if let Some(lock) =
+        project::Locks::of(input).before_run(input, &mapping.unwrap_or_default())
     {
         project::announce_file("lock", &lock, input);
         arguments.old = Some(lock);

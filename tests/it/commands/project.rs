@@ -308,6 +308,19 @@ fn a_wrong_crate_does_not_bypass_the_generated_one() {
 }
 
 #[test]
+fn a_diff_compares_with_the_lock_that_is_passed() {
+    for (command, lock) in [
+        ("provider --sdk 1 --out first", "first"),
+        ("install --mirror plugins", "acme_acme.lock.yaml"),
+    ] {
+        let project = locked_without_delete(command);
+        let expected = project.text(&format!("diff {lock}"));
+        assert_has(&expected, &["0 breaking"]);
+        assert_eq!(project.text(&format!("diff --lock {lock}")), expected);
+    }
+}
+
+#[test]
 fn a_command_says_why_it_uses_no_lock() {
     let with_two = locked_without_delete("provider --sdk 1 --out first");
     run(&with_two, "", "provider --sdk 1 --out second", 0);
