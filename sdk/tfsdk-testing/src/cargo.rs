@@ -57,5 +57,7 @@ fn build_once(targets: &[&str], file: &str) -> PathBuf {
     }
     let test = std::env::current_exe().expect("this program has a path");
     let profile = test.ancestors().nth(2).expect("a target folder");
-    profile.join(format!("{file}{}", std::env::consts::EXE_SUFFIX))
+    // The test itself may have another profile than `dev`.
+    let built = profile.with_file_name("debug");
+    built.join(format!("{file}{}", std::env::consts::EXE_SUFFIX))
 }

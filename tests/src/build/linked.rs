@@ -39,7 +39,7 @@ pub fn linked_tests(folder: &Path, file: &str) -> PathBuf {
 
 fn rustc(folder: &Path, package: &Json, file: &str, output: &Path) -> Command {
     let field = |key: &str| package[key].as_str().expect(key);
-    let libraries = super::target().join("deps");
+    let libraries = super::target().with_file_name("debug").join("deps");
     let mut rustc = Command::new("rustc");
     // In the checkout, where rust-toolchain.toml applies.
     rustc
