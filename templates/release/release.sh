@@ -338,6 +338,8 @@ try_locally() {
   # `cargo test` builds without this variable, and Cargo compiles the crate again whenever it changes.
   unset PROVIDER_VERSION
   if [[ -n $stated_version ]]; then export PROVIDER_VERSION=$version; fi
+  # Huge pages for rustc's allocator save processor time.
+  if [[ $(uname -s) == Linux ]]; then export MALLOC_CONF=${MALLOC_CONF-thp:always,metadata_thp:always}; fi
   install_locally dev
   printf 'This build is not optimised. For daily use, run this script with install instead of try.\n'
 }
