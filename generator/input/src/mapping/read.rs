@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
 /// The advice for an empty mapping.
-pub const NOTHING: &str = "begin with `version: 5`, or remove the file: a mapping is optional";
+pub const NOTHING: &str = "begin with `version: 6`, or remove the file: a mapping is optional";
 
 const PARAMETER: &str = "the name of a parameter in a query, header or cookie";
 
@@ -46,10 +46,10 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-                    Tree::Number(digits) if let Ok(number @ 1..=5) = digits.parse() => {
+                    Tree::Number(digits) if let Ok(number @ 1..=6) = digits.parse() => {
                         mapping.version = Some(Version::of_recorded(Some(number)))
                     }
-                    _ => self.reject(&place, value, "`1`, `2`, `3`, `4` or `5`"),
+                    _ => self.reject(&place, value, "`1`, `2`, `3`, `4`, `5` or `6`"),
                 },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}

@@ -11,9 +11,10 @@ pub enum Version {
     Two = 2,
     Three = 3,
     Four = 4,
+    Five = 5,
     /// The default for a new provider.
     #[default]
-    Five = 5,
+    Six = 6,
 }
 
 /// A change of behaviour that applies from some version on.
@@ -141,6 +142,30 @@ pub enum Rule {
     AlignedVariants,
     /// `replace: false` does not add an option of the create to the body of the update.
     CreateOptions,
+    /// An API's tasks, and activities that no word list knows, are awaited.
+    Tasks,
+    /// The questions that came after version 5 fail `--strict`.
+    WiderQuestions,
+    /// The runtime's later checks of a write apply, on whose absence an older mapping may rely.
+    ConfirmedWrites,
+    /// The provider is named after its product, and not after a mock's host or a framework.
+    ProductNames,
+    /// The default endpoint is a production server, and a local host without a scheme has `http`.
+    ProductionEndpoints,
+    /// A type is named by a noun of the API, and not by a search, a verb or a framework's word.
+    NounNames,
+    /// An update or a delete at another path is found, and a complete update wins over a partial one.
+    DistantOperations,
+    /// A value that the server returns can be read, also beside an id that requests take or in a shared schema.
+    ReadableValues,
+    /// Objects that no resource creates have data sources, if a resource needs their id or they are a collection.
+    LookupSources,
+    /// A keyword for another type is ignored, and a boolean that may be spelled as a string is a boolean.
+    LenientTypes,
+    /// Variants of one shape are paired by their names, and a follow-up request also updates a list's elements.
+    NestedUpdates,
+    /// A child takes no attributes from a response that is its parent.
+    OwnResponses,
 }
 
 impl Rule {
@@ -206,6 +231,18 @@ impl Rule {
             | Self::LabelledEnumsReset
             | Self::ImportedSettings
             | Self::StandaloneNames => Version::Five,
+            Self::Tasks
+            | Self::WiderQuestions
+            | Self::ConfirmedWrites
+            | Self::ProductNames
+            | Self::ProductionEndpoints
+            | Self::NounNames
+            | Self::DistantOperations
+            | Self::ReadableValues
+            | Self::LookupSources
+            | Self::LenientTypes
+            | Self::NestedUpdates
+            | Self::OwnResponses => Version::Six,
         }
     }
 }
@@ -226,7 +263,8 @@ impl Version {
             Some(2) => Self::Two,
             Some(3) => Self::Three,
             Some(4) => Self::Four,
-            Some(_) => Self::Five,
+            Some(5) => Self::Five,
+            Some(_) => Self::Six,
         }
     }
 }

@@ -3,7 +3,8 @@
 use super::Version;
 
 /// Newest first.
-pub const VERSIONS: [Version; 5] = [
+pub const VERSIONS: [Version; 6] = [
+    Version::Six,
     Version::Five,
     Version::Four,
     Version::Three,

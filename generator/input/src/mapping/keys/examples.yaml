@@ -391,7 +391,7 @@ ephemeral:
 ---
 # The start of a mapping that has more files.
 $schema: mapping.schema.json
-version: 5
+version: 6
 include: [mapping/*.yaml]
 overlays: [overlay.yaml]
 extensions: [x-ms]
