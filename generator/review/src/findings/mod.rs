@@ -11,6 +11,7 @@ mod doubts;
 mod entry;
 mod key_material;
 mod lines;
+mod open;
 mod prefix;
 mod provider;
 mod question;
@@ -18,6 +19,7 @@ mod repairs;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
+pub use open::open;
 #[doc(hidden)]
 pub use provider::entries as of_provider;
 

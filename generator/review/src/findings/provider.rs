@@ -4,7 +4,8 @@ use super::question::{Question, Topic};
 use super::{Entry, prefix};
 use crate::audit::Kind;
 use crate::decisions::Managed;
-use crate::model::{Authentication, KeyLocation};
+use crate::mapping::Mapping;
+use crate::model::{Authentication, KeyLocation, Provider};
 use crate::openapi::{Api, SecurityScheme};
 use crate::report::Analysis;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -14,13 +15,17 @@ use tfsdk_conventions::{fold, secret};
 pub const NAME: &str = "provider";
 
 pub fn questions(analysis: &Analysis) -> Vec<Question> {
+    of_model(&analysis.api, &analysis.mapping, &analysis.model)
+}
+
+fn of_model(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Question> {
     // The hook may add or change any credential.
-    if analysis.model.extensions.before_request {
+    if model.extensions.before_request {
         return Vec::new();
     }
-    let methods = analysis.model.authentication.iter();
-    let prefixes = methods.filter_map(|method| missing_prefix(analysis, method));
-    no_credential(analysis)
+    let methods = model.authentication.iter();
+    let prefixes = methods.filter_map(|method| missing_prefix(api, mapping, model, method));
+    no_credential(api, model)
         .into_iter()
         .chain(prefixes)
         .collect()
@@ -31,18 +36,28 @@ pub fn entries(analysis: &Analysis) -> Vec<Entry> {
     let mut open = questions(analysis);
     open.retain(|question| !question.is_answered(&analysis.mapping));
     super::locate(analysis, &mut open);
-    let entries = open.iter().map(|question| Entry {
+    open.iter().map(entry).collect()
+}
+
+/// The same without their places in the document.
+pub fn unlocated_entries(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Entry> {
+    let mut open = of_model(api, mapping, model);
+    open.retain(|question| !question.is_answered(mapping));
+    open.iter().map(entry).collect()
+}
+
+fn entry(question: &Question) -> Entry {
+    Entry {
         resources: Vec::new(),
         unrepaired: Vec::new(),
         repair: Vec::from_iter(question.provider_line.clone()),
         ..Entry::of(&[question])
-    });
-    entries.collect()
+    }
 }
 
-fn question(analysis: &Analysis, id: String, message: String) -> Question {
+fn question(model: &Provider, id: String, message: String) -> Question {
     Question::new(
-        &analysis.model,
+        model,
         NAME,
         id,
         Topic::Fault(Kind::CredentialUnset),
@@ -50,8 +65,7 @@ fn question(analysis: &Analysis, id: String, message: String) -> Question {
     )
 }
 
-fn no_credential(analysis: &Analysis) -> Option<Question> {
-    let (api, model) = (&analysis.api, &analysis.model);
+fn no_credential(api: &Api, model: &Provider) -> Option<Question> {
     let mut requests = Vec::from_iter(Managed::all(model).flat_map(Managed::requests));
     requests.extend(model.data_sources.values().map(|source| &source.read));
     requests.extend(model.actions.values().map(|action| &action.call));
@@ -80,11 +94,16 @@ fn no_credential(analysis: &Analysis) -> Option<Question> {
     let message = format!(
         "the provider sends no credential, because {cause}; if the API needs one, state it, as in {example}"
     );
-    Some(question(analysis, "credential.none".to_owned(), message))
+    Some(question(model, "credential.none".to_owned(), message))
 }
 
-fn missing_prefix(analysis: &Analysis, method: &Authentication) -> Option<Question> {
-    let (api, attribute) = (&analysis.api, method.name());
+fn missing_prefix(
+    api: &Api,
+    mapping: &Mapping,
+    model: &Provider,
+    method: &Authentication,
+) -> Option<Question> {
+    let attribute = method.name();
     let (header, sent) = match method {
         Authentication::ApiKey {
             location: KeyLocation::Header,
@@ -95,7 +114,7 @@ fn missing_prefix(analysis: &Analysis, method: &Authentication) -> Option<Questi
         Authentication::Bearer { .. } => ("Authorization", "Bearer "),
         _ => return None,
     };
-    let stated = analysis.mapping.provider.auth.get(attribute);
+    let stated = mapping.provider.auth.get(attribute);
     if stated.is_some_and(|stated| stated.prefix.is_some()) {
         return None;
     }
@@ -125,7 +144,7 @@ fn missing_prefix(analysis: &Analysis, method: &Authentication) -> Option<Questi
             "adds another"
         }
     );
-    let mut question = question(analysis, format!("credential.prefix/{attribute}"), message);
+    let mut question = question(model, format!("credential.prefix/{attribute}"), message);
     question.position = api.scheme_places.get(scheme).cloned();
     if schemes.len() == 1 {
         let entry = Suggestion::at([NAME, "auth", attribute]).set("scheme", scheme.as_str());
