@@ -142,6 +142,8 @@ pub enum Rule {
     AlignedVariants,
     /// `replace: false` does not add an option of the create to the body of the update.
     CreateOptions,
+    /// The model records the document's example of an import ID, for the resource's page.
+    ImportExamples,
     /// An API's tasks, and activities that no word list knows, are awaited.
     Tasks,
     /// The questions that came after version 5 fail `--strict`.
@@ -231,7 +233,8 @@ impl Rule {
             | Self::LabelledEnumsReset
             | Self::ImportedSettings
             | Self::StandaloneNames => Version::Five,
-            Self::Tasks
+            Self::ImportExamples
+            | Self::Tasks
             | Self::WiderQuestions
             | Self::ConfirmedWrites
             | Self::ProductNames
