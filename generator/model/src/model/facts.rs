@@ -192,6 +192,8 @@ facts! {
     RefersTo = "page.reference",
     /// The explanation is the document's example of the create request, as JSON with attribute names.
     RequestExample = "page.example",
+    /// The explanation is an import ID of the document's example values.
+    ImportExample = "page.import",
     /// The explanation quotes an attribute's name, and goes on with the description for its page.
     PageText = "page.text",
     /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.

@@ -98,6 +98,7 @@ const WITHOUT_EFFECT: &[Fact] = &[
     Fact::Noun,
     Fact::RefersTo,
     Fact::RequestExample,
+    Fact::ImportExample,
     Fact::PageText,
     Fact::CreateOption,
     Fact::KeepsInferred,
