@@ -30,6 +30,9 @@ pub struct HooksMapping {
     pub(crate) carriers: BTreeMap<String, super::auth::Carrier>,
     /// The `flow` of each entry of `provider.auth` that takes an identity token.
     pub(crate) oidc_flows: BTreeMap<String, crate::model::OidcFlow>,
+    /// The `body` of each login in `provider.auth`, as JSON.
+    #[doc(hidden)]
+    pub login_bodies: BTreeMap<String, String>,
     /// The `in` key of each entry of `provider.parameters`.
     pub(crate) parameter_places: BTreeMap<String, Vec<super::parameters::ParameterPlace>>,
     /// The entries of `provider.parameters` that inference has added.
