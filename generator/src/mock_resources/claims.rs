@@ -2,7 +2,7 @@
 
 use super::request::Layout;
 use super::{elements, places, steps};
-use crate::mapping::{Defaults, ResourceMapping};
+use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Fact, Kind, LifeStep, Operation, Resource, Returned, Sign, Then, Told,
     Wait,
@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 pub fn of(
     resource: &Resource,
     entry: Option<&ResourceMapping>,
-    defaults: &Defaults,
+    mapping: &Mapping,
 ) -> Option<Vec<Claim>> {
     let mut claims = of_attributes(resource, &resource.attributes, "", "");
     let mut named = entry.into_iter().flat_map(|entry| {
@@ -33,10 +33,20 @@ pub fn of(
         claims.extend(envelope(resource));
     }
     if entry.is_some_and(|entry| !entry.gone.is_empty())
-        || !defaults.gone.is_empty()
+        || !mapping.defaults.gone.is_empty()
         || named.clone().any(|one| !one.gone.is_empty())
     {
         claims.extend(gone(resource));
+    }
+    if entry.is_none_or(|entry| entry.waiting.waits.is_none())
+        && !mapping.default_waits().is_empty()
+    {
+        let tasks = resource
+            .waiting
+            .waits
+            .iter()
+            .filter(|one| steps::task(one).is_some());
+        claims.extend(tasks.filter_map(|one| wait(resource, one)));
     }
     if claims.is_empty() && named.next().is_none() {
         return None;

@@ -26,7 +26,7 @@ impl Descriptions {
     pub fn of(mapping: &Mapping, model: &Provider) -> Self {
         let described = model.resources.iter().filter_map(|(name, resource)| {
             let entry = mapping.resources.get(model.entry_of(name));
-            let claims = claims::of(resource, entry, &mapping.defaults)?;
+            let claims = claims::of(resource, entry, mapping)?;
             let keeps_deleted = entry.is_some_and(|entry| entry.soft_delete.is_some());
             let description = description::Resource {
                 claims,

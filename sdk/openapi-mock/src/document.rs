@@ -420,7 +420,8 @@ impl Index {
     pub fn polls(&self, route: &Route) -> bool {
         route.verb == Verb::Get
             && route.is_item()
-            && words::among(route.noun(), "operations operation tasks task jobs actions")
+            && (words::among(route.noun(), "operations operation tasks task jobs actions")
+                || crate::task::is_shared_result(self, route))
             && [Verb::Put, Verb::Patch]
                 .iter()
                 .all(|verb| self.route(*verb, &route.shape).is_none())

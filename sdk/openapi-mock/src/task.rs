@@ -1,10 +1,11 @@
 //! Responds to a write on the mock. If the document describes asynchronous operations, it also stores a *task*: the
 //! operation object that the client polls afterwards.
 
+use crate::document::Index;
 use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Route, Verb, split};
-use crate::sample::Sampler;
+use crate::sample::{self, Sampler};
 use crate::schema::{Schema, members};
 use crate::store::{Entry, Store};
 use crate::words::{self, among, fold};
@@ -13,6 +14,8 @@ use serde_json::{Value, json};
 
 const LINKS: [&str; 5] = ["url", "uri", "href", "link", "self"];
 const TASKS: [&str; 6] = ["status", "task", "operation", "job", "poll", "monitor"];
+const SUCCESSES: &str = "succeeded success successful completed complete done finished";
+const TARGETS: &str = "entity object reference resource subject target";
 
 /// An object that a request has written.
 pub struct Written<'a> {
@@ -65,6 +68,20 @@ pub fn is_returned(request: &Request, written: &Written) -> bool {
     polls.any(|poll| has_header || returns_task(request, poll, written))
 }
 
+/// Whether `read` returns work that can succeed, as a write to another collection does too.
+pub fn is_shared_result(document: &Index, read: &Route) -> bool {
+    let task = document.payload(read);
+    let names = task.names();
+    let mut states = names.iter().filter(|name| words::is_status(name));
+    let can_succeed = states.any(|name| sample::word(&task.property(name), SUCCESSES).is_some());
+    let collection = split(&read.shape).0;
+    let mut writes = document
+        .routes
+        .iter()
+        .filter(|route| route.verb != Verb::Get && !route.shape.starts_with(collection));
+    can_succeed && writes.any(|write| document.payload(write).names() == names)
+}
+
 fn operation_header(response: &Value) -> Option<&str> {
     let mut names = members(&response["headers"]).map(|(name, _)| name.as_str());
     names.find(|name| fold(name).contains("operation"))
@@ -102,6 +119,28 @@ fn names_task(name: &str) -> bool {
     TASKS.iter().any(|word| fold(name).starts_with(word))
 }
 
+/// Fills the section of a task that has the id or the URL of the object that it works on.
+fn name_target(request: &Request, schema: &Schema, written: &Written, task: &mut Value) {
+    let id = json!(codec::decode(split(written.key).1));
+    let mut sections = schema.names();
+    sections.retain(|name| schema.property(name).has("id") && task[name].is_null());
+    if sections.len() > 1 {
+        sections.retain(|name| among(name, TARGETS));
+    }
+    for name in sections {
+        let section = schema.property(name);
+        task[name] = json!({"id": codec::typed(&section.property("id"), id.clone())});
+        for link in section.names().into_iter().filter(|link| is_link(link)) {
+            task[name][link] = json!(request.url(written.key));
+        }
+    }
+    for name in schema.names().into_iter().filter(|name| is_link(name)) {
+        if TARGETS.split(' ').any(|word| fold(name).starts_with(word)) {
+            task[name] = json!(request.url(written.key));
+        }
+    }
+}
+
 /// A stored operation object.
 struct Task<'a> {
     request: &'a Request<'a>,
@@ -130,6 +169,7 @@ impl<'a> Task<'a> {
                 entry.value[name] = json!(codec::decode(object_id));
             }
         }
+        name_target(request, &schema, written, &mut entry.value);
         let parents = request.arguments.iter().cloned();
         let mut values: Vec<_> = parents
             .chain(std::iter::repeat(object_id.to_owned()))

@@ -55,7 +55,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
     ),
     (
         "resource.lock resource.timeouts defaults.timeouts consistency.reads_alike wait.delay \
-         wait.after wait.message wait.operation",
+         wait.after wait.message wait.operation defaults.wait",
         "decides when requests are sent and how a wait ends, not what they carry",
     ),
     (

@@ -1,5 +1,10 @@
 //! Infers a wait for a write that returns a task object, such as `{"action": {"id": 7}}`, if the document shows how to
 //! poll the task and which states end it. The runtime follows an `Operation-Location` header without a declaration.
+//!
+//! This file goes by the task's name. `tasks` goes by structure, with the `outcomes` of a task.
+
+mod outcomes;
+pub mod tasks;
 
 use super::wording::has_status;
 use super::{key, keywords};

@@ -4,7 +4,7 @@ use super::Exchange;
 use super::write::enter_state;
 use crate::description::{Location, Task};
 use crate::respond::{self, Reply};
-use crate::route::Route;
+use crate::route::{Route, split};
 use crate::sample::Sampler;
 use crate::schema::Schema;
 use crate::store::Store;
@@ -88,6 +88,9 @@ impl Exchange<'_> {
         let at = document.inside_envelope(&task.result);
         if let Some(result) = pointer::schema_at(schema, at).filter(|_| !at.is_empty()) {
             let value = match (result.kind(), result.exists()) {
+                ("string" | "integer", _) if at.to_lowercase().ends_with("id") => {
+                    codec::typed(&result, json!(codec::decode(split(written.key).1)))
+                }
                 ("string", _) => json!(request.url(written.key)),
                 (_, true) => respond::view(&result, written.entry, &request.faults),
                 (_, false) => respond::view(written.schema, written.entry, &request.faults),

@@ -79,6 +79,6 @@ blocks! {
         "fail": List(&Scalar) => "The status values that mean the job has failed.";
         "message": Text => "The property that explains a failure.";
         "error": Text => "A property that has a value only after a failure.";
-        "result": Text => "The property with the finished object or its URL.";
+        "result": Text => "The property with the finished object, its URL or its id.";
     }
 }

@@ -1,7 +1,7 @@
 //! Parses the mapping keys for asynchronous APIs: `wait`, `timeouts` and `consistency`.
 
 use crate::mapping::read::Reader;
-use crate::mapping::{Placed, keys};
+use crate::mapping::{Mapping, Placed, keys};
 use crate::model::{Consistency, LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
@@ -19,7 +19,35 @@ pub struct WaitingMapping {
 
 const DURATION: &str = "a duration such as `500ms`, `30s`, `20m` or `1h30m`";
 
+impl Mapping {
+    /// `defaults.wait`: the API's tasks.
+    #[doc(hidden)]
+    pub fn default_waits(&self) -> &[Placed<Wait>] {
+        &self.provider.hooks.default_waits
+    }
+
+    /// Adds the `defaults.wait` of `other`.
+    #[doc(hidden)]
+    pub fn add_default_waits(&mut self, other: &Self) {
+        let waits = other.default_waits().iter().cloned();
+        self.provider.hooks.default_waits.extend(waits);
+    }
+}
+
 impl Reader<'_> {
+    /// Like `waits`, for tasks only.
+    pub(crate) fn task_waits(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<Wait>> {
+        let waits = self.waits(tree, at).unwrap_or_default();
+        let is_for_object =
+            |wait: &Placed<Wait>| matches!(wait.value.sign, Sign::Attribute(_) | Sign::Gone);
+        if waits.is_empty() && tree.as_str() == Some("none") || waits.iter().any(is_for_object) {
+            let wanted =
+                "a wait with `operation`; write any other wait in the entry of its resource";
+            self.reject(at, tree, wanted);
+        }
+        waits
+    }
+
     /// One wait, several, or `none`.
     pub(crate) fn waits(&mut self, tree: &Tree, at: &Position) -> Option<Vec<Placed<Wait>>> {
         let several: Vec<(&Tree, Position)> = match tree {

@@ -92,6 +92,7 @@ impl Reader<'_> {
                 "data_sources" => {
                     mapping.provider.hooks.default_lookups = self.default_lookups(value, &place)
                 }
+                "wait" => mapping.provider.hooks.default_waits = self.task_waits(value, &place),
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),
                 _ => {

@@ -39,6 +39,8 @@ pub struct HooksMapping {
     pub(crate) inferred_scopes: Vec<String>,
     /// `defaults.data_sources.one.by`
     pub(crate) default_lookups: Vec<crate::mapping::Placed<String>>,
+    /// `defaults.wait`
+    pub(crate) default_waits: Vec<crate::mapping::Placed<crate::model::Wait>>,
     /// `defaults.refresh`
     pub(crate) default_refresh: Option<crate::mapping::Refresh>,
 }

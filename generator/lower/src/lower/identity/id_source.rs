@@ -11,6 +11,7 @@ use crate::lower::decided::{self, EntryKey};
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
+use crate::lower::operation::tasks;
 use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
@@ -33,6 +34,20 @@ pub fn decide(
     missing_id::check_mapped(api, create, type_entry, sink);
     let id = server_assigned(identity, &resource.attributes);
     resource.operations.create.told = in_response(api, type_entry, create, id.is_some());
+    let object = shapes.read.clone().unwrap_or_default();
+    let task = tasks::in_place_of_object(context, create, &object);
+    if let Some(task) = task.as_ref().filter(|_| id.is_some())
+        && !decided::in_entry(type_entry, &[EntryKey::Id, EntryKey::Find])
+        && !task.wait.result.is_empty()
+        && !tasks::names_parent(&resource.operations)
+    {
+        resource.operations.create.told = task.object_id.clone().map(Told::Answer);
+        let because = format!("the create's task has the id at `{}`", task.wait.result);
+        resource
+            .reasons
+            .push(infer::reason("identity.task", because));
+        return refuse_on_conflict(subject, None, sink);
+    }
     let entry = type_entry
         .zip(identity.id())
         .and_then(|(type_entry, name)| type_entry.attributes.get(name));
@@ -40,12 +55,12 @@ pub fn decide(
         && !infer::wording::has_status(create, "204");
     let mut is_unknown = resource.operations.create.told.is_none()
         && !is_undocumented_id
-        && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
+        && id.is_some_and(|id| task.is_some() || !is_returned(api, create, shapes, &id.wire));
     let is_tracked =
         id.is_some() && !context.is_pairing && context.mapping.follows(Rule::TrackedCreates);
     let is_mapped = decided::in_entry(type_entry, &[EntryKey::Id, EntryKey::Find]);
     let mut parent = None;
-    if is_tracked && !is_mapped {
+    if is_tracked && !is_mapped && task.is_none() {
         parent = untracked::returned_parent(subject, create, shapes);
         // Without a read of one object, the provider cannot try an id that it finds one level down.
         let is_nested = crud.reading.listed.is_some()

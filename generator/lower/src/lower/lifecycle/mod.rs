@@ -14,6 +14,7 @@ mod stated_update;
 mod status;
 mod subpaths;
 pub mod switches;
+pub mod task_waits;
 pub mod then;
 pub mod update;
 mod version_field;
@@ -88,11 +89,11 @@ pub fn add_waits(
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
-    let Context { api, mapping, .. } = subject.context;
+    let Context { mapping, .. } = subject.context;
     let attributes = switches::before_switches(&resource.attributes, &resource.switches());
     let follow_ups = switches::operations(subject);
     let facts = wait::Facts {
-        api,
+        context: subject.context,
         name: &subject.proposal.name,
         is_conventional: mapping.follows(Rule::ConventionalOperations),
         reads_lifecycle: mapping.follows(Rule::LifecycleStates),

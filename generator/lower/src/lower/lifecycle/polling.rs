@@ -94,7 +94,7 @@ impl Polling<'_> {
     }
 
     /// Validates the fields of `wait` against the response of the GET at `path`.
-    fn check_fields(&self, path: &str, wait: &Placed<Wait>, sink: &mut Sink) {
+    pub fn check_fields(&self, path: &str, wait: &Placed<Wait>, sink: &mut Sink) {
         let place = wait.position.child("operation");
         let key = infer::key(path);
         let reads = |one: &&Operation| one.method == Method::Get;

@@ -1,28 +1,29 @@
 //! Decides what a resource waits for after a create, update or delete, and its timeouts. The waits are the mapping's,
 //! or else those that the document clearly shows: a 202, a status enum (see `tfsdk_conventions::status`), or a
-//! long-running operation (see `infer::long_running`).
+//! long-running operation (see `task_waits`).
 
 use super::polling::Polling;
 use super::status::Outcomes;
-use super::{lock, then};
+use super::{lock, task_waits, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::{self, keywords, long_running, receipt};
+use crate::infer::{self, keywords};
 use crate::lexicon::states;
 use crate::lower::attribute::{address, collision};
+use crate::lower::context::Context;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
     AttributeMap, Fact, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
 };
-use crate::openapi::{Api, Operation, Schema};
+use crate::openapi::{Operation, Schema};
 use std::collections::BTreeMap;
 use tfsdk_conventions::status::{self, State};
 
 /// The resource whose waits are decided.
 #[derive(Clone, Copy)]
 pub struct Facts<'a> {
-    pub api: &'a Api,
+    pub context: Context<'a>,
     pub name: &'a str,
     /// Whether a delete counts as asynchronous if 202 is any of its statuses, and not only its first success status.
     pub is_conventional: bool,
@@ -58,7 +59,7 @@ pub fn decide(
                 check(facts, wait, sink);
                 check_polling(facts, entry, wait, sink);
             }
-            waits.iter().map(|wait| wait.value.clone()).collect()
+            with_tasks(facts, waits, reasons)
         }
         None => inferred(facts, reasons),
     };
@@ -82,6 +83,18 @@ pub fn decide(
     }
 }
 
+/// The mapping's waits. Those for the object itself follow the API's tasks, and do not replace them.
+fn with_tasks(facts: Facts<'_>, stated: &[Placed<Wait>], reasons: &mut Vec<Reason>) -> Vec<Wait> {
+    let is_for_object =
+        |wait: &Placed<Wait>| matches!(wait.value.sign, Sign::Attribute(_) | Sign::Gone);
+    let mut waits = Vec::new();
+    if !stated.is_empty() && stated.iter().all(is_for_object) {
+        waits = task_waits::beside_status(facts, reasons);
+    }
+    waits.extend(stated.iter().map(|wait| wait.value.clone()));
+    waits
+}
+
 /// Validates a mapped wait against the operations that start it.
 fn check_polling(
     facts: Facts<'_>,
@@ -96,10 +109,10 @@ fn check_polling(
         LifeStep::Read => None,
     };
     let mut calls: Vec<_> = wait.value.after.iter().filter_map(begins).collect();
-    let following = then::used(facts.api, entry).into_iter();
-    calls.extend(following.map(|index| &facts.api.operations[index]));
+    let following = then::used(facts.context.api, entry).into_iter();
+    calls.extend(following.map(|index| &facts.context.api.operations[index]));
     let polling = Polling {
-        api: facts.api,
+        api: facts.context.api,
         calls: &calls,
         attributes: facts.attributes,
     };
@@ -223,7 +236,7 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
 fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
     let property = facts.read_schema.property(wire);
     property.map_or_else(Vec::new, |property| {
-        keywords::enum_values(facts.api, &property.schema)
+        keywords::enum_values(facts.context.api, &property.schema)
     })
 }
 
@@ -279,7 +292,12 @@ fn progress(facts: Facts<'_>) -> Progress {
         progress.may_remain = true;
         return progress;
     }
-    for one in super::status::find(facts.api, facts.name, facts.read_schema, facts.attributes) {
+    for one in super::status::find(
+        facts.context.api,
+        facts.name,
+        facts.read_schema,
+        facts.attributes,
+    ) {
         let deleting = one.states.those(&[states::State::Deleting]).pop();
         progress.slow_delete = progress
             .slow_delete
@@ -293,7 +311,7 @@ fn progress(facts: Facts<'_>) -> Progress {
                 .any(|value| status::of_object(value) == State::Deleted);
         progress.may_remain |= may_remain && !facts.has_soft_delete;
         if progress.awaited.is_none() {
-            let outcomes = one.outcomes(facts.api, facts.create, facts.delete);
+            let outcomes = one.outcomes(facts.context.api, facts.create, facts.delete);
             progress.awaited = outcomes.map(|outcomes| (one.address, outcomes));
         }
     }
@@ -343,7 +361,7 @@ fn released_progress(facts: Facts<'_>) -> Progress {
 
 /// The waits that are certain: for a computed status that has a "creating" value, and for an asynchronous deletion.
 fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
-    let mut waits = of_operations(facts, reasons);
+    let mut waits = task_waits::decide(facts, reasons);
     let Progress {
         awaited,
         mut slow_delete,
@@ -394,48 +412,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     waits
 }
 
-/// The waits for the asynchronous operations that the create, update and delete return.
-fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
-    let steps = [
-        (LifeStep::Create, Some(facts.create)),
-        (
-            LifeStep::Update,
-            facts.operations.update.as_ref().and(facts.update),
-        ),
-        (
-            LifeStep::Delete,
-            facts.operations.delete.as_ref().and(facts.delete),
-        ),
-    ];
-    let follow_ups = facts
-        .follow_ups
-        .iter()
-        .map(|call| (LifeStep::Update, Some(*call)));
-    let mut waits = Vec::new();
-    for (step, call) in steps.into_iter().chain(follow_ups) {
-        if let Some((wait, reason)) = call.and_then(|call| of_operation(facts, step, call))
-            && !waits.contains(&wait)
-        {
-            waits.push(wait);
-            reasons.push(reason);
-        }
-    }
-    waits
-}
-
-fn of_operation(facts: Facts<'_>, step: LifeStep, call: &Operation) -> Option<(Wait, Reason)> {
-    let blank = || Wait {
-        after: vec![step],
-        ..gone()
-    };
-    if let Some((wait, because)) = long_running::wait(facts.api, call, facts.read_schema, blank()) {
-        return Some((wait, infer::reason("wait.operation", because)));
-    }
-    let (wait, because) = receipt::wait(facts.api, call, facts.read_schema, blank())?;
-    Some((wait, Fact::WaitsForReceipt.because(because)))
-}
-
-fn gone() -> Wait {
+pub(super) fn gone() -> Wait {
     Wait {
         after: vec![LifeStep::Delete],
         sign: Sign::Gone,

@@ -99,6 +99,7 @@ fn limit(keys: &[&str]) -> Option<&'static Limit> {
 
 /// Checks the paths in all entries of the mapping.
 pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
+    crate::lower::lifecycle::task_waits::report_defaults(api, mapping, sink);
     let types = mapping
         .resources
         .values()

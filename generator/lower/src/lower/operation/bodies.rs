@@ -3,7 +3,7 @@
 use super::crud::Crud;
 use super::further_reads::{self, Part};
 use super::named_envelopes::{self, Envelopes};
-use super::{list_bodies, placed_values, query_values};
+use super::{list_bodies, placed_values, query_values, tasks};
 use crate::diagnostic::Sink;
 use crate::infer::evidence::values::Values;
 use crate::infer::{self, json_pointer, responses, whole_set};
@@ -306,6 +306,9 @@ impl<'a> Bodies<'a> {
     fn created(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Option<Rc<Schema>> {
         let (api, entry) = (subject.context.api, subject.step(|entry| &entry.create));
         let response = crud.create.success()?;
+        if tasks::in_place_of_object(subject.context, crud.create, &self.object).is_some() {
+            return None;
+        }
         let named = self
             .envelopes
             .of_response(response)

@@ -20,3 +20,4 @@ pub mod repeated_object;
 pub mod request;
 pub mod shared_parameters;
 pub mod stated_arguments;
+pub mod tasks;

@@ -10,7 +10,8 @@ use crate::lower::context::Subject;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::crud::{Crud, Reading};
-use crate::model::{Fact, Resource};
+use crate::lower::operation::tasks;
+use crate::model::{Fact, Resource, Sign};
 use crate::openapi::{Operation, Shape};
 use crate::source::Position;
 
@@ -45,7 +46,10 @@ pub fn lower<'a>(
     let has_fields = |body: &&Position| {
         !proposal.is(Fact::Unread) || !infer::flat(context.api, body).properties().is_empty()
     };
+    let sent = request.map(|body| infer::flat(context.api, body));
+    let task = tasks::in_place_of_object(context, create, &sent.unwrap_or_default());
     let response = create.success().filter(is_object).filter(has_fields);
+    let response = response.filter(|_| task.is_none());
     let Some(response) = response.or(request.filter(has_fields)) else {
         return association::lower(subject, create, sink);
     };
@@ -65,7 +69,9 @@ pub fn lower<'a>(
     };
     let mut resource = from_crud(subject, &crud, variant, sink)?;
     resource.operations.read = None;
-    resource.waiting.waits.clear();
+    // Without a read, only a task can be polled.
+    let waits = &mut resource.waiting.waits;
+    waits.retain(|wait| task.is_some() && !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone));
     resource.soft_delete = None;
     let reason = infer::reason("read.nothing", "no operation reads or lists it");
     resource.reasons.push(reason);

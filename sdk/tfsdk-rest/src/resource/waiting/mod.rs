@@ -18,7 +18,7 @@ use crate::exchange::poll::{
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::private_state::Underway;
-use crate::value::{fill, from_text, is_empty, look_up, put};
+use crate::value::{declared, fill, from_text, is_empty, look_up, put, put_into};
 use crate::wire::location;
 use crate::wire::request::{argument, parameter_attribute};
 use crate::wire::response::{self, Decoded};
@@ -31,7 +31,7 @@ use tfsdk_conventions::fold;
 pub(super) struct Done {
     /// The object as last read, if the wait read it.
     pub object: Option<Decoded>,
-    /// The results of the finished operations: each is the object or its URL.
+    /// The results of the finished operations: each is the object, its URL or its id.
     pub results: Vec<Json>,
     /// The last response of each operation.
     pub finished: Vec<Json>,
@@ -297,7 +297,14 @@ impl RestResource {
         let binding = self.declaration.binding;
         let attributes = self.declaration.attributes;
         for result in results {
-            if let Some(address) = result.as_str() {
+            if let Some(id) = result.scalar_text().filter(|text| is_plain_id(text)) {
+                let own = self.identity().pop().filter(|name| is_missing(known, name));
+                if let Some((name, attribute)) =
+                    own.zip(own.and_then(|name| declared(attributes, name)))
+                {
+                    put_into(attributes, known, name, from_text(&attribute.kind, &id));
+                }
+            } else if let Some(address) = result.as_str() {
                 let read = binding.read.as_ref().or(binding.delete.as_ref());
                 let found = read.map(|read| location::parameters(read.path, address));
                 for (parameter, text) in found.unwrap_or_default() {
@@ -323,6 +330,12 @@ impl RestResource {
             }
         }
     }
+}
+
+/// Whether the result of an operation is an id, and no URL or message.
+fn is_plain_id(text: &str) -> bool {
+    let is_flag = matches!(text, "" | "true" | "false");
+    !is_flag && !text.contains(|one: char| one == '/' || one.is_whitespace())
 }
 
 fn is_missing(known: &Value, name: &str) -> bool {

@@ -1,0 +1,131 @@
+//! Reads from the schema of a task how it reports success and failure.
+
+use crate::infer::{flat, keywords};
+use crate::lexicon::split;
+use crate::naming::fold;
+use crate::openapi::{Api, Schema, Shape};
+use tfsdk_conventions::{is_listed, status};
+
+/// Further words of a failed task.
+const FAILURES: &str = "expired rejected timeout";
+/// Further words of a task that has not ended.
+const UNFINISHED: &str = "created progress todo unknown unspecified";
+
+pub struct Outcomes {
+    /// The property with the state.
+    pub field: String,
+    /// Empty if the document does not list the states.
+    pub done: Vec<String>,
+    pub fail: Vec<String>,
+    /// The states that are neither an outcome nor evidently work.
+    unclear: Vec<String>,
+    /// The property path that explains a failure.
+    pub message: Option<String>,
+    /// The property that has a value only after a failure, for a task without a failed state.
+    pub error: Option<String>,
+}
+
+enum Meaning {
+    Done,
+    Failed,
+    Unfinished,
+    Unclear,
+}
+
+impl Outcomes {
+    /// `None` if `task` has no state.
+    pub fn of(api: &Api, task: &Schema) -> Option<Self> {
+        let (field, values) = state(api, task)?;
+        let mut outcomes = Self {
+            field,
+            done: Vec::new(),
+            fail: Vec::new(),
+            unclear: Vec::new(),
+            message: message(api, task),
+            error: None,
+        };
+        for value in values {
+            match meaning(&value) {
+                Meaning::Done => outcomes.done.push(value),
+                Meaning::Failed => outcomes.fail.push(value),
+                Meaning::Unclear => outcomes.unclear.push(value),
+                Meaning::Unfinished => {}
+            }
+        }
+        if outcomes.done.is_empty() {
+            outcomes.fail.clear();
+        } else if outcomes.fail.is_empty() {
+            outcomes.error = task.property("error").map(|one| one.name.clone());
+        }
+        Some(outcomes)
+    }
+
+    /// What the document leaves open.
+    pub fn doubt(&self) -> Option<String> {
+        if self.done.is_empty() {
+            return Some(format!(
+                "the document does not say which `{}` means success",
+                self.field
+            ));
+        }
+        let unclear = self.unclear.first()?;
+        Some(format!(
+            "the document does not say whether `{unclear}` ends a task"
+        ))
+    }
+}
+
+/// The property with the state, and its values. A flag `done` is a state too.
+fn state(api: &Api, task: &Schema) -> Option<(String, Vec<String>)> {
+    let mut all = Vec::new();
+    for property in task.properties() {
+        let schema = flat(api, &property.schema);
+        let values = match schema.shape {
+            Shape::String if is_listed(&fold(&property.name), "phase state status") => {
+                keywords::enum_values(api, &property.schema)
+            }
+            Shape::Boolean if property.name == "done" => vec!["true".to_owned()],
+            _ => continue,
+        };
+        all.push((property.name.clone(), values));
+    }
+    all.into_iter().min_by_key(|(_, values)| values.is_empty())
+}
+
+/// The last word decides, as in `TASK_STATE_DONE`, unless one means failure, as in `completed_with_error`.
+fn meaning(value: &str) -> Meaning {
+    let words = split(value);
+    let last = words.last().map_or("", String::as_str);
+    let is_failure = |word: &String| status::is_failed(word) || is_listed(word, FAILURES);
+    let is_qualified = words
+        .iter()
+        .any(|word| is_listed(word, "not partial partially"));
+    if status::is_failed(value) || words.iter().any(is_failure) {
+        Meaning::Failed
+    } else if status::is_pending(value) || status::is_pending(last) {
+        Meaning::Unfinished
+    } else if is_qualified {
+        Meaning::Unclear
+    } else if status::is_succeeded(last) || value == "true" {
+        Meaning::Done
+    } else if last.ends_with("ing") || is_listed(last, UNFINISHED) {
+        Meaning::Unfinished
+    } else {
+        Meaning::Unclear
+    }
+}
+
+fn message(api: &Api, task: &Schema) -> Option<String> {
+    let error = task.property("error").map(|one| flat(api, &one.schema));
+    if error.is_some_and(|error| error.property("message").is_some()) {
+        return Some("error.message".to_owned());
+    }
+    let names = ["errormessage", "error", "message", "reason", "detail"];
+    names.into_iter().find_map(|name| {
+        let found = task
+            .properties()
+            .iter()
+            .find(|one| fold(&one.name) == name)?;
+        (flat(api, &found.schema).shape == Shape::String).then(|| found.name.clone())
+    })
+}
