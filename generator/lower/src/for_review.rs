@@ -24,6 +24,10 @@ pub mod lexicon {
     };
 }
 
+pub mod tasks {
+    pub use crate::infer::long_running::tasks::{Task, find};
+}
+
 pub mod warned {
     pub use crate::warned::{Fault, NO_DELETE, NO_READ, Warned, of_diagnostic};
 }
@@ -33,7 +37,7 @@ pub fn diagnostics(analysis: &Analysis) -> &[Diagnostic] {
     &analysis.warned
 }
 
-/// Tries mapping lines on a finished model: lowers the resources `names` again, with the entries, rules and parameters of
+/// Tries mapping lines on a finished model: lowers the resources `names` again, with the entries, rules, parameters and tasks of
 /// the mapping in `file` on top of the user's. The trial shares only the document, the lock and the proposals with
 /// `analysis`. Returns those resources, and the diagnostics about single types.
 pub fn lower_amended(
@@ -44,6 +48,7 @@ pub fn lower_amended(
 ) -> (Provider, Vec<Diagnostic>) {
     let added = mapping::read(&analysis.api.sources, file, sink);
     let mut mapping = analysis.mapping.clone();
+    mapping.add_default_waits(&added);
     mapping.resources.extend(added.resources);
     mapping.rules.extend(added.rules);
     mapping.parameters.extend(added.parameters);

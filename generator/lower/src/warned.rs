@@ -88,7 +88,7 @@ pub fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
         };
         let message = match &fault {
             Fault::Secret { address } => {
-                format!("plans and outputs show `{address}`, which may be a secret")
+                format!("Plans and outputs show `{address}`, which may be a secret. Should it be hidden?")
             }
             _ => diagnostic.message.clone(),
         };

@@ -4,6 +4,7 @@
 
 mod page_defects;
 mod pages;
+mod repairs;
 mod schemas;
 
 use crate::examples::{self, Found};

@@ -30,6 +30,7 @@ pub enum Kind {
     UpdateInexact,
     UpdateUnused,
     ArgumentOption,
+    DefaultSample,
     ReadUnrelated,
     ScopeUnset,
     ArgumentTwice,
@@ -63,6 +64,7 @@ impl Kind {
             Self::UpdateInexact => "update.inexact",
             Self::UpdateUnused => "update.unused",
             Self::ArgumentOption => "argument.option",
+            Self::DefaultSample => "default.sample",
             Self::ReadUnrelated => "read.unrelated",
             Self::ScopeUnset => "scope.unset",
             Self::ArgumentTwice => "argument.twice",
@@ -85,6 +87,16 @@ pub struct Finding {
     pub repairs: Vec<Repair>,
     /// Whether the resource cannot work on any server that follows the document.
     pub is_certain: bool,
+    /// Whether only structure suggests the fault. Such a finding fails `--strict` from mapping version 6 on.
+    pub is_suspected: bool,
+    pub outcomes: Option<Outcomes>,
+}
+
+/// What follows from each answer, where both are plausible.
+#[derive(Clone, Debug, serde::Serialize)]
+pub struct Outcomes {
+    pub repaired: String,
+    pub dismissed: String,
 }
 
 impl Finding {
@@ -96,6 +108,8 @@ impl Finding {
             position: position.clone(),
             repairs: Vec::new(),
             is_certain: false,
+            is_suspected: false,
+            outcomes: None,
         }
     }
 
@@ -106,6 +120,23 @@ impl Finding {
 
     pub fn certain_if(mut self, is_certain: bool) -> Self {
         self.is_certain = is_certain;
+        self
+    }
+
+    pub fn suspected_if(mut self, is_suspected: bool) -> Self {
+        self.is_suspected = is_suspected;
+        self
+    }
+
+    pub fn with_outcomes(
+        mut self,
+        repaired: impl Into<String>,
+        dismissed: impl Into<String>,
+    ) -> Self {
+        self.outcomes = Some(Outcomes {
+            repaired: repaired.into(),
+            dismissed: dismissed.into(),
+        });
         self
     }
 
@@ -130,6 +161,8 @@ pub enum Repair {
     },
     /// An element of the mapping's own `parameters`.
     Parameter(String),
+    /// A wait under `defaults.wait`.
+    Tasks(Value),
 }
 
 impl Repair {

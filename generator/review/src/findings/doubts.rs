@@ -40,7 +40,7 @@ const TREATMENTS: &[Treatment] = &[
     treat("identity.unknown", Some(Kind::KeyMissing), Weight::Question, None),
     treat("parameters.unused", Some(Kind::ArgumentUnsettable), Weight::Remark, None),
     treat("wait.undecided", Some(Kind::StateUnawaited), Weight::Remark, None),
-    treat("update.unused", Some(Kind::UpdateUnused), Weight::Evident, Some("update")),
+    treat("update.unused", Some(Kind::UpdateUnused), Weight::Evident, None),
     treat("read.unrelated", Some(Kind::ReadUnrelated), Weight::Evident, None),
     treat("read.partial", None, Weight::Evident, None),
     treat("read.list", None, Weight::Evident, None),

@@ -3,7 +3,8 @@
 use super::lines::{self, Repairs};
 use super::provider;
 use super::question::{Question, Topic};
-use crate::audit::Kind;
+use crate::audit::finding::Outcomes;
+use crate::audit::{Kind, Repair};
 use crate::report::one_line;
 use serde::Serialize;
 
@@ -26,6 +27,9 @@ pub struct Entry {
     /// The resources that `repair` does not help.
     pub unrepaired: Vec<String>,
     pub dismissal: String,
+    /// What follows from the repair and from the dismissal, if both are plausible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outcomes: Option<Outcomes>,
     /// Whether it is about a request or a response, which the mock follows, and not about the server's behaviour.
     #[serde(skip)]
     pub may_fail_on_mock: bool,
@@ -45,20 +49,22 @@ impl Entry {
             repair: Repairs::of(group).lines(),
             unrepaired: unrepaired.map(|one| one.type_name.clone()).collect(),
             dismissal: lines::dismissal(group),
+            outcomes: first.repair.as_ref().and(first.outcomes.clone()),
             is_candidate: first.topic == Topic::Candidate,
-            may_fail_on_mock: matches!(
-                first.topic,
-                Topic::Fault(
-                    Kind::KeyMissing
-                        | Kind::InputUnsent
-                        | Kind::InputOptional
-                        | Kind::BodyEnvelope
-                        | Kind::BodyType
-                        | Kind::ArgumentUnsettable
-                        | Kind::CreateEdits
-                        | Kind::UpdateRefused
-                )
-            ),
+            may_fail_on_mock: matches!(first.repair, Some(Repair::Tasks(_)))
+                || matches!(
+                    first.topic,
+                    Topic::Fault(
+                        Kind::KeyMissing
+                            | Kind::InputUnsent
+                            | Kind::InputOptional
+                            | Kind::BodyEnvelope
+                            | Kind::BodyType
+                            | Kind::ArgumentUnsettable
+                            | Kind::CreateEdits
+                            | Kind::UpdateRefused
+                    )
+                ),
         }
     }
 
@@ -74,12 +80,22 @@ impl Entry {
             rows.push(("document", self.document.clone()));
         }
         rows.extend(self.repair.iter().map(|line| ("repair", line.clone())));
+        rows.extend(
+            self.outcomes
+                .iter()
+                .map(|one| ("", format!("then {}", one.repaired))),
+        );
         if self.repair.is_empty() {
             rows.push(("repair", NO_REPAIR.to_owned()));
         } else if !self.unrepaired.is_empty() {
             rows.push(("not for", names(&self.unrepaired)));
         }
         rows.push(("dismiss", self.dismissal.clone()));
+        rows.extend(
+            self.outcomes
+                .iter()
+                .map(|one| ("", format!("then {}", one.dismissed))),
+        );
         let subject = self
             .resources
             .first()

@@ -25,6 +25,7 @@ pub struct Repairs {
     entries: Vec<(String, Vec<(String, Value)>)>,
     rules: Vec<Value>,
     parameters: Vec<Value>,
+    tasks: Vec<Value>,
 }
 
 impl Repairs {
@@ -43,6 +44,7 @@ impl Repairs {
                 }
                 _ if shared.contains(&repair) => {}
                 Repair::Parameter(name) => all.parameters.push(name.as_str().into()),
+                Repair::Tasks(wait) => all.tasks.push(wait.clone()),
                 Repair::Rule { pattern, settings } => {
                     let same = group
                         .iter()
@@ -63,7 +65,16 @@ impl Repairs {
         let entries = self.entries.iter();
         let entries =
             entries.map(|(name, settings)| (name.clone(), Value::Object(settings.clone())));
+        let tasks = match &self.tasks[..] {
+            [only] => only.clone(),
+            several => Value::List(several.to_vec()),
+        };
         let sections = [
+            (
+                "defaults",
+                self.tasks.is_empty(),
+                Value::object([("wait", tasks)]),
+            ),
             ("resources", self.entries.is_empty(), Value::object(entries)),
             (
                 "rules",

@@ -3,12 +3,13 @@
 //! A `question` comes from a finding of `crate::audit` or `checks`, from the model's `doubts` and candidates, or from a
 //! diagnostic (`diagnostics`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
 //! work, `lines` spells those, and `entry` joins the questions that resources share. `key_material` asks about further
-//! secrets, and `provider` about the credentials, for the provider's sheet.
+//! secrets, with `free_values`, `tasks` about the API's tasks, and `provider` about the credentials, for the provider's sheet.
 
 mod checks;
 mod diagnostics;
 mod doubts;
 mod entry;
+mod free_values;
 mod key_material;
 mod lines;
 mod open;
@@ -16,6 +17,7 @@ mod prefix;
 mod provider;
 mod question;
 mod repairs;
+mod tasks;
 
 pub use doubts::would_orphan;
 pub use entry::Entry;
@@ -23,6 +25,7 @@ pub use open::open;
 #[doc(hidden)]
 pub use provider::entries as of_provider;
 
+use crate::audit::subject::Subject;
 use crate::audit::{ALL, Audit};
 use crate::decisions::{Definition, Unmanaged};
 use crate::diagnostic::{Code, Diagnostic, line_and_column};
@@ -114,18 +117,27 @@ fn of_types(
 ) -> Vec<Question> {
     let audit = Audit::new(api, model);
     let mut by_type = BTreeMap::<String, Vec<Question>>::new();
+    let mut subjects = Vec::new();
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
-        let findings = checks::findings(&audit, type_name, resource).into_iter();
+        let subject = Subject::new(&audit, type_name, resource, checks::DEEPEST);
+        let findings = subject.iter().flat_map(checks::findings);
         let mut own =
             Vec::from_iter(findings.map(|one| Question::of_finding(model, type_name, one)));
         doubts::add(model, type_name, resource, &mut own);
         by_type.insert(type_name.clone(), own);
+        subjects.extend(subject);
     }
     for warning in diagnostics.iter().flat_map(warned::of_diagnostic) {
         let type_name = diagnostics::type_name(model, &warning);
         if is_wanted(&type_name) {
             diagnostics::add(model, &warning, by_type.entry(type_name).or_default());
         }
+    }
+    for subject in &subjects {
+        tasks::add(
+            subject,
+            by_type.entry(subject.type_name.to_owned()).or_default(),
+        );
     }
     for (type_name, resource) in &model.resources {
         if let Some(own) = by_type.get_mut(type_name) {

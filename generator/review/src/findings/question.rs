@@ -1,6 +1,8 @@
 //! One thing that may be wrong with one type, whichever part of `gen` has noticed it.
 
+use crate::audit::finding::Outcomes;
 use crate::audit::{Finding, Kind, Repair};
+use crate::mapping::version::{Rule, Version};
 use crate::mapping::{Mapping, Step};
 use crate::model::Provider;
 use crate::source::Position;
@@ -37,7 +39,10 @@ pub struct Question {
     pub weight: Weight,
     /// Whether the audit has found it. Only those fail `--strict`, and explain failures on the mock.
     pub is_finding: bool,
+    /// Whether only structure suggests it.
+    pub is_suspected: bool,
     pub message: String,
+    pub outcomes: Option<Outcomes>,
     pub position: Option<Position>,
     /// `position` as `openapi.yaml:12:7`.
     pub document: String,
@@ -61,7 +66,9 @@ impl Question {
             topic,
             weight: Weight::Question,
             is_finding: false,
+            is_suspected: false,
             message: text,
+            outcomes: None,
             position: None,
             document: String::new(),
             attempts: Vec::new(),
@@ -72,9 +79,12 @@ impl Question {
 
     pub fn of_finding(model: &Provider, type_name: &str, finding: Finding) -> Self {
         let (id, topic) = (finding.id(), Topic::Fault(finding.kind));
+        let version = Version::of_recorded(model.mapping_version);
         Self {
             weight: weight(finding.kind),
-            is_finding: true,
+            is_finding: !finding.is_suspected || version.follows(Rule::WiderQuestions),
+            is_suspected: finding.is_suspected,
+            outcomes: finding.outcomes,
             position: Some(finding.position),
             attempts: finding.repairs,
             ..Self::new(model, type_name, id, topic, finding.message)
@@ -120,6 +130,7 @@ impl Question {
             Topic::Fault(Kind::StateUnawaited) => {
                 entry.waiting.waits.as_ref().is_some_and(Vec::is_empty)
             }
+            Topic::Fault(Kind::StateMisread) => self.is_suspected && entry.waiting.waits.is_some(),
             Topic::Fault(Kind::UpdateUnused) => entry.skip.contains(&Step::Update),
             _ => false,
         }

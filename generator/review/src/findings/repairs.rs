@@ -1,12 +1,14 @@
 //! Tries the repairs of questions: lowers the resources again with each, and keeps it only if the question is gone, no
-//! finding has come, and no object can be orphaned. One lowering tries a repair for every resource, so their number does
+//! finding has come, no input is lost, and no object can be orphaned. One lowering tries a repair for every resource, so their number does
 //! not grow with the API.
 
 use super::question::{Question, Topic};
 use super::{lines, of_types};
+use crate::audit::subject::pointer;
 use crate::audit::{Kind, Repair};
 use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
-use crate::model::{AttributeMap, OnDestroy, Presence, Provider, Resource};
+use crate::fit::body::{is_sent, request_pointer};
+use crate::model::{AttributeMap, OnDestroy, Presence, Provider, Resource, Sign};
 use crate::report::Analysis;
 use crate::source::{Pointer, Tree};
 use gen_lower::for_review::{is_sound, lower_amended};
@@ -135,7 +137,7 @@ impl Verifier<'_> {
         let untracked = self.all.iter().filter(|one| is_untracked(one));
         let untracked = BTreeSet::from_iter(untracked.map(|one| &one.type_name));
         let worsened = remaining.iter().filter(|one| {
-            one.is_finding && !known.contains(&(&one.type_name, &one.id))
+            one.is_finding && !one.is_suspected && !known.contains(&(&one.type_name, &one.id))
                 || is_untracked(one) && !untracked.contains(&one.type_name)
         });
         let worsened = BTreeSet::from_iter(worsened.map(|one| &one.type_name));
@@ -144,13 +146,19 @@ impl Verifier<'_> {
         acceptable.retain(|name| {
             let before = self.analysis.model.resources.get(*name);
             let both = before.zip(model.resources.get(*name));
-            both.is_some_and(|(before, after)| !leaves_more_objects(before, after))
+            both.is_some_and(|(before, after)| {
+                !leaves_more_objects(before, after) && !loses_task(before, after)
+            })
         });
         round.retain(|attempt| {
-            let Question { type_name, id, .. } = &self.all[attempt.index];
+            let question = &self.all[attempt.index];
+            let Question { type_name, id, .. } = question;
+            let before = self.analysis.model.resources.get(type_name);
+            let both = before.zip(model.resources.get(type_name));
             acceptable.contains(type_name.as_str())
                 && !remaining.contains(&(type_name, id))
                 && !worsened.contains(type_name)
+                && both.is_some_and(|(before, after)| !loses_input(question, before, after))
         });
         round
     }
@@ -163,6 +171,50 @@ fn keys(question: &Question) -> impl Iterator<Item = (&String, &String)> {
 
 fn is_untracked(question: &Question) -> bool {
     super::is_asked(question) && question.topic == Topic::Fault(Kind::KeyMissing)
+}
+
+/// Whether a repair of the resource's entry keeps users from setting a property that a new object could have.
+fn loses_input(question: &Question, before: &Resource, after: &Resource) -> bool {
+    let is_by_rule = question
+        .attempts
+        .iter()
+        .all(|one| matches!(one, Repair::Rule { .. }));
+    let kept = inputs(after);
+    let is_kept = |(name, place): &(&String, String)| {
+        let overlaps = |other: &String| other.starts_with(place) || place.starts_with(other);
+        kept.iter()
+            .any(|(own, other)| own == name || overlaps(other))
+    };
+    !is_by_rule
+        && !inputs(before)
+            .iter()
+            .filter(|(name, _)| is_sent(&before.attributes[*name]))
+            .all(is_kept)
+}
+
+/// The arguments, each with its place in the create's request, which ends with a slash.
+fn inputs(resource: &Resource) -> Vec<(&String, String)> {
+    let envelope = pointer(&resource.operations.create.wraps);
+    let arguments = resource
+        .attributes
+        .iter()
+        .filter(|(_, one)| one.presence != Presence::Computed);
+    let places = arguments.map(|(name, one)| {
+        (
+            name,
+            format!("{}{}/", envelope.as_str(), request_pointer(one)),
+        )
+    });
+    places.collect()
+}
+
+/// A resource's own `wait` replaces the waits for tasks that only their names show.
+fn loses_task(before: &Resource, after: &Resource) -> bool {
+    let polls = |resource: &Resource| {
+        let mut waits = resource.waiting.waits.iter();
+        waits.any(|wait| !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone))
+    };
+    polls(before) && !polls(after)
 }
 
 /// Without a delete, each replacement leaves the old object on the server.
@@ -195,6 +247,7 @@ impl Written {
         let mut entries = Vec::new();
         let mut rules = Vec::new();
         let mut parameters = Vec::new();
+        let mut tasks = Vec::new();
         let mut places = Vec::new();
         for attempt in round {
             let found = &all[attempt.index];
@@ -210,12 +263,13 @@ impl Written {
                     continue;
                 }
                 Repair::Rule { pattern, settings } => (
-                    "rules",
+                    &["rules"][..],
                     &mut rules,
                     tree(&lines::rule(&[&found.name], pattern, settings)),
                 ),
+                Repair::Tasks(wait) => (&["defaults", "wait"][..], &mut tasks, tree(wait)),
                 Repair::Parameter(name) => (
-                    "parameters",
+                    &["parameters"][..],
                     &mut parameters,
                     Tree::String(name.as_str().into()),
                 ),
@@ -227,11 +281,15 @@ impl Written {
             if index == list.len() {
                 list.push(element);
             }
-            let place = Pointer::of(&[key, &index.to_string()]);
+            let place = Pointer::of(key).child(&index.to_string());
             places.push((place.clone(), vec![place]));
         }
         let root = Tree::Object(vec![
             ("resources".into(), Tree::Object(entries)),
+            (
+                "defaults".into(),
+                Tree::Object(vec![("wait".into(), Tree::Array(tasks))]),
+            ),
             ("rules".into(), Tree::Array(rules)),
             ("parameters".into(), Tree::Array(parameters)),
         ]);
@@ -310,10 +368,15 @@ fn merged(own: Tree, added: &Value, short: &str) -> Tree {
             .map(|index| members.remove(index).1)
             .unwrap_or_default();
         let is_operation = matches!(key.as_str(), "create" | "read" | "update" | "delete");
-        members.push((
-            key.as_str().into(),
-            merged(own, value, if is_operation { "call" } else { "" }),
-        ));
+        let value = match (own, value) {
+            // A follow-up request joins those that the entry has.
+            (Tree::Array(mut requests), Value::List(added)) if key == "then" => {
+                requests.extend(added.iter().map(tree));
+                Tree::Array(requests)
+            }
+            (own, _) => merged(own, value, if is_operation { "call" } else { "" }),
+        };
+        members.push((key.as_str().into(), value));
     }
     Tree::Object(members)
 }

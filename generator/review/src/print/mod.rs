@@ -114,7 +114,10 @@ fn questions(sheet: &Sheet) -> Vec<String> {
                 .iter()
                 .map(|line| format!("  repair   {}", one_line(line))),
         );
+        let then = |outcome: &str| format!("           then {}", one_line(outcome));
+        lines.extend(question.outcomes.iter().map(|one| then(&one.repaired)));
         lines.push(format!("  dismiss  {}", one_line(&question.dismissal)));
+        lines.extend(question.outcomes.iter().map(|one| then(&one.dismissed)));
     }
     lines
 }

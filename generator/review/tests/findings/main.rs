@@ -2,6 +2,8 @@
 //! version 4, because version 5 repairs many of these faults by itself.
 
 mod questions;
+mod structure;
+mod tasks;
 
 use gen_lower::report::Analysis;
 use gen_lower::{Inputs, analyse};

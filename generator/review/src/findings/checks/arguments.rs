@@ -148,12 +148,15 @@ fn only_in_later_requests(subject: &Subject<'_>, argument: &Member<'_>) -> Optio
         "`{address}` must be configured for `{}`, but the create does not take it, and returns it",
         step.documented.call()
     );
-    Some(Finding::new(
+    let finding = Finding::new(
         Kind::ArgumentAssigned,
         address,
         &step.documented.position,
         message,
-    ))
+    );
+    // A value that reads do not return would be stale in the state.
+    let repair = has(&subject.read).then(|| Repair::rule(&[address], "computed", true));
+    Some(finding.repaired_by(repair))
 }
 
 /// A required argument that only fills a parameter, beside one for the body's property of the same name.

@@ -45,6 +45,11 @@ fn request_envelope(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Find
     if is_batch && subject.arguments().any(|one| one.attribute.is_readable()) {
         return None;
     }
+    // An optional object beside required properties is one of the object's own.
+    let is_required = |one: &Member<'_>| one.in_request(subject.api, &subject.sent).is_required;
+    if !is_required(argument) && subject.arguments().any(is_required) {
+        return None;
+    }
     let members = members
         .values()
         .filter(|one| one.presence != Presence::Computed && !one.sensitive);

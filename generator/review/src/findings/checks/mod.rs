@@ -2,7 +2,7 @@
 //! Like `crate::audit`, they read only the model and the document, and use no rule of inference or lowering.
 //!
 //! Each file asks one question about a [`Subject`], and describes each fault as a [`Finding`] with the repairs that
-//! might end it. `words` and `element_requests` serve the others.
+//! might end it. `words`, `setters` and `element_requests` serve the others.
 
 mod arguments;
 mod constraints;
@@ -14,16 +14,18 @@ mod inputs;
 mod keys;
 mod reads;
 mod replacements;
+mod samples;
 mod scopes;
 mod secrets;
+mod setters;
 mod shared_lists;
 mod states;
 mod updates;
+mod waits;
 mod words;
 
 use crate::audit::subject::Subject;
-use crate::audit::{Audit, CERTAIN, Check, Finding, Kind};
-use crate::model::Resource;
+use crate::audit::{CERTAIN, Check, Finding, Kind};
 
 const ADVISORY: &[Check] = &[
     keys::check,
@@ -39,19 +41,17 @@ const ADVISORY: &[Check] = &[
     updates::check,
     secrets::check,
     credentials::check,
+    samples::check,
     examples::check,
 ];
 
 /// Deeper attributes are mostly copies of other objects.
-const DEEPEST: usize = 5;
+pub const DEEPEST: usize = 5;
 
 /// The findings of a resource, including the certain ones, the worst first.
-pub fn findings(audit: &Audit<'_>, type_name: &str, resource: &Resource) -> Vec<Finding> {
-    let Some(subject) = Subject::new(audit, type_name, resource, DEEPEST) else {
-        return Vec::new();
-    };
+pub fn findings(subject: &Subject<'_>) -> Vec<Finding> {
     let checks = CERTAIN.iter().chain(ADVISORY);
-    let mut found = Vec::from_iter(checks.flat_map(|check| check(&subject)));
+    let mut found = Vec::from_iter(checks.flat_map(|check| check(subject)));
     found.sort_by_cached_key(|finding| (finding.kind, finding.subject.clone()));
     found.dedup_by(|finding, other| finding.id() == other.id());
     // The envelope is the cause.

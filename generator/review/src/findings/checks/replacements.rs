@@ -1,15 +1,15 @@
 //! Does a change replace the object only where the API cannot update it?
 
 use super::element_requests;
+use super::setters::{self, Write};
 use super::words;
 use crate::audit::finding::listed;
-use crate::audit::subject::{Member, Subject, pointer};
+use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
-use crate::fit::body::Body;
 use crate::lexicon::{has_phrase, writes};
 use crate::model;
-use crate::naming::{fold, singular};
+use crate::naming::fold;
 use crate::openapi::{Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,17 +17,38 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     if let Some(finding) = unused(subject).or_else(|| repeatable_create(subject)) {
         return vec![finding];
     }
-    let replacing = subject.members.iter().filter(|one| {
-        one.outer.is_empty() && one.attribute.replaces && !one.attribute.has_mapped("replace")
-    });
+    let writes = setters::writes_below(subject);
     let update_only = update_only(subject);
-    replacing
-        .filter_map(|one| {
-            own_operation(subject, one)
-                .or_else(|| respelled(subject, one, &update_only))
-                .or_else(|| option(subject, one))
-        })
-        .collect()
+    let mut found = Vec::new();
+    let mut asked = BTreeSet::new();
+    for argument in subject.members.iter().filter(|one| forces_replacement(one)) {
+        let is_whole = argument.outer.is_empty() && argument.attribute.replaces;
+        // Variants repeat their members.
+        if !is_whole && asked.contains(argument.name) {
+            continue;
+        }
+        let mut all = Vec::from_iter(beside_write(subject, argument, &writes));
+        if is_whole {
+            all.extend(respelled(subject, argument, &update_only));
+            all.extend(option(subject, argument));
+        }
+        if let Some(finding) = all.into_iter().min_by_key(|finding| finding.is_suspected) {
+            asked.insert(argument.name);
+            found.push(finding);
+        }
+    }
+    found
+}
+
+/// Whether a change of it, or of one of its elements, replaces the object, and the mapping has not asked for that.
+fn forces_replacement(argument: &Member<'_>) -> bool {
+    let attribute = argument.attribute;
+    let is_decided = argument.chain().any(|one| one.has_mapped("replace"));
+    if is_decided || !argument.is_single() || argument.outer.iter().any(|outer| outer.replaces) {
+        return false;
+    }
+    let is_collection = !matches!(attribute.kind, model::Kind::Object(_));
+    attribute.replaces || is_collection && attribute.kind.contains(|member| member.replaces)
 }
 
 /// Every change replaces the object, although an unused operation takes some of its arguments.
@@ -41,31 +62,36 @@ fn unused(subject: &Subject<'_>) -> Option<Finding> {
         .get(subject.type_name)?
         .split(", ");
     let operations = calls.filter_map(|call| subject.audit.operations.get(call).copied());
-    let mut operations = operations.filter(|one| one.method != Method::Post || writes::edits(one));
+    let mut operations = operations.filter(|one| is_update(one));
     let (operation, names) = operations.find_map(|one| {
         let names = taken_by(subject, one);
         (!names.is_empty()).then_some((one, names))
     })?;
     let call = operation.call();
     let message = format!(
-        "a change of {} replaces the object, although `{call}` takes it",
-        listed(&names)
+        "A new {} destroys the {}. Should `{call}` be its update?",
+        listed(&names),
+        noun(subject)
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &operation.position, message);
     Some(finding.repaired_by([Repair::entry("update", call)]))
 }
 
+/// A custom method such as `:attach` does something else, whatever its HTTP method.
+fn is_update(operation: &Operation) -> bool {
+    let last = operation.path.rsplit('/').next().unwrap_or_default();
+    match last.rsplit_once("}:") {
+        Some((_, verb)) => words::sets(verb),
+        None => operation.method != Method::Post || writes::edits(operation),
+    }
+}
+
 /// The arguments that force replacement, and that the operation has in its body or its query.
 fn taken_by<'a>(subject: &Subject<'a>, operation: &Operation) -> Vec<&'a str> {
     let api = subject.api;
-    let body = Body::request(api, Some(operation), "");
+    let (envelope, body) = setters::unwrapped(subject, operation);
     let mut properties = body.names(api);
-    if let [envelope] = &properties[..] {
-        let inner = body
-            .at(api, pointer("").child(envelope).as_str())
-            .names(api);
-        properties.extend(inner);
-    }
+    properties.extend(envelope);
     properties.extend(
         operation
             .parameters_in(Location::Query)
@@ -101,48 +127,60 @@ fn repeatable_create(subject: &Subject<'_>) -> Option<Finding> {
     }
     let call = create.call();
     let message = format!(
-        "every change replaces the object, although `{call}` is also described as its update"
+        "Every change destroys the {}. Should `{call}`, which is also described as its update, be used?",
+        noun(subject)
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &create.position, message);
     Some(finding.repaired_by([Repair::entry("update", call)]))
 }
 
-/// A write below the object is named after the argument: `PUT /kilns/{id}/shelves/{shelf}` for `shelves`.
-fn own_operation(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
+/// A write below the object takes the argument. The likeliest is one that is named after it, or plainly sets it.
+fn beside_write(
+    subject: &Subject<'_>,
+    argument: &Member<'_>,
+    writes: &[Write<'_>],
+) -> Option<Finding> {
     let address = &argument.address;
-    let item = subject.step(Role::Delete).or(subject.step(Role::Read))?;
     if !argument.is_sent_argument() || subject.resource.import.contains(address) {
         return None;
     }
-    let noun = singular(&fold(
-        argument
-            .name
-            .trim_end_matches("_ids")
-            .trim_end_matches("_id"),
-    ));
-    let is_collection = matches!(
-        argument.attribute.kind,
-        model::Kind::List(_) | model::Kind::Set(_) | model::Kind::Map(_)
-    );
-    let is_setter = |rest: &str, method: &str| {
-        let (segment, element) = rest.split_once('/').unwrap_or((rest, ""));
-        let is_one = element.is_empty() && method != "POST" && fold(segment) == noun;
-        singular(&fold(segment)) == noun && (is_one || is_collection && !element.contains('/'))
-    };
-    let setter = ["PUT", "PATCH", "POST"].into_iter().find_map(|method| {
-        let prefix = format!("{method} {}/", item.documented.path.trim_end_matches('/'));
-        let below = subject.audit.operations.range(prefix.clone()..);
-        let mut below = below.map_while(|(call, one)| Some((call.strip_prefix(&prefix)?, *one)));
-        below
-            .find(|(rest, _)| is_setter(rest.trim_end_matches('/'), method))
-            .map(|(_, one)| one)
+    let takers = writes.iter().filter(|write| write.takes(subject, argument));
+    let write = takers.min_by_key(|write| {
+        let is_post = write.operation.method == Method::Post;
+        (
+            !write.is_own_operation(argument),
+            write.follow_up(subject, argument).is_none(),
+            !write.is_named_after(argument),
+            write.size(subject) > 1,
+            is_post,
+        )
     })?;
-    let message = format!(
-        "a change of `{address}` replaces the object, although `{}` changes it in place",
-        setter.call()
+    let (operation, noun) = (write.operation, noun(subject));
+    let call = operation.call();
+    let message = format!("A new `{address}` destroys the {noun}. Should `{call}` be used?");
+    let mut finding = Finding::new(Kind::UpdateUnused, address, &operation.position, message)
+        .suspected_if(!write.is_own_operation(argument));
+    if write.is_own_operation(argument) {
+        finding = finding.repaired_by(element_requests::repairs(subject, argument, operation));
+    }
+    let in_place = format!(
+        "`{address}` changes in place, and an apply fails if the API rejects the new value"
     );
-    let finding = Finding::new(Kind::UpdateUnused, address, &setter.position, message);
-    Some(finding.repaired_by(element_requests::repairs(subject, argument, setter)))
+    Some(
+        finding
+            .repaired_by(write.follow_up(subject, argument))
+            .with_outcomes(
+                in_place,
+                format!("a change of `{address}` destroys the {noun} and creates another"),
+            ),
+    )
+}
+
+/// `load balancer` for `acme_load_balancer`.
+fn noun(subject: &Subject<'_>) -> String {
+    let prefix = format!("{}_", subject.audit.provider.name);
+    let name = subject.type_name.strip_prefix(&prefix);
+    name.unwrap_or(subject.type_name).replace('_', " ")
 }
 
 /// The argument is about the request, and is no part of the object.
@@ -198,9 +236,10 @@ fn respelled(
         .find(|one| one.name != argument.name && one.attribute.kind == argument.attribute.kind)?;
     let address = &argument.address;
     let message = format!(
-        "a change of `{address}` replaces the object, although `{}` takes it as the second argument `{}`",
-        update.call(),
-        twin.name
+        "A new `{address}` destroys the {}. Is it the same value as `{}`, which `{}` takes?",
+        noun(subject),
+        twin.name,
+        update.call()
     );
     let finding = Finding::new(Kind::UpdateUnused, address, &update.position, message);
     argument.is_sent_argument().then_some(finding)

@@ -22,7 +22,7 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
             return None;
         };
         let address = &member.address;
-        let message = format!("plans and outputs show `{address}`, but {evidence}");
+        let message = format!("Plans and outputs show `{address}`, but {evidence}. Should it be hidden?");
         let place = member
             .in_request(subject.api, &subject.sent)
             .join(member.in_response(subject.api, &subject.read));

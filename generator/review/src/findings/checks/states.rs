@@ -1,23 +1,26 @@
-//! Is each documented state of the object's lifecycle treated as what it means: busy, done, failed or gone?
+//! Is an object that its status shows as deleted treated as gone? `waits` asks about the other states.
 
-use super::words;
+use super::{waits, words};
 use crate::audit::finding::listed;
 use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::lexicon::deletion::{Actions, Mention};
-use crate::lexicon::states::{self, Endings, State, States};
-use crate::model::{self, Fact, LifeStep, Presence, Sign, Wait};
+use crate::lexicon::states::{self, Endings, States};
+use crate::model::{self, Literal, Presence, Sign};
 use crate::source::Position;
 use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::Value;
 
 /// An attribute with the object's state, and its documented values.
-struct Status<'a> {
-    address: &'a str,
-    position: Position,
-    is_computed: bool,
-    states: States,
+pub struct Status<'a> {
+    pub address: &'a str,
+    pub position: Position,
+    pub is_computed: bool,
+    pub states: States,
+    pub has_enum: bool,
+    /// Its description and its example, which may name values.
+    pub prose: String,
 }
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
@@ -27,23 +30,10 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
             .iter()
             .filter_map(|one| status(subject, one)),
     );
-    let mut waits = subject.resource.waiting.waits.iter();
-    let after_create = match waits.find(|one| one.after.contains(&LifeStep::Create)) {
-        Some(wait) => statuses
-            .iter()
-            .find_map(|status| misread(subject, status, wait)),
-        None => (statuses
-            .iter()
-            .find_map(|status| unawaited(subject, status)))
-        .or_else(|| accepted(subject)),
-    };
     let after_delete = statuses.iter().find_map(|status| gone(subject, status));
-    let after_delete = after_delete.or_else(|| flagged(subject));
-    after_create
-        .into_iter()
-        .chain(after_delete)
-        .chain(unawaited_delete(subject))
-        .collect()
+    let mut found = waits::check(subject, &statuses);
+    found.extend(after_delete.or_else(|| flagged(subject)));
+    found
 }
 
 fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a>> {
@@ -68,138 +58,26 @@ fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a
         return None;
     }
     let place = member.in_response(subject.api, &subject.read);
+    let example = match &attribute.example {
+        Some(Literal::String(text)) => text.as_str(),
+        _ => "",
+    };
     Some(Status {
+        prose: format!("{} `{example}`", attribute.description),
         address: &member.address,
         position: subject.position(&place),
         is_computed: !member.is_sent_argument(),
         states: States::of(&place.schemas),
+        has_enum: place
+            .schemas
+            .iter()
+            .any(|one| !one.values.is_empty() || one.extensions.contains_key("x-extensible-enum")),
     })
 }
 
-fn endings<'s>(subject: &Subject<'_>, status: &'s Status<'_>) -> Endings<'s> {
+pub fn endings<'s>(subject: &Subject<'_>, status: &'s Status<'_>) -> Endings<'s> {
     let delete = subject.step(Role::Delete).map(|one| one.documented);
     status.states.endings(subject.api, delete)
-}
-
-fn returns_202(subject: &Subject<'_>) -> bool {
-    subject
-        .create
-        .documented
-        .responses
-        .iter()
-        .any(|one| one.status == "202")
-}
-
-fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
-    // A status that users set, as in an inventory, does not change by itself.
-    if !status.is_computed && !returns_202(subject) {
-        return None;
-    }
-    let mut busy = status.states.those(&[State::Creating]);
-    let is_own = status.is_computed && words::is_lifecycle(status.address);
-    // The states of a business process, such as an order's, have neither of these.
-    let is_technical = status.states.has(State::Ready) || status.states.has(State::Failed);
-    if is_own && is_technical && returns_202(subject) {
-        busy.extend(status.states.those(&[State::Working, State::Pending]));
-    } else if is_own
-        && status.states.has(State::Failed)
-        && status.states.has(State::Ready)
-        && !status.states.has(State::Finished)
-    {
-        busy.extend(status.states.those(&[State::Working]));
-    }
-    let ready = status.states.those(&[State::Ready, State::Finished]);
-    if busy.is_empty() || ready.is_empty() {
-        return None;
-    }
-    let message = format!(
-        "`{}` may be {} before it is {}, and the create does not wait for that",
-        status.address,
-        listed(&busy),
-        listed(&ready)
-    );
-    let finding = Finding::new(Kind::StateUnawaited, "", &status.position, message);
-    Some(finding.repaired_by(wait_for(subject, status)))
-}
-
-/// The create is asynchronous, and no status shows what to wait for. A `wait` in the mapping removes the fact.
-fn accepted(subject: &Subject<'_>) -> Option<Finding> {
-    let create = subject.create.documented;
-    let evidence = if Fact::WaitUndecided.is_among(&subject.resource.reasons) {
-        "returns 202"
-    } else if words::says_asynchronous(create) && !returns_202(subject) {
-        "is described as asynchronous"
-    } else {
-        return None;
-    };
-    let message = format!(
-        "`{}` {evidence}, and nothing waits until it has finished",
-        create.call()
-    );
-    Some(Finding::new(
-        Kind::StateUnawaited,
-        "",
-        &create.position,
-        message,
-    ))
-}
-
-fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Finding> {
-    if !matches!(&wait.sign, Sign::Attribute(own) if own == status.address) {
-        return None;
-    }
-    let mut wrong = status.states.those(&[
-        State::Failed,
-        State::Creating,
-        State::Changing,
-        State::Deleting,
-    ]);
-    wrong.extend(endings(subject, status).failed);
-    wrong.retain(|value| wait.done.iter().any(|done| done == value));
-    if wrong.is_empty() {
-        return None;
-    }
-    let message = format!(
-        "a create succeeds when `{}` is {}",
-        status.address,
-        listed(&wrong)
-    );
-    let finding = Finding::new(Kind::StateMisread, "", &status.position, message);
-    Some(finding.repaired_by(wait_for(subject, status)))
-}
-
-/// The key `wait` replaces all waits, so it repeats that of a delete. `None` if there is a wait for a task.
-fn wait_for(subject: &Subject<'_>, status: &Status<'_>) -> Option<Repair> {
-    let Endings {
-        resting, failed, ..
-    } = endings(subject, status);
-    let settled = [State::Ready, State::Finished, State::Awaiting, State::Other];
-    let done = status.states.those_and(&settled, &resting);
-    let fail = status.states.those_and(&[State::Failed], &failed);
-    let mut own = vec![
-        ("field", status.address.into()),
-        ("done", Value::list(done)),
-    ];
-    if !fail.is_empty() {
-        own.push(("fail", Value::list(fail)));
-    }
-    let mut others = Vec::new();
-    for wait in &subject.resource.waiting.waits {
-        match &wait.sign {
-            Sign::Gone => others.push(Value::object([("after", Value::list(["delete"]))])),
-            Sign::Attribute(address) if address == status.address => {
-                if !wait.message.is_empty() {
-                    own.push(("message", wait.message.as_str().into()));
-                }
-            }
-            _ => return None,
-        }
-    }
-    let own = Value::object(own);
-    Some(match others.is_empty() {
-        true => Repair::entry("wait", own),
-        false => Repair::entry("wait", Value::list([own].into_iter().chain(others))),
-    })
 }
 
 fn gone(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
@@ -267,25 +145,4 @@ fn flagged(subject: &Subject<'_>) -> Option<Finding> {
     ]);
     let finding = Finding::new(Kind::StateGone, "", &delete.position, message);
     Some(finding.repaired_by([Repair::entry("soft_delete", sign)]))
-}
-
-fn unawaited_delete(subject: &Subject<'_>) -> Option<Finding> {
-    let delete = subject.step(Role::Delete)?.documented;
-    let waits = &subject.resource.waiting.waits;
-    if waits
-        .iter()
-        .any(|one| one.after.contains(&LifeStep::Delete))
-        || !words::says_asynchronous(delete)
-    {
-        return None;
-    }
-    let message = format!(
-        "`{}` is described as asynchronous, and nothing waits until it has finished",
-        delete.call()
-    );
-    let wait = Value::object([("after", Value::list(["delete"]))]);
-    let repair = waits.is_empty().then(|| Repair::entry("wait", wait));
-    Some(
-        Finding::new(Kind::StateUnawaited, "delete", &delete.position, message).repaired_by(repair),
-    )
 }

@@ -269,3 +269,64 @@ pub fn deletion_flags(delete: &Operation) -> Vec<(&'static str, &'static str, bo
     });
     named.collect()
 }
+
+/// Words in "ing" for a state that lasts.
+const LASTING: &str = "billing existing expiring failing incoming listening missing ongoing outgoing passing pending \
+    running serving standing trialing upcoming waiting warning";
+
+/// Whether a status value looks like work in progress: `REDEPLOYING`, `cooling_queued`.
+pub fn is_activity(value: &str) -> bool {
+    let is_gerund =
+        |word: &str| word.len() > 5 && word.ends_with("ing") && !is_listed(word, LASTING);
+    let words = split(value);
+    let has_ended = words
+        .last()
+        .is_some_and(|last| last.ends_with("ed") && last != "queued");
+    !has_ended
+        && words
+            .iter()
+            .any(|word| is_gerund(word) || word.ends_with("progress") || word == "queued")
+}
+
+/// The values that a text quotes or writes in capitals, as in "One of `CREATING`, `READY`".
+pub fn values_in(text: &str) -> Vec<&str> {
+    let words = text.split([' ', ',', '\n', '|', '[', ']', '(', ')']);
+    let values = words.filter_map(|word| {
+        let value = word.trim_matches(|one: char| !one.is_ascii_alphanumeric());
+        let is_marked = word.starts_with(['`', '"', '\'']) || !value.contains(char::is_lowercase);
+        (is_marked && value.len() > 1).then_some(value)
+    });
+    values.collect()
+}
+
+/// Whether a description goes on to list all values.
+pub fn lists_values(description: &str) -> bool {
+    has_phrase(description, &["possible values", "one of", "valid values"])
+}
+
+/// Whether an argument says where or how large a piece of infrastructure is.
+pub fn is_infrastructure(name: &str) -> bool {
+    split(name)
+        .iter()
+        .any(|word| is_listed(word, "cidr datacenter flavor region size zone"))
+}
+
+/// Verbs of a write that takes an object's values without updating it.
+const COPIES_AND_WIPES: &str = "backup check clone copy duplicate export fork import preview rebuild recover recovery recreate \
+    reimage reinstall rescue restore rollback search simulate snapshot test validate verify wipe";
+
+pub fn copies_or_wipes(segment: &str) -> bool {
+    split(segment)
+        .iter()
+        .any(|word| is_listed(word.trim_end_matches('s'), COPIES_AND_WIPES))
+}
+
+/// Whether the verb before a name says that a write sets that value.
+pub fn sets(verb: &str) -> bool {
+    is_listed(verb, "change edit modify set update")
+}
+
+/// Whether a verb says that a write sets an amount.
+pub fn scales(verb: &str) -> bool {
+    is_listed(verb, "resize scale")
+}

@@ -1,0 +1,161 @@
+//! An API's tasks: drafted where the document leaves no doubt, and otherwise one question with one repair.
+
+use super::{analyse_into, ids, line, patched, try_analyse};
+use gen_model::diagnostic::Sink;
+use gen_model::model::Resource;
+use gen_review::findings::{Entry, Findings, warnings};
+use serde_json::{Value, json};
+
+const REPAIR: &str = r#"defaults: {wait: {operation: {url: "/tasks/{id}", field: state, done: [success], fail: [failure], message: message, result: target.id}}}"#;
+
+/// Buoys and beacons, whose writes all return a task.
+fn api(patch: &str) -> Value {
+    let mut document = line(include_str!("tasks.yaml"));
+    for (old, new) in [("/buoys", "/beacons"), ("/buoys/{id}", "/beacons/{id}")] {
+        document["paths"][new] = document["paths"][old].clone();
+    }
+    patched(&document, &line(patch))
+}
+
+fn draft(document: &Value, mapping: &str) -> (Resource, Vec<Entry>) {
+    let analysis = try_analyse(document, &line(mapping)).unwrap();
+    let buoy = analysis.model.resources["acme_buoy"].clone();
+    (buoy, Findings::new(&analysis).entries())
+}
+
+fn waits(buoy: &Resource) -> Value {
+    json!(buoy.waiting.waits)
+}
+
+#[track_caller]
+fn assert_polls(document: &Value, mapping: &str) {
+    let (buoy, questions) = draft(document, mapping);
+    let wait = "[{after: [create, update, delete], sign: {path: '/tasks/{id}'}, field: state, done: [success],
+        fail: [failure], message: message, result: target.id}]";
+    assert_eq!(waits(&buoy), line(wait));
+    assert_eq!(
+        json!(buoy.operations.create.told),
+        json!({"answer": "/target/id"})
+    );
+    assert_eq!(Vec::from_iter(buoy.attributes.keys()), ["colour", "id"]);
+    assert_eq!(ids(&questions), [""; 0]);
+}
+
+#[test]
+fn version_6_polls_the_task_and_takes_the_id_from_it() {
+    assert_polls(&api("{}"), "version: 6");
+}
+
+#[test]
+fn an_earlier_version_asks_once_and_one_line_mends_all_resources() {
+    let (buoy, questions) = draft(&api("{}"), "version: 5");
+    assert_eq!(waits(&buoy), json!([]));
+    assert_eq!(ids(&questions), ["state.unawaited/task"]);
+    assert_eq!(questions[0].resources, ["acme_beacon", "acme_buoy"]);
+    assert_eq!(questions[0].repair, [REPAIR]);
+    assert_polls(&api("{}"), &format!("version: 5\n{REPAIR}"));
+
+    let released = "{version: 5, declined: {'*': [{key.missing/id: it is found by its values}]}}";
+    let analysis = try_analyse(&api("{}"), &line(released)).unwrap();
+    assert!(warnings(&analysis.api, &analysis.mapping, &analysis.model).is_empty());
+    assert_eq!(Findings::new(&analysis).unmatched_dismissals(), [""; 0]);
+}
+
+#[test]
+fn an_unclear_state_makes_the_task_a_question() {
+    let document = api(
+        "{components: {schemas: {Task: {properties: {state: {enum: [pending, success, failure, parked]}}}}}}",
+    );
+    let (buoy, questions) = draft(&document, "version: 6");
+    assert_eq!(waits(&buoy), json!([]));
+    assert!(
+        questions[0]
+            .message
+            .contains("whether `parked` ends a task")
+    );
+    assert_eq!(questions[0].repair, [REPAIR]);
+}
+
+#[test]
+fn a_task_is_recognised_under_any_name_but_not_if_users_make_it() {
+    let mut document = api("{}");
+    let poll = document["paths"]
+        .as_object_mut()
+        .unwrap()
+        .remove("/tasks/{id}");
+    document["paths"]["/errands/{id}"] = poll.unwrap();
+    assert_eq!(
+        waits(&draft(&document, "version: 6").0)[0]["sign"]["path"],
+        "/errands/{id}"
+    );
+    document["paths"]["/errands"] = json!({"post": document["paths"]["/buoys"]["post"]});
+    assert_eq!(waits(&draft(&document, "version: 6").0), json!([]));
+}
+
+#[test]
+fn a_task_below_a_parent_is_polled_there() {
+    let mut document = api("{}");
+    let paths = std::mem::take(document["paths"].as_object_mut().unwrap());
+    for (path, mut item) in paths {
+        let mut parameters = item["parameters"].as_array().cloned().unwrap_or_default();
+        parameters.push(line(
+            "{name: bayId, in: path, required: true, schema: {type: string}}",
+        ));
+        item["parameters"] = parameters.into();
+        document["paths"][format!("/bays/{{bayId}}{path}")] = item;
+    }
+    let analysis = try_analyse(&document, &line("version: 6")).unwrap();
+    assert_eq!(analysis.model.resources.len(), 2);
+    for resource in analysis.model.resources.values() {
+        assert_eq!(
+            waits(resource)[0]["sign"]["path"],
+            "/bays/{bay_id}/tasks/{id}"
+        );
+    }
+}
+
+#[test]
+fn a_write_that_returns_the_object_starts_no_task() {
+    let buoy = "{responses: {'200': {content: {application/json: {schema: {$ref: '#/components/schemas/Buoy'}}}}}}";
+    let document = api(&format!("{{paths: {{/buoys: {{post: {buoy}}}}}}}"));
+    for mapping in ["version: 6".to_owned(), format!("version: 5\n{REPAIR}")] {
+        let (buoy, _) = draft(&document, &mapping);
+        assert_eq!(waits(&buoy)[0]["after"], json!(["update", "delete"]));
+        assert_eq!(buoy.operations.create.told, None);
+    }
+}
+
+#[test]
+fn a_resources_own_wait_follows_the_task_unless_it_is_none() {
+    let with = |wait: &str| {
+        draft(
+            &api("{}"),
+            &format!("{{version: 6, resources: {{buoy: {{wait: {wait}}}}}}}"),
+        )
+        .0
+    };
+    assert_eq!(with("{after: [delete]}").waiting.waits.len(), 2);
+    assert_eq!(waits(&with("none")), json!([]));
+    assert!(with("none").operations.create.told.is_some());
+}
+
+#[test]
+fn a_default_wait_that_cannot_work_is_reported() {
+    for (wait, message) in [
+        ("{field: state, done: [ready]}", "a wait with `operation`"),
+        (
+            "{operation: {url: '/tasks/{job.id}'}}",
+            "no write returns this task",
+        ),
+        (
+            "{operation: {url: '/tasks/{id}', field: state, done: [ok]}}",
+            "does not allow the value `ok`",
+        ),
+    ] {
+        let mut sink = Sink::default();
+        let mapping = line(&format!("defaults: {{wait: {wait}}}"));
+        drop(analyse_into(&api("{}"), &mapping, &mut sink));
+        let reported = format!("{:?}", sink.diagnostics());
+        assert!(reported.contains(message), "{reported}");
+    }
+}
