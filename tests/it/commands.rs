@@ -31,6 +31,7 @@ mod speakeasy_shapes;
 mod stainless;
 mod stainless_security;
 mod stated;
+mod tasks;
 mod test;
 mod verdicts;
 mod watch;

@@ -303,6 +303,8 @@ impl Server {
             };
             return respond::error(&request, status, &violations.join("; "));
         }
+        let is_polled = |task: &str| self.log.iter().any(|one| store::same(&one.path, task));
+        violations.extend(crate::task::mistaken_id(&request, &self.store, is_polled));
         let reply = task
             .or_else(|| stated::reply(&request, self.document.followed(), &mut self.store))
             .or_else(|| keyed::reply(&request, &mut self.store));

@@ -68,6 +68,27 @@ pub fn is_returned(request: &Request, written: &Written) -> bool {
     polls.any(|poll| has_header || returns_task(request, poll, written))
 }
 
+/// The fault of a request that addresses an object by the id of a task, which the client has never polled.
+pub fn mistaken_id(
+    request: &Request,
+    store: &Store,
+    is_polled: impl Fn(&str) -> bool,
+) -> Option<String> {
+    let id = request
+        .arguments
+        .last()
+        .filter(|_| request.route.is_item())?;
+    let mut tasks = store.operations.keys();
+    let task = tasks.find(|path| split(path).1 == id && !is_polled(path))?;
+    let is_object = store.find(request).is_some() || store.deleted.contains(&request.path);
+    if is_object || request.document.polls(request.route) {
+        return None;
+    }
+    Some(format!(
+        "`{id}` is the id of the task at `{task}`, and not of an object"
+    ))
+}
+
 /// Whether `read` returns work that can succeed, as a write to another collection does too.
 pub fn is_shared_result(document: &Index, read: &Route) -> bool {
     let task = document.payload(read);

@@ -144,7 +144,7 @@ pub enum Rule {
     CreateOptions,
     /// The model records the document's example of an import ID, for the resource's page.
     ImportExamples,
-    /// An API's tasks, and activities that no word list knows, are awaited.
+    /// The tasks that writes return are recognised by their structure, awaited, and not taken for the object.
     Tasks,
     /// The questions that came after version 5 fail `--strict`.
     WiderQuestions,

@@ -413,6 +413,10 @@ defaults:
   order: {arrays: ignore, unique: set}
   takes_over: framework
 ---
+# Every write that returns a job waits for it.
+defaults:
+  wait: {operation: {url: "/jobs/{job.id}", field: state, done: [done], fail: [failed]}}
+---
 # Stubs for what you write by hand.
 custom: {resources: [upload], data_sources: [status], functions: [parse_id]}
 ---

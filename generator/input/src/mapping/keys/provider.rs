@@ -3,7 +3,7 @@
 use super::Value::{Either, Flag, List, Map, Number, Object, Text, Whole, Words};
 use super::{
     ACTION, Block, COLLECTION, CONSTANTS, DATA_SOURCE, EPHEMERAL, EXTENT, FAMILIES, Key, LEVEL,
-    ONE, RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value,
+    ONE, RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value, WAIT,
 };
 
 blocks! {
@@ -129,6 +129,7 @@ blocks! {
     }
     DEFAULTS: "Default settings for all resources. A resource's own settings override them." {
         "timeouts": Object(&TIMEOUTS) => "Timeouts of create, read, update and delete.";
+        "wait": Either(&[Object(&WAIT), List(&Object(&WAIT))]) => "The API's tasks, as a wait with `operation`. It applies to every create, update, follow-up request and delete whose documented response has the task. A resource's own `wait` replaces it only if that is `none` or has an `operation` too.";
         "gone": STATUSES => "Responses that mean the object does not exist. Default: 404 and 410.";
         "server_defaults": Words(&["never", "optional_in_response", "all_optional"]) => "Which optional attributes are also computed, so that the server can choose their values. `never` selects only attributes with a documented default. `optional_in_response`, the default, adds attributes that appear in responses and are not nullable. `all_optional` adds all optional attributes that appear in responses.";
         "unwrap": Text => "The property or JSON pointer at which responses have the object, such as `data` for `{\"data\": OBJECT}`. It applies only to responses with that property. Default: `auto`, which lets `gen` infer the wrapper.";
