@@ -59,7 +59,13 @@ pub fn load(
     };
     // An existing crate may be in a folder that has the name of an earlier version.
     let newest = mapping.version.unwrap_or_default();
-    let mut names = Vec::from([Version::One, Version::Two, newest].map(name_in));
+    let versions = [
+        Version::One,
+        Version::Two,
+        newest.min(Version::Five),
+        newest,
+    ];
+    let mut names = Vec::from(versions.map(name_in));
     names.dedup();
     let version = mapping.version.or_else(|| inputs.lock.find_version(&names));
     let name = names

@@ -1,10 +1,3 @@
-# note[G304]: `wheels` is recursive, so it becomes a JSON string where it repeats
-#    --> openapi.yaml:133:9
-#     |
-# 133 |         wheels: {type: array, items: {$ref: "#/components/schemas/Wheel"}}
-#     |         ^^^^^^ this schema
-#     |
-#     = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `parent` is recursive, so it becomes a JSON string where it repeats
 #    --> openapi.yaml:151:5
 #     |
@@ -559,31 +552,6 @@ resources:
           because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
           because: it fills the path parameter `{mill_id}`
-      name:
-        wire: name
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: never
-        equality: exact
-        reasons:
-        - rule: presence.shown_once
-          because: only the create response has it, so Terraform keeps that value
-      wheels:
-        wire: wheels
-        kind:
-          list: json
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: never
-        equality: exact
-        reasons:
-        - rule: presence.shown_once
-          because: only the create response has it, so Terraform keeps that value
-        - rule: kind.json
-          because: the schema is recursive
     operations:
       create:
         method: POST
@@ -609,15 +577,6 @@ resources:
     - mill_id
     - id
     on_destroy: delete
-    find:
-      method: GET
-      path: /mills/{id}
-      path_parameters:
-        id: mill_id
-      body: by_method
-      unwraps: /wheels
-      among:
-        label: label
     schema_version: 0
     reasons:
     - rule: group.item
@@ -630,8 +589,6 @@ resources:
       because: '`DELETE /mills/{mill_id}/wheels/{id}` scores 10: DELETE on the item (10)'
     - rule: name.parent
       because: '`mill_wheel` begins with its parent'
-    - rule: identity.find
-      because: the create returns the parent, and `GET /mills/{id}` lists objects with their `label`
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none

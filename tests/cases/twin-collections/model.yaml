@@ -89,6 +89,12 @@ resources:
         path_parameters:
           presetId: id
         body: by_method
+      list:
+        method: GET
+        path: /clerks/{clerkId}/presets
+        path_parameters:
+          clerkId: clerk_id
+        body: by_method
     import:
     - clerk_id
     - id
@@ -121,6 +127,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: list.resource
+      because: the elements of `GET /clerks/{clerkId}/presets` contain the ids of their objects
     - rule: page.noun
       because: the document calls it `preset`
     - rule: page.borrowed
@@ -208,6 +216,12 @@ resources:
         path_parameters:
           presetId: id
         body: by_method
+      list:
+        method: GET
+        path: /shops/{shopId}/presets
+        path_parameters:
+          shopId: shop_id
+        body: by_method
     import:
     - shop_id
     - id
@@ -240,6 +254,8 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
+    - rule: list.resource
+      because: the elements of `GET /shops/{shopId}/presets` contain the ids of their objects
     - rule: page.noun
       because: the document calls it `preset`
     - rule: page.borrowed

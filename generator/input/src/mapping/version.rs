@@ -162,12 +162,16 @@ pub enum Rule {
     ReadableValues,
     /// Objects that no resource creates have data sources, if a resource needs their id or they are a collection.
     LookupSources,
-    /// A keyword for another type is ignored, and a boolean that may be spelled as a string is a boolean.
+    /// A boolean that may also be spelled as a string, such as `"yes"`, is a boolean.
     LenientTypes,
     /// Variants of one shape are paired by their names, and a follow-up request also updates a list's elements.
     NestedUpdates,
     /// A child takes no attributes from a response that is its parent.
     OwnResponses,
+    /// The content of a `secret_file` is sensitive, like that of a `secret`.
+    QualifiedSecrets,
+    /// A subpath also sets a value that the create lacks, and may take it in the query.
+    SubpathSetters,
 }
 
 impl Rule {
@@ -245,6 +249,8 @@ impl Rule {
             | Self::LookupSources
             | Self::LenientTypes
             | Self::NestedUpdates
+            | Self::QualifiedSecrets
+            | Self::SubpathSetters
             | Self::OwnResponses => Version::Six,
         }
     }

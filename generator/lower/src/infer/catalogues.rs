@@ -28,15 +28,17 @@ pub fn as_list(api: &Api, proposal: &mut Proposal) {
     }
 }
 
-/// For each proposal, whether it is a catalogue.
-pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
+/// For each proposal, whether it is a catalogue. With `sees_combined`, its elements may be combined by an `allOf` of a
+/// generic page and the objects' schema.
+pub fn find(api: &Api, proposals: &[Proposal], sees_combined: bool) -> Vec<bool> {
     let resources = proposals.iter().filter(|one| is_resource(one));
     let creates = resources.filter_map(|one| one.create);
     let creates = Vec::from_iter(creates.map(|index| key(&api.operations[index].path)));
     let listed = Vec::from_iter(proposals.iter().map(|one| {
         let list = &api.operations[one.list?];
         let depth = list.path.trim_end_matches('/').split('/').count();
-        Some((list, element(api, list)?, depth))
+        let combined = combined_element(api, list).filter(|_| sees_combined);
+        Some((list, combined.or_else(|| element(api, list))?, depth))
     }));
     // Of several lists of one schema, only the one with the shortest path counts: the others are filtered views.
     let mut shallowest: HashMap<&Position, usize> = HashMap::new();
@@ -57,9 +59,21 @@ pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
     proposals.iter().zip(&listed).map(is_catalogue).collect()
 }
 
+/// Whether `list` returns the same objects to every caller, without arguments.
+pub(super) fn is_open_collection(api: &Api, list: &Operation, creates: &[String]) -> bool {
+    is_plain_collection(list) && needs_no_argument(api, list, creates)
+}
+
 fn element(api: &Api, list: &Operation) -> Option<Position> {
     let (_, element) = elements(api, list.success()?)?;
     Some(api.schema(&element).position.clone())
+}
+
+/// The schema of the elements, if the one that [`element`] gives is only a part of it without properties.
+fn combined_element(api: &Api, list: &Operation) -> Option<Position> {
+    let (_, whole) = elements(api, list.success()?)?;
+    let part = flat(api, &element(api, list)?);
+    part.properties().is_empty().then_some(whole)
 }
 
 /// Whether the path ends in a plural and the objects are the same for every caller.

@@ -15,6 +15,7 @@ mod actions;
 pub(crate) mod bulk;
 mod candidates;
 pub(crate) mod catalogues;
+mod collection_lists;
 mod create;
 pub(crate) mod credentials;
 mod envelope;
@@ -23,11 +24,14 @@ pub(crate) mod id_names;
 mod json_patch;
 pub(crate) mod json_pointer;
 pub(crate) mod keywords;
+mod links;
 pub(crate) mod login;
 pub(crate) mod long_running;
+pub(crate) mod lookups;
 mod names;
 mod operations;
 mod pagination;
+pub(crate) mod parent_response;
 mod path_template;
 mod paths;
 pub(crate) mod places;
@@ -39,12 +43,14 @@ pub(crate) mod responses;
 pub(crate) mod roles;
 pub(crate) mod safety;
 mod score;
+pub(crate) mod searches;
 pub(crate) mod second_paths;
 pub(crate) mod server_fields;
 pub(crate) mod server_words;
 mod settings;
 mod slashes;
 mod split_items;
+mod top_level;
 mod unions;
 mod version;
 mod vocabulary;
@@ -60,7 +66,7 @@ pub use envelope::{
 pub use json_patch::commands;
 pub use keywords::is_single;
 pub use names::noun;
-pub(crate) use names::{drop_modules, make_standalone, polish};
+pub(crate) use names::{drop_modules, make_nouns, make_standalone, plural, polish};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
@@ -129,6 +135,8 @@ pub(crate) struct Conventions {
     pub candidates: bool,
     /// Version 3: run the `evidence` pass.
     pub evidence: bool,
+    /// Version 6: find fuller updates and deletes at other paths, and hold back links.
+    pub distant: bool,
 }
 
 /// The operations that inference may use: all but those that the mapping withholds.
@@ -149,8 +157,16 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     if conventions.operations {
         split_items::complete(api, &paths, &mut proposals);
     }
+    if conventions.distant {
+        top_level::complete(api, &mut proposals);
+    }
     if conventions.evidence {
         evidence::complete(api, &mut proposals);
+    }
+    if conventions.distant {
+        evidence::prefer_complete_updates(api, &mut proposals);
+        collection_lists::add(api, &paths, &mut proposals);
+        links::hold_back(api, &mut proposals);
     }
     for proposal in &mut proposals {
         proposal.at = selector(api, proposal);

@@ -138,3 +138,15 @@ pub const FIELD_ABBREVIATIONS: [(&str, &str); 5] = [
     ("env", "environment"),
     ("app", "application"),
 ];
+
+/// Verbs with which a path segment begins a search. Since version 6 (`NounNames`).
+pub const SEARCH_VERBS: &str = "fetch find get retrieve";
+
+/// Further verbs of a search, which may also be nouns. Since version 6 (`NounNames`).
+pub const SEARCH_VERBS_OR_NOUNS: &str = "filter list lookup query search";
+
+/// Words that frameworks put into operation ids and schema names. Since version 6 (`NounNames`).
+pub const FRAMEWORK_WORDS: &str = "collection controller entity resource";
+
+/// Products whose names end like a plural. Since version 6 (`NounNames`).
+pub const NO_PLURALS: &str = "jenkins nats postgres";

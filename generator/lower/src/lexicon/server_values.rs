@@ -217,3 +217,10 @@ pub const GENERATED: [&str; 8] = [
     "assigned by",
     "chosen by",
 ];
+
+/// Last words in the name, and formats, of a URL or a host's address. Since version 6 (`ReadableValues`).
+pub const ADDRESS_WORDS: &str = "endpoint fqdn hostname ip ipv4 ipv6 mac uri url";
+
+/// Properties of a referenced object that only label it. Since version 6 (`ReadableValues`).
+pub const REFERENCE_LABELS: &str =
+    "code description display display_name key kind label name object slug title type";

@@ -36,3 +36,29 @@ pub const PATH_PREFIX_PHRASES: [&str; 4] = [
     "base path is ",
     "are relative to ",
 ];
+
+/// Words of a title that name a framework or call the API a sample. Since version 6 (`ProductNames`).
+pub const SAMPLE_TITLE_WORDS: &str = "app asp aspnet aspnetcore boilerplate boot crud demo django dotnet drf example \
+    expressjs fastapi fastify flask framework laravel loopback my nestjs ninjaapi project rails sample \
+    simple spring springboot springdoc starter swashbuckle template tutorial webapi webapp webapplication your";
+
+/// Further labels of a sample host, and those of mail services. Since version 6 (`ProductNames`).
+pub const FOREIGN_HOST_LABELS: &str =
+    "company email foxmail hotmail icloud mail mydomain outlook protonmail yahoo yourcompany";
+
+/// Words in the description or a subdomain of a mock server. Since version 6 (`ProductionEndpoints`).
+pub const MOCK_WORDS: &str = "mock mocked mocking mocks mockserver";
+
+/// Labels of the services that mock the APIs of others. Since version 6 (`ProductionEndpoints`).
+pub const MOCK_HOST_LABELS: &str =
+    "apiary-mock beeceptor microcks mockapi mocklab virtserver wiremockapi";
+
+/// Path segments at which a documentation service has its mocks. Since version 6 (`ProductionEndpoints`).
+pub const MOCK_SEGMENTS: &str = "_mock mocks";
+
+/// Words in the description or a subdomain of a server for tests. Since version 6 (`ProductionEndpoints`).
+pub const TESTING_WORDS: &str =
+    "demo dev development preprod qa sandbox stage staging test testing uat";
+
+/// Words in the description of the production server. Since version 6 (`ProductionEndpoints`).
+pub const PRODUCTION_WORDS: &str = "live prod production";

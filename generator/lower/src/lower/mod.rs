@@ -82,6 +82,8 @@ pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
+#[doc(hidden)]
+pub use self::provider::name_origin::NameOrigin;
 pub(crate) use self::provider::{credential_parameters, optional_scopes};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
@@ -134,7 +136,8 @@ pub(crate) fn lower_part(
     let access = authentication::lower(api, mapping, &name, schemes, sink);
     let connection = connection::lower(api, mapping, &name);
     block::report_variables(api, &mapping.provider, sink);
-    let servers = Servers::new(api, &mapping.provider, &name, &access);
+    provider::server_choice::report(api, mapping, sink);
+    let servers = Servers::new(api, mapping, &name, &access);
     let servers = servers.with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
     let servers = servers.beside(connection.iter().flat_map(|known| known.attributes()));
     let parameters = path_defaults::lower(api, &mapping.provider, &name, sink);
@@ -271,6 +274,7 @@ pub(crate) fn name_in(
     sink: &mut Sink,
 ) -> String {
     let of_document = || match version.follows(Rule::ConventionalNames) {
+        true if version.follows(Rule::ProductNames) => provider::name::of_product(api),
         true if version.follows(Rule::PublishableNames) => provider::name::publishable(api),
         true => provider::name::conventional(api),
         false => naming::provider(&api.title),

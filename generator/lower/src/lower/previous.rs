@@ -1,8 +1,10 @@
 //! Keeps the names of types stable across regenerations. A type that uses the same operation as in the previous model
 //! keeps its name, also under `--update` and another mapping version, and a new type cannot take that name.
 
+use crate::infer::searches::Search;
 use crate::infer::{self, Proposal};
 use crate::lower::decided::{self, Aspect, OperationKey};
+use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Argument, Attribute, AttributeMap, Attributes, Fact, Lookup, Operation, Provider,
@@ -231,7 +233,14 @@ impl Pinned {
                     *name != proposal.name && of_lists.contains(&(proposal.read, name.clone()));
                 self.was_resource(proposal) || !of_resources.contains(name) && !is_list
             };
-            let former = self.name_of(proposal).filter(is_inferred).filter(is_free);
+            // The name of a search is that of its plural data source.
+            let is_search = mapping.follows(Rule::NounNames)
+                && Search::of(api, proposal).is_some()
+                && self.name(proposal.list, Role::Many) == Some(&proposal.name);
+            let former = match is_search {
+                true => Some(proposal.name.clone()),
+                false => self.name_of(proposal).filter(is_inferred).filter(is_free),
+            };
             let path = infer::path(api, proposal);
             (&mut proposal.name, former, path)
         });

@@ -1,6 +1,7 @@
 //! Tests of lowering that need no other crate to be rebuilt.
 
 mod cases;
+mod first_documents;
 mod growth;
 mod guesses;
 mod harm;

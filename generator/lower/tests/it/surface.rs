@@ -8,7 +8,10 @@ use super::model::{
 
 /// All facts: attributes, operations, import ids, what was skipped.
 pub fn surface(model: &Provider) -> Vec<String> {
-    let mut lines = Vec::new();
+    let mut lines = vec![
+        format!("provider: {}", model.name),
+        format!("endpoint: [{}]", model.endpoint.default),
+    ];
     for (name, resource) in &model.resources {
         attributes(name, &resource.attributes, &mut lines);
         let calls = [
@@ -22,6 +25,14 @@ pub fn surface(model: &Provider) -> Vec<String> {
                 Some(call) => lines.push(format!("{name} {verb}: {}", spelled(call))),
                 None => lines.push(format!("{name} {verb}: none")),
             }
+        }
+        let follow_ups = resource.operations.then.iter().map(|then| &then.call);
+        for call in calls
+            .into_iter()
+            .filter_map(|(_, call)| call)
+            .chain(follow_ups)
+        {
+            lines.push(format!("{name} requests {}{}", filled(call), asked(call)));
         }
         if let Some(list) = &resource.operations.list {
             lines.push(format!("{name} list: {}{}", spelled(list), asked(list)));
@@ -190,6 +201,19 @@ fn spelled(call: &Operation) -> String {
         }
     }
     text
+}
+
+/// `DELETE /beds/{id}`, with attributes in place of the path parameters.
+fn filled(call: &Operation) -> String {
+    let segments = call.path.split('/').map(|segment| {
+        let attribute = call.path_parameters.get(segment.trim_matches(['{', '}']));
+        attribute.map_or(segment.to_owned(), |name| format!("{{{name}}}"))
+    });
+    format!(
+        "{} {}",
+        call.method.as_str(),
+        Vec::from_iter(segments).join("/")
+    )
 }
 
 /// `, asked for kind`

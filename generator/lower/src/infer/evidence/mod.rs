@@ -7,6 +7,7 @@
 pub mod address;
 mod assemble;
 mod choice;
+mod complete_update;
 mod family;
 pub mod fields;
 mod fill;
@@ -17,6 +18,8 @@ mod steps;
 mod update;
 pub mod values;
 mod verb;
+
+pub use self::complete_update::prefer_complete_updates;
 
 use self::address::Producer;
 use self::family::{FreeOperations, Relative};

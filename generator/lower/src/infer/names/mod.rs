@@ -1,14 +1,16 @@
 //! Names the proposed types. A name is the singular of the path's last fixed segment (`/pets/{id}` gives `pet`), with
 //! earlier segments added where that noun is too generic or two names collide.
 //!
-//! From mapping version 2, `conventional` refines the choice. `publishable`, `modules` and `standalone` correct
-//! finished names.
+//! From mapping version 2, `conventional` refines the choice. `publishable`, `modules`, `standalone` and
+//! `api_nouns` correct finished names.
 
+mod api_nouns;
 mod conventional;
 mod modules;
 mod publishable;
 mod standalone;
 
+pub(crate) use api_nouns::{make_nouns, plural};
 pub(crate) use modules::drop_modules;
 pub(crate) use publishable::polish;
 pub(crate) use standalone::make_standalone;

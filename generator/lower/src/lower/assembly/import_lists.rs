@@ -26,7 +26,7 @@ pub(crate) fn add<'a>(
         &provider.authentication,
         &mut Sink::default(),
     );
-    let servers = Servers::new(api, &mapping.provider, &provider.name, &access)
+    let servers = Servers::new(api, mapping, &provider.name, &access)
         .with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
     let lists = Lists::among(api, |operation| {
         let mut ignored = mapping.ignore.iter();

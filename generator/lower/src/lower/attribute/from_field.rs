@@ -6,7 +6,7 @@ use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
 use super::{
     construct, delimited_patterns, equality, examples, extensions, kind, labelled_enum,
-    schema_warnings, server_default, unordered,
+    schema_warnings, server_default, spelled_boolean, unordered,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
@@ -32,7 +32,11 @@ pub fn lower(
         return None;
     }
     let mapped_type = retyped::of(scope, name);
-    let corrected = mapped_type.map(|mapped_type| mapped_type.apply(api, field));
+    let corrected = match mapped_type {
+        Some(mapped_type) => Some(mapped_type.apply(api, field)),
+        None if scope.follows(Rule::LenientTypes) => spelled_boolean::corrected(api, field),
+        None => None,
+    };
     let (documented, field) = (field, corrected.as_ref().unwrap_or(field));
     let mut usage = Usage::of(api, field);
     if scope.follows(Rule::DescribedReadOnly) {

@@ -33,6 +33,7 @@ mod schema_warnings;
 pub mod scope;
 mod server_default;
 pub mod settings;
+mod spelled_boolean;
 pub mod tree;
 pub mod tree_overrides;
 pub mod undescribed;

@@ -139,6 +139,7 @@ impl Scope {
             reduces_references: self.follows(Rule::KeyReferences)
                 && !is_speakeasy
                 && !overrides.states_references,
+            shows_server_values: self.follows(Rule::ReadableValues) && !is_speakeasy,
             targets: &self.objects.targets,
             mentioned: mentioned
                 .filter_map(|rest| rest.split('.').next())

@@ -47,7 +47,9 @@ pub fn request(
 /// The schema at a `wrap`: a property, or a JSON pointer in which `0` is the only element of a list.
 fn wrapped(api: &Api, schema: &Position, wrap: &str) -> Option<Position> {
     if !PropertyPath::new(wrap).is_pointer() {
-        return json_pointer::member(api, schema, wrap);
+        // The variants of a union may all have the envelope.
+        let shared = || Some(infer::flat(api, schema).property(wrap)?.schema.clone());
+        return json_pointer::member(api, schema, wrap).or_else(shared);
     }
     let is_later = |step: &str| step != "0" && step.parse::<usize>().is_ok();
     json_pointer::schema_at(api, schema, wrap).filter(|_| !wrap.split('/').any(is_later))

@@ -21,6 +21,7 @@ pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Reso
     let is_unwanted = mapping.data_sources.contains_key(&proposal.name)
         || proposal.is(Fact::ListedEverywhere)
         || proposal.is(Fact::Association)
+        || plural::is_search(subject)
         || (subject.entry).is_some_and(|entry| matches!(entry.data_sources.one, Lookups::None));
     let is_offered =
         mapping.follows(Rule::ChosenDataSources) || !mapping.default_lookups().is_empty();

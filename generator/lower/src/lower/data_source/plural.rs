@@ -2,6 +2,7 @@
 
 use super::singular;
 use crate::diagnostic::Sink;
+use crate::infer::searches::Search;
 use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
@@ -18,6 +19,7 @@ use crate::lower::overrides::{renaming, secrets::keep_secret};
 use crate::lower::resource::list_resource;
 use crate::lower::schema::description;
 use crate::mapping::Lookups;
+use crate::mapping::version::Rule;
 use crate::model::{
     self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider, Reason,
     Resource, Returned, Sent,
@@ -59,8 +61,9 @@ pub fn add(
         .objects
         .pinned
         .free_list_name(&type_name, &mut read, &mut arguments);
-    let list_attribute_name = list_attribute_name(&proposal.noun, &arguments)
-        .ok_or("its parameters use every candidate name for the list attribute")?;
+    let list_attribute_name =
+        list_attribute_name(plural_of(subject, &proposal.noun), &arguments)
+            .ok_or("its parameters use every candidate name for the list attribute")?;
     let mut source = DataSource {
         description: description::clean(&list.summary),
         lookup: Lookup::Many(list_attribute_name),
@@ -78,23 +81,35 @@ pub fn add(
     Ok(())
 }
 
-pub fn plural_name(
-    Subject {
-        proposal, entry, ..
-    }: Subject<'_>,
-) -> Result<String, String> {
+pub fn plural_name(subject: Subject<'_>) -> Result<String, String> {
+    let (proposal, entry) = (subject.proposal, subject.entry);
     if entry.is_some_and(|entry| matches!(entry.data_sources.many, Lookups::None)) {
         return Err("the mapping disables the plural data source".to_owned());
     }
     if proposal.form != Form::Item {
         return Err(format!("`{}` is a singleton", proposal.name));
     }
-    Ok(match naming::plural(&proposal.name) {
+    Ok(match plural_of(subject, &proposal.name) {
         _ if entry.is_some_and(|entry| entry.is_data_source) => proposal.name.clone(),
+        same if is_search(subject) => same,
         // An uncountable noun: the singular and plural data sources must not share a name.
         same if same == proposal.name => format!("{same}_list"),
         plural => plural,
     })
+}
+
+/// The plural of the subject's name or noun.
+fn plural_of(subject: Subject<'_>, name: &str) -> String {
+    match subject.context.mapping.follows(Rule::NounNames) {
+        true => infer::plural(subject.context.api, subject.proposal, name),
+        false => naming::plural(name),
+    }
+}
+
+/// Whether the list searches another collection, as `/pets/findByTags` does, and so has no singular.
+pub fn is_search(subject: Subject<'_>) -> bool {
+    subject.context.mapping.follows(Rule::NounNames)
+        && Search::of(subject.context.api, subject.proposal).is_some()
 }
 
 /// Adds the data source of a collection whose response has no array.
@@ -251,8 +266,7 @@ fn list_request(
 }
 
 /// The name of the list attribute: the plural noun, unless an argument has that name.
-fn list_attribute_name(noun: &str, arguments: &AttributeMap) -> Option<String> {
-    let own = naming::plural(noun);
+fn list_attribute_name(own: String, arguments: &AttributeMap) -> Option<String> {
     let all = format!("all_{own}");
     let names = [own, "items".to_owned(), "results".to_owned(), all];
     names.into_iter().find(|name| !arguments.contains_key(name))

@@ -1,16 +1,18 @@
 //! Binds the path parameters of a resource's other operations. They may have other names than in the path that
-//! addresses the object (the item path), so they are matched by position.
+//! addresses the object (the item path), so they are matched by `counterparts`.
 
 use super::path_parameters::scalar;
-use crate::infer;
+use crate::infer::{self, evidence::fields};
 use crate::lower::attribute::extensions;
-use crate::lower::reference::stated_path::counterparts;
+use crate::lower::reference::path_alignment::{self, Slot};
+use crate::lower::reference::stated_path::{self, counterparts, displaced};
 use crate::model::AttributeMap;
-use crate::openapi::{Api, Operation};
+use crate::naming::{self, Verb};
+use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeMap;
 
-/// Binds each parameter of `other` to the attribute that an extension names, or else to that of the parameter at the
-/// same position in `item`.
+/// Binds each parameter of `other` to the attribute that an extension names, or else to that of its counterpart
+/// in `item`.
 pub fn bind(
     api: &Api,
     (other, item): (&Operation, &Operation),
@@ -27,6 +29,112 @@ pub fn bind(
     }
 }
 
+/// Binds the parameters of `other` that are parents which `item` lacks: to the attribute of that parent in the path of
+/// `create`, or else to the attribute with its name.
+pub fn bind_parents(
+    api: &Api,
+    (other, item, create): (&Operation, &Operation, &Operation),
+    attributes: &AttributeMap,
+    bound: &mut BTreeMap<String, String>,
+) {
+    let displaced = displaced(api, &other.path, &item.path);
+    let (of_item, of_create) = (
+        path_alignment::slots(&item.path),
+        path_alignment::slots(&create.path),
+    );
+    let mut parents = path_alignment::slots(&other.path);
+    // The last parameter may be the id under another name.
+    parents.pop_if(|last| !displaced.contains_key(&last.name));
+    for slot in parents {
+        let is_foreign = match displaced.get(&slot.name) {
+            Some(counterpart) => {
+                counterpart.is_none() && !(slot.is_specific() && bound.contains_key(&slot.name))
+            }
+            None => other.path != create.path && !of_item.iter().any(|known| slot.may_be(known)),
+        };
+        if !is_foreign {
+            continue;
+        }
+        let parent = of_create.iter().find(|parent| parent.noun == slot.noun);
+        let in_create = parent.and_then(|parent| {
+            let scoped = bound.get(&scoped(create, &parent.name));
+            let is_own = item.parameter(&parent.name).is_none();
+            scoped.or(bound.get(&parent.name).filter(|_| is_own))
+        });
+        if let Some(name) = in_create
+            .cloned()
+            .or_else(|| attribute_of(&slot, attributes))
+        {
+            bound.insert(scoped(other, &slot.name), name);
+        }
+    }
+}
+
+/// The attribute that is named like a parameter: `pier_id` for `/piers/{pierId}` and for `/piers/{id}`.
+pub fn attribute_of(slot: &Slot, attributes: &AttributeMap) -> Option<String> {
+    let name = match slot.is_specific() {
+        true => naming::attribute(&slot.name),
+        false => naming::attribute(&format!("{}_{}", slot.noun, slot.name)),
+    };
+    name.ok().filter(|name| scalar(attributes, name))
+}
+
+/// Corrects the last parameter of an update or a delete at a shorter path, such as `/wrecks/{key}` beside
+/// `/piers/{pier}/boats/{id}`. Its position is that of a parent, but the request must address the object.
+///
+/// If an update may also take the id in its body, the parameter may be either, and stays unbound.
+pub fn address_object(
+    api: &Api,
+    (write, item): (&Operation, &Operation),
+    own: &mut BTreeMap<String, String>,
+) {
+    let Some((last, id)) = in_place_of_parent(api, write, item) else {
+        return;
+    };
+    let Some(attribute) = own.get(&id.name).cloned() else {
+        return;
+    };
+    let rest = infer::without_format(&write.path).rsplit('}').next();
+    let rest = rest.unwrap_or_default().trim_matches(['/', ':', '.']);
+    let is_key = rest.is_empty() || matches!(Verb::of(rest), Some(Verb::Update | Verb::Delete));
+    let inputs = fields::inputs(api, write);
+    // `DELETE /fleets/{fleet}/boats` has a parent under another name.
+    let is_action = inputs.is_empty() && !naming::fold(rest).contains(&naming::fold(&id.noun));
+    if !is_key && !is_action {
+        return;
+    }
+    let writable = fields::writable(api, write, &id.noun);
+    let takes_id = inputs.iter().any(|input| {
+        let is_id = |key: String| fields::is_same_key(&key, &id.name, &id.noun);
+        input.key().is_some_and(is_id) && (input.is_in_query || writable.get(&input.name).is_some())
+    });
+    let is_update = matches!(write.method, Method::Put | Method::Patch);
+    if !takes_id || last.name == id.name || is_update && !last.is_specific() {
+        own.insert(last.name, attribute);
+    } else if is_update {
+        own.remove(&last.name);
+    }
+}
+
+/// The last parameter of `write` and the id of `item`, if the path of `write` lacks the id, and only the position makes
+/// that parameter a parent.
+fn in_place_of_parent(api: &Api, write: &Operation, item: &Operation) -> Option<(Slot, Slot)> {
+    let mut parents = path_alignment::slots(&item.path);
+    let (id, last) = (parents.pop()?, path_alignment::slots(&write.path).pop()?);
+    let counterparts = counterparts(api, &write.path, &item.path);
+    let counterparts = Vec::from_iter(counterparts.into_iter().map(|(_, name)| name));
+    if counterparts.contains(&Some(id.name.clone()))
+        || stated_path::are_mixed(api, &write.path, &item.path)
+    {
+        return None;
+    }
+    let counterpart = counterparts.last()?.as_ref()?;
+    let parent = parents.iter().find(|one| one.name == *counterpart)?;
+    // In `/records/{zone}/{id}`, both have one collection, and only the name distinguishes them.
+    let is_named_as_id = last.name == id.name && last.noun == id.noun;
+    (is_named_as_id || !last.may_be(parent)).then_some((last, id))
+}
+
 /// The bindings for one operation, which may use a parameter name of the read's path for another parameter:
 /// `/barns/{id}/cows` beside `/barns/{barn_id}/cows/{id}`.
 pub fn of_call(
@@ -36,6 +144,12 @@ pub fn of_call(
 ) -> BTreeMap<String, String> {
     let mut own = bound.clone();
     let known = infer::parameters(&read.path);
+    for (parameter, counterpart) in displaced(api, &call.path, &read.path) {
+        // Under the name that the read has for it, the key of another object would be sent.
+        if counterpart.is_none() && known.contains(&parameter) {
+            own.remove(&parameter);
+        }
+    }
     for (parameter, counterpart) in counterparts(api, &call.path, &read.path) {
         let counterpart = counterpart.filter(|one| *one != parameter && known.contains(&parameter));
         let attribute = bound.get(&scoped(call, &parameter));

@@ -140,6 +140,7 @@ impl Paths<'_> {
         }
         for other in self.other_operations() {
             aliases::bind(api, (other, self.item), attributes, &mut bound);
+            aliases::bind_parents(api, (other, self.item, self.create), attributes, &mut bound);
         }
         Identity {
             parameters,
@@ -183,7 +184,12 @@ impl Paths<'_> {
             return infer::parameters(&create.path).split_off(known.len() - 1);
         }
         let is_item = infer::without_format(&create.path).ends_with('}');
-        if self.is_conventional() && self.subject.proposal.form == Form::Item && !is_item {
+        // Version 1 lets an only child have the id of its parent.
+        let last = infer::fixed_segments(&create.path)
+            .pop()
+            .unwrap_or_default();
+        let has_own_id = self.is_conventional() || naming::singular(last) != last;
+        if has_own_id && self.subject.proposal.form == Form::Item && !is_item {
             // The id does not exist yet, so a parameter of its name is a parent's.
             let below_noun = infer::fixed_segments(&read.path).pop();
             let parent = infer::fixed_segments(&create.path)

@@ -4,8 +4,9 @@
 use super::then::{FollowUps, by_name};
 use crate::infer;
 use crate::lower::context::Subject;
+use crate::lower::identity::aliases;
 use crate::lower::overrides::renaming;
-use crate::lower::reference::stated_path;
+use crate::lower::reference::{path_alignment, stated_path};
 use crate::mapping::{OperationMapping, ResourceMapping, ThenMapping};
 use crate::model::{self, AttributeMap, Operations, Presence, Resource, Then, mentioned};
 use crate::naming::fold;
@@ -41,7 +42,49 @@ impl FollowUps<'_> {
                 bound.extend(attribute.map(|attribute| (parameter, attribute)));
             }
         }
+        self.correct_displaced(call, &mut bound);
+        self.bind_other_objects(call, attributes, &mut bound);
         bound
+    }
+
+    /// Corrects the parameters of `call` whose position or name is that of another object's key in the read's path:
+    /// `{id}` in `/boats/{id}/launch` beside `/piers/{id}/boats/{boat}`.
+    pub(super) fn correct_displaced(&self, call: &Operation, bound: &mut BTreeMap<String, String>) {
+        let api = self.subject.context.api;
+        for (parameter, counterpart) in stated_path::displaced(api, &call.path, &self.read.path) {
+            if let Some(attribute) = counterpart.and_then(|name| self.bound.get(&name)) {
+                bound.insert(parameter, attribute.clone());
+            } else if self.read.parameter(&parameter).is_some() {
+                bound.remove(&parameter);
+            }
+        }
+    }
+
+    /// Gives a parameter for another object the attribute of its name: `pier_id` to `/piers/{pierId}/refresh` beside
+    /// `/boats/{id}`.
+    fn bind_other_objects(
+        &self,
+        call: &Operation,
+        attributes: &AttributeMap,
+        bound: &mut BTreeMap<String, String>,
+    ) {
+        let of_read = path_alignment::slots(&self.read.path);
+        let shared = infer::shared_parameters(&call.path, &self.read.path);
+        for slot in path_alignment::slots(&call.path).into_iter().skip(shared) {
+            let is_open = slot.is_specific() || !bound.contains_key(&slot.name);
+            let is_other = !of_read.iter().any(|key| slot.mentions(key));
+            let is_parent = slot.is_specific() && self.bound.contains_key(&slot.name);
+            let has_read_key = (bound.get(&slot.name))
+                .is_none_or(|name| self.bound.values().any(|key| key == name));
+            if is_open
+                && is_other
+                && has_read_key
+                && !is_parent
+                && let Some(name) = aliases::attribute_of(&slot, attributes)
+            {
+                bound.insert(slot.name, name);
+            }
+        }
     }
 
     /// The arguments that `then` sets by its parameters: those after the keys in its path, and those that the mapping puts

@@ -1,18 +1,22 @@
 //! Infers in-place updates for properties that have their own operations below the object: `PUT /pets/{id}/name` sets
 //! one, and `POST` and `DELETE /pets/{id}/tags` add and remove the elements of another.
 
-use super::then::FollowUps;
+use super::stated_update;
+use super::then::{FollowUps, make_configurable};
 use crate::infer::{self, evidence::sets_property};
+use crate::lexicon::states;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::request;
 use crate::lower::reference::lookup;
 use crate::mapping::version::Rule;
 use crate::model::{
-    Attribute, AttributeMap, Body, Kind, Operations, Presence, Sent, Then, Topic, When,
+    Argument, Attribute, AttributeMap, Body, Kind, Operations, PlanRule, Presence, Returned, Sent,
+    Then, Topic, When,
 };
 use crate::naming;
-use crate::openapi::{Location, Method, Operation, Property, Shape};
+use crate::openapi::{Location, Method, Operation, Parameter, Property, Shape};
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::is_listed;
 
 impl<'a> FollowUps<'a> {
     /// Adds follow-up requests for the attributes that the update cannot change.
@@ -47,8 +51,52 @@ impl<'a> FollowUps<'a> {
                 None => operations.then.extend(self.setter(&name, attributes)),
             }
         }
+        if mapping.follows(Rule::SubpathSetters) {
+            self.infer_late_setters(operations, attributes);
+        }
         // Last, because the other requests use the old name.
         self.infer_rename(operations, attributes);
+    }
+
+    /// Makes an argument of each computed scalar that an operation at its subpath sets. That follows the create too.
+    fn infer_late_setters(&self, operations: &mut Operations, attributes: &mut AttributeMap) {
+        let is_open = |name: &String, attribute: &Attribute| {
+            attribute.presence == Presence::Computed
+                && attribute.returned == Returned::Always
+                && matches!(attribute.kind, Kind::String | Kind::Integer | Kind::Number | Kind::Boolean)
+                // The provider may wait for a status.
+                && !is_listed(name, states::SERVER_STATUS_NAMES)
+                && !self.bound.values().any(|key| key == name)
+        };
+        let open = attributes.iter().filter(|(name, one)| is_open(name, one));
+        for name in Vec::from_iter(open.map(|(name, _)| name.clone())) {
+            operations.then.extend(self.late_setter(&name, attributes));
+        }
+    }
+
+    fn late_setter(&self, name: &str, attributes: &mut AttributeMap) -> Option<Then> {
+        let (api, attribute) = (self.subject.context.api, attributes.get(name)?);
+        let operation = self.at_subpath(attribute, &[Method::Put, Method::Patch], "")?;
+        let body = infer::flat(api, operation.body()?.schema.as_ref()?);
+        if !sets_property(operation) || body.properties().len() != 1 {
+            return None;
+        }
+        let accepted = self.accepted(Some(body));
+        let argument = accepted
+            .get(name)
+            .filter(|one| one.kind == attribute.kind)?;
+        let template = json!({&argument.wire: format!("{{{name}}}")});
+        let then = self.on_update(operation, &template, attributes)?;
+        let attribute = make_configurable(name, &accepted, attributes)?;
+        // The operation may not take null, so a removal leaves the value as it is.
+        (attribute.presence, attribute.plan) =
+            (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
+        attribute.keep_when_removed();
+        update_in_place(attribute, format!("`{}` sets it", operation.call()));
+        Some(Then {
+            when: When::Either,
+            ..then
+        })
     }
 
     /// The operation at `segment` below the object, if it needs no further parameter.
@@ -65,8 +113,12 @@ impl<'a> FollowUps<'a> {
         };
         let mut required = operation.parameters.iter().filter(|one| one.required);
         let mut ignored = context.mapping.ignore.iter();
-        (required.all(|one| one.location == Location::Path || is_known(&one.name))
-            && !ignored.any(|entry| lookup::means(&entry.value, operation)))
+        let value =
+            query_value(operation).filter(|_| context.mapping.follows(Rule::SubpathSetters));
+        let is_value = |name: &str| value.is_some_and(|value| value.name == name);
+        (required.all(|one| {
+            one.location == Location::Path || is_known(&one.name) || is_value(&one.name)
+        }) && !ignored.any(|entry| lookup::means(&entry.value, operation)))
         .then_some(operation)
     }
 
@@ -126,14 +178,46 @@ impl<'a> FollowUps<'a> {
             .filter_map(|method| self.at_subpath(attribute, &[*method], ""));
         let renames = methods.iter().filter(|_| name == "name");
         let renames = renames.filter_map(|method| self.below(*method, "rename"));
-        let mut found = at_name.filter(|one| sets_property(one)).chain(renames);
-        let (operation, body) =
-            found.find_map(|one| Some((one, self.body_with(one, name, attribute)?)))?;
-        let then = self.on_update(operation, &body, attributes)?;
+        let found = Vec::from_iter(at_name.filter(|one| sets_property(one)).chain(renames));
+        let mut bodies = found
+            .iter()
+            .map(|one| (*one, self.body_with(one, name, attribute)));
+        let (operation, then) = match bodies.find_map(|(one, body)| Some((one, body?))) {
+            Some((operation, body)) => (operation, self.on_update(operation, &body, attributes)?),
+            None => (found.into_iter())
+                .find_map(|one| Some((one, self.in_query(one, name, attribute)?)))?,
+        };
+        if self.subject.context.mapping.follows(Rule::NestedUpdates) {
+            stated_update::update_in_place(attributes, name);
+        }
         let attribute = attributes.get_mut(name)?;
         attribute.sent = Sent::OnCreate;
         update_in_place(attribute, format!("`{}` changes it", operation.call()));
         Some(then)
+    }
+
+    /// The request that has the attribute as its only query parameter: `PUT /orders/{id}/status?status=…`.
+    fn in_query(&self, operation: &Operation, name: &str, attribute: &Attribute) -> Option<Then> {
+        let context = self.subject.context;
+        let parameter = query_value(operation)?;
+        let is_scalar = matches!(
+            attribute.kind,
+            Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+        );
+        if !is_scalar || !context.mapping.follows(Rule::SubpathSetters) {
+            return None;
+        }
+        let bound = self.shared_parameters(operation);
+        let mut call = request::lower(context.api, context.servers, operation, &bound, None);
+        if call.path_parameters.len() < infer::parameters(&operation.path).len() {
+            return None;
+        }
+        call.body = Body::None;
+        (call.query).insert(parameter.name.clone(), Argument::Attribute(name.to_owned()));
+        Some(Then {
+            when: When::Update,
+            call,
+        })
     }
 
     /// The body that has the attribute and needs nothing else: a property for it, or the value itself.
@@ -195,6 +279,20 @@ impl<'a> FollowUps<'a> {
             call,
         })
     }
+}
+
+/// The only input of a write without a body, if it is a query parameter that is named like the last path segment.
+fn query_value(operation: &Operation) -> Option<&Parameter> {
+    let mut inputs = (operation.parameters.iter()).filter(|one| one.location != Location::Path);
+    let (only, segment) = (
+        inputs.next()?,
+        infer::fixed_segments(&operation.path).pop()?,
+    );
+    let is_value = operation.request.is_none()
+        && inputs.next().is_none()
+        && only.location == Location::Query
+        && naming::fold(&only.name) == naming::fold(segment);
+    is_value.then_some(only)
 }
 
 pub(super) fn update_in_place(attribute: &mut Attribute, because: String) {

@@ -216,6 +216,7 @@ impl<'a> FollowUps<'a> {
                 bound.entry(parameter).or_insert_with(|| attribute.clone());
             }
         }
+        self.correct_displaced(call, &mut bound);
         bound
     }
 
@@ -359,7 +360,7 @@ impl<'a> FollowUps<'a> {
     }
 
     /// The attributes of a follow-up's request body, lowered as for an update.
-    fn accepted(&self, schema: Option<Rc<Schema>>) -> AttributeMap {
+    pub(super) fn accepted(&self, schema: Option<Rc<Schema>>) -> AttributeMap {
         let api = self.subject.context.api;
         let Some(schema) = schema else {
             return AttributeMap::default();

@@ -1,7 +1,8 @@
 //! Derives the provider's name from the document: the product in the title, confirmed by the host name.
 
-use crate::lexicon::vendors;
-use crate::openapi::Api;
+use super::server_choice::{self, Purpose};
+use crate::lexicon::{self, vendors};
+use crate::openapi::{Api, Server};
 use crate::source::{Pointer, Tree};
 use crate::{infer, naming};
 use std::collections::BTreeSet;
@@ -15,7 +16,7 @@ pub fn conventional(api: &Api) -> String {
     if vendors::DEFAULT_TITLES.contains(&words.concat().as_str()) {
         words.clear();
     }
-    let labels = labels(api);
+    let labels = labels(&api.servers);
     let in_title = |name: &&String| {
         let mut runs = (1..=3).flat_map(|length| words.windows(length));
         !is_listed(name, vendors::GENERIC_TITLE_WORDS) && runs.any(|run| run.concat() == **name)
@@ -34,12 +35,86 @@ pub fn conventional(api: &Api) -> String {
 
 /// Like [`conventional`], but a title that only describes the API gives way to the vendor in a host.
 pub fn publishable(api: &Api) -> String {
-    let title = api.title.replace('\u{2019}', "'").replace("'s ", " ");
+    by_title_and_hosts(api, &api.title, &labels(&api.servers), &stated_hosts(api))
+}
+
+/// Like [`publishable`], without the hosts of mocks and the words of frameworks and samples: "Spring PetClinic" is
+/// `petclinic`.
+pub fn of_product(api: &Api) -> String {
+    let is_mock = |server: &Server| server_choice::purpose(api, server) == Purpose::Mock;
+    let (mocks, servers): (Vec<_>, Vec<_>) = api.servers.iter().cloned().partition(is_mock);
+    let server = labels(&servers);
+    // A service that hosts the mock may also have put its name into the title.
+    let services = mocks
+        .iter()
+        .filter(|one| server_choice::is_hosted_mock(&one.url));
+    let mut services = labels(&Vec::from_iter(services.cloned()));
+    services.retain(|label| !server.contains(label));
+    let is_foreign =
+        |label: &String| services.contains(label) || is_listed(label, vendors::FOREIGN_HOST_LABELS);
+    let mut stated = stated_hosts(api);
+    stated.retain(|labels| !labels.iter().any(is_foreign));
+    let name = by_title_and_hosts(api, &api.title, &server, &stated);
+    let is_confirmed = server.contains(&name) && is_in_title(&name, &api.title);
+    let product = without_words(&api.title, |word| {
+        is_sample_word(word) || services.iter().any(|label| label == word)
+    });
+    let Some(title) = product.filter(|_| !is_confirmed) else {
+        return name;
+    };
+    // The contact of a sample is its author, so only the server may name a vendor.
+    let shorter = by_title_and_hosts(api, &format!("{title} API"), &server, &[]);
+    match shorter.is_empty() || is_listed(&shorter, vendors::TOPICS) {
+        true => name,
+        false => shorter,
+    }
+}
+
+/// Whether the title has nothing but generic words and those of frameworks, as "My App" and "FastAPI" have.
+pub fn is_placeholder(title: &str) -> bool {
+    let rest = without_words(title, is_sample_word);
+    phrases(rest.as_deref().unwrap_or(title)).is_empty()
+}
+
+/// Whether `name` consists of words of the title.
+pub fn is_in_title(name: &str, title: &str) -> bool {
+    let mut rest = name.strip_prefix('n').unwrap_or(name);
+    if !rest.starts_with(|first: char| first.is_ascii_digit()) {
+        rest = name;
+    }
+    for word in lexicon::split(&naming::transliterated(title)) {
+        rest = rest.strip_prefix(&word).unwrap_or(rest);
+    }
+    rest.is_empty()
+}
+
+/// `WebApplication1` counts as `webapplication`.
+fn is_sample_word(word: &str) -> bool {
+    let stem = word.trim_end_matches(|last: char| last.is_ascii_digit());
+    is_listed(stem, vendors::SAMPLE_TITLE_WORDS) || vendors::DEFAULT_TITLES.contains(&stem)
+}
+
+/// The title without the words for which `is_unwanted` holds; `None` if it has none.
+fn without_words(title: &str, is_unwanted: impl Fn(&str) -> bool) -> Option<String> {
+    let parts = title.split_inclusive(|letter: char| !letter.is_alphanumeric());
+    let kept = parts.map(|part| {
+        let word = part.trim_end_matches(|letter: char| !letter.is_alphanumeric());
+        match is_unwanted(&word.to_lowercase()) {
+            true => &part[word.len()..],
+            false => part,
+        }
+    });
+    Some(String::from_iter(kept)).filter(|rest| rest != title)
+}
+
+/// `server` has the labels of the server's host, and `stated` those of the vendor's other URLs.
+fn by_title_and_hosts(api: &Api, title: &str, server: &[String], stated: &[Vec<String>]) -> String {
+    let title = title.replace('\u{2019}', "'").replace("'s ", " ");
     let Some(words) = naming::words(&title) else {
         return conventional(api);
     };
     let is_default = vendors::DEFAULT_TITLES.contains(&words.concat().as_str());
-    let (nouns, hosts) = (path_nouns(api), hosts(api, words.first()));
+    let (nouns, hosts) = (path_nouns(api), hosts(server, stated, words.first()));
     let is_common = |word: &String| {
         is_listed(word, vendors::GENERIC_TITLE_WORDS)
             || is_listed(word, vendors::TOPICS)
@@ -54,7 +129,7 @@ pub fn publishable(api: &Api) -> String {
     };
     // A subdomain such as `keys` names a part of the vendor's API.
     let is_name = |name: &String| !is_common(name) || vendors.clone().any(|one| one == name);
-    let known = labels(api).into_iter().chain(extension_prefixes(api));
+    let known = server.iter().cloned().chain(extension_prefixes(api));
     let mut known = known.chain(hosts.iter().flatten().cloned());
     if let Some(name) = known.find(|name| in_title(name) && is_name(name)) {
         return name;
@@ -135,9 +210,8 @@ fn path_nouns(api: &Api) -> BTreeSet<String> {
     names.map(|name| naming::singular(&name)).collect()
 }
 
-/// The labels of the server, and of the vendor's other addresses in the document. A hosting domain counts only
-/// for the vendor that the title begins with.
-fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
+/// The labels of the vendor's other URLs in the document, such as that of its contact.
+fn stated_hosts(api: &Api) -> Vec<Vec<String>> {
     let file = api.sources.file(api.file);
     let places = [
         "/info/contact/url",
@@ -149,7 +223,16 @@ fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
         .into_iter()
         .filter_map(|place| file.at(&Pointer::parse(place))?.as_str());
     let stated = stated.filter_map(|text| text.split_once("://").or(text.split_once('@')));
-    let all = std::iter::once(labels(api)).chain(stated.map(|(_, rest)| labels_of(rest)));
+    stated.map(|(_, rest)| labels_of(rest)).collect()
+}
+
+/// The labels that may name the vendor, by host. A hosting domain counts only for the vendor that the title begins with.
+fn hosts(
+    server: &[String],
+    stated: &[Vec<String>],
+    first_word: Option<&String>,
+) -> Vec<Vec<String>> {
+    let all = std::iter::once(server.to_vec()).chain(stated.iter().cloned());
     let own = all.filter(|labels| {
         !labels
             .iter()
@@ -164,11 +247,8 @@ fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
 }
 
 /// The labels of the first host that may name a vendor, from the right, without the top-level domain.
-fn labels(api: &Api) -> Vec<String> {
-    let mut urls = api
-        .servers
-        .iter()
-        .filter_map(|one| one.url.split_once("://"));
+fn labels(servers: &[Server]) -> Vec<String> {
+    let mut urls = servers.iter().filter_map(|one| one.url.split_once("://"));
     labels_of(urls.next().map_or("", |(_, rest)| rest))
 }
 

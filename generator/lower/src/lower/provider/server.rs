@@ -1,10 +1,10 @@
 //! Decides the provider's base URLs: `endpoint`, the attributes for its server variables, and an attribute for each
 //! server that only some operations use.
 
-use super::RESERVED;
 use super::authentication::Access;
+use super::{RESERVED, server_choice};
 use crate::lexicon::vendors;
-use crate::mapping::ProviderMapping;
+use crate::mapping::{Mapping, ProviderMapping};
 use crate::model::{Endpoint, Server, Variable};
 use crate::naming;
 use crate::openapi::{self, Api, ServerVariable};
@@ -26,25 +26,16 @@ pub struct Servers<'a> {
 }
 
 impl<'a> Servers<'a> {
-    /// Chooses the main server: the mapping's, or else the document's first with a host.
-    pub fn new(
-        api: &Api,
-        mapping: &'a ProviderMapping,
-        provider: &str,
-        access: &'a Access,
-    ) -> Self {
-        let known = api.servers.iter();
+    /// Chooses the main server: the mapping's, or else one of the document's.
+    pub fn new(api: &Api, whole: &'a Mapping, provider: &str, access: &'a Access) -> Self {
+        let (mapping, known) = (&whole.provider, api.servers.iter());
         let main = match &mapping.endpoint {
             Some(url) => {
                 let variables: Vec<ServerVariable> =
                     known.flat_map(|server| server.variables.clone()).collect();
                 openapi::Server::new(url, &variables)
             }
-            None => {
-                let first = known.clone().find(|server| server.is_absolute());
-                let first = first.or(api.servers.first()).cloned();
-                first.unwrap_or_default()
-            }
+            None => server_choice::default(api, whole),
         };
         let mut taken: BTreeSet<String> = RESERVED.map(str::to_owned).into();
         for scheme in access.authentication() {

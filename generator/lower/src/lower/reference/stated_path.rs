@@ -4,6 +4,7 @@
 //! A path with constants becomes a *narrowed* copy of its operation, which is withheld from inference.
 //! `selection::constants` gives it to the resource.
 
+use super::path_alignment;
 use crate::infer;
 use crate::mapping::{Mapping, OperationMapping};
 use crate::openapi::{
@@ -135,7 +136,19 @@ pub fn origin(api: &Api, index: usize) -> Option<usize> {
     all.position(|one| one.method == own.method && one.path == *path)
 }
 
-/// Each parameter of `path`, with the one at its position in `other`. Constants of the mapping keep their positions.
+/// The parameters of `path` that mean another parameter of `other` than the one at their position, or none.
+pub fn displaced(api: &Api, path: &str, other: &str) -> BTreeMap<String, Option<String>> {
+    let mut all = path_alignment::displaced(&documented(api, path), &documented(api, other));
+    let (own, others) = (infer::parameters(path), infer::parameters(other));
+    all.retain(|parameter, _| own.contains(parameter));
+    for counterpart in all.values_mut() {
+        counterpart.take_if(|name| !others.contains(name));
+    }
+    all
+}
+
+/// Each parameter of `path`, with the one of `other` that has its value: that at its position, unless it is
+/// [`displaced`]. Constants of the mapping keep their positions.
 pub fn counterparts(api: &Api, path: &str, other: &str) -> Vec<(String, Option<String>)> {
     let slots = |path: &str| {
         let left = infer::parameters(path);
@@ -144,8 +157,13 @@ pub fn counterparts(api: &Api, path: &str, other: &str) -> Vec<(String, Option<S
     };
     let others = slots(other).into_iter().chain(std::iter::repeat(None));
     let pairs = slots(path).into_iter().zip(others);
+    let mut displaced = displaced(api, path, other);
     pairs
-        .filter_map(|(own, other)| Some((own?, other)))
+        .filter_map(|(own, at_position)| {
+            let own = own?;
+            let counterpart = displaced.remove(&own).unwrap_or(at_position);
+            Some((own, counterpart))
+        })
         .collect()
 }
 

@@ -24,11 +24,17 @@ pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
         of_version_4.clone_from(&proposals);
         infer::make_standalone(api, &mut proposals);
     }
+    if version.follows(Rule::NounNames) {
+        infer::make_nouns(api, &mut proposals);
+    }
     keep_version_4(mapping, &of_version_4, &mut proposals);
     let mentions = open_mentions(api, mapping, &proposals);
-    for former in [Version::Three, Version::Two, Version::One] {
+    for former in [Version::Five, Version::Three, Version::Two, Version::One] {
         if former < version && !mentions.is_empty() {
-            let formers = propose_in(former, api, provider);
+            let mut formers = propose_in(former, api, provider);
+            if former.follows(Rule::StandaloneNames) {
+                infer::make_standalone(api, &mut formers);
+            }
             keep_mentioned(mapping, &mentions, (former, &formers), &mut proposals);
         }
     }
@@ -41,6 +47,7 @@ fn propose_in(version: Version, api: &Api, provider: &str) -> Vec<Proposal> {
         names: version.follows(Rule::ConventionalNames),
         candidates: version.follows(Rule::EventsAreCandidates),
         evidence: version.follows(Rule::OperationsByEvidence),
+        distant: version.follows(Rule::DistantOperations),
     };
     let mut proposals = infer::propose_by(api, conventions);
     if version.follows(Rule::PublishableNames) {

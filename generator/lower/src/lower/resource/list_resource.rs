@@ -11,7 +11,7 @@ use crate::lower::overrides::renaming;
 use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
-use crate::mapping::version::Version;
+use crate::mapping::version::{Rule, Version};
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
 use crate::naming;
@@ -98,7 +98,10 @@ pub fn bind(
         .into_iter()
         .flat_map(|entry| entry.create.iter().chain(&entry.list));
     let is_mapped = steps.any(|step| decided::in_operation(Some(step), &[OperationKey::Call]));
-    let bound = parents(api, (&list.path, is_mapped), resource)?;
+    let follows_create = is_mapped
+        || version.follows(Rule::DistantOperations)
+        || entry.is_some_and(|entry| entry.parts.refresh.is_some());
+    let bound = parents(api, (&list.path, follows_create), resource)?;
     let mut call = request::lower(api, servers, list, &bound, own_list);
     call.unwraps = pointer;
     set_search_body(list, own_list, &mut call);
@@ -199,18 +202,18 @@ pub fn set_search_body(
 /// Binds the list's path parameters to the attributes at the same positions in the resource's own path.
 fn parents(
     api: &Api,
-    (path, is_mapped): (&str, bool),
+    (path, follows_create): (&str, bool),
     resource: &Resource,
 ) -> Option<BTreeMap<String, String>> {
     let (item, create) = (resource_path(resource)?, &resource.operations.create);
-    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns. Inferred lists stay
-    // as released.
+    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns. Where only the user
+    // of a query supplies it, it keeps its released name.
     let is_assigned = resource
         .import
         .last()
         .and_then(|id| resource.attributes.get(id))
         .is_some_and(|id| id.presence == model::Presence::Computed);
-    let is_below_other = is_mapped
+    let is_below_other = follows_create
         && is_assigned
         && create.path == path
         && create.path_parameters.len() >= item.path_parameters.len();

@@ -80,6 +80,11 @@ fn noun(subject: Subject<'_>, create: &Operation) -> String {
         {
             "secret".to_owned()
         }
+        _ if noun.starts_with("secret_")
+            && subject.context.mapping.follows(Rule::QualifiedSecrets) =>
+        {
+            "secret".to_owned()
+        }
         _ => noun.to_owned(),
     }
 }

@@ -1,7 +1,7 @@
 //! Decides which data sources are opt-in: generated only if the mapping lists them. That is all of them, except those
-//! of resources and of catalogues (read-only collections such as regions).
+//! of resources, of catalogues (read-only collections such as regions) and of `infer::lookups`.
 
-use crate::infer::{self, Proposal, catalogues};
+use crate::infer::{self, Proposal, catalogues, lookups};
 use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
 use crate::lower::released::former_names;
@@ -38,8 +38,15 @@ pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
     }
     let is_managed =
         |one: &Proposal| infer::is_resource(one) || mapping.resources.contains_key(&one.name);
-    let all = proposals.iter().zip(catalogues::find(api, proposals));
-    all.map(|(one, is_catalogue)| !is_catalogue && !is_managed(one))
+    let has_lookups = mapping.follows(Rule::LookupSources);
+    let mut is_wanted = catalogues::find(api, proposals, has_lookups);
+    if has_lookups {
+        for (is_wanted, is_lookup) in is_wanted.iter_mut().zip(lookups::find(api, proposals)) {
+            *is_wanted |= is_lookup;
+        }
+    }
+    let all = proposals.iter().zip(is_wanted);
+    all.map(|(one, is_wanted)| !is_wanted && !is_managed(one))
         .collect()
 }
 
@@ -67,7 +74,10 @@ pub fn entries(api: &Api, mapping: &Mapping, provider: &Provider) -> Vec<(String
     let mut entries = Vec::new();
     for mut proposal in former_names::propose(api, mapping, &provider.name) {
         catalogues::as_list(api, &mut proposal);
-        let many = naming::plural(&proposal.name);
+        let many = match mapping.follows(Rule::NounNames) {
+            true => infer::plural(api, &proposal, &proposal.name),
+            false => naming::plural(&proposal.name),
+        };
         for (index, mut name) in [(proposal.read, proposal.name), (proposal.list, many)] {
             let Some(index) = index.filter(|index| is_open(*index)) else {
                 continue;

@@ -115,7 +115,7 @@ pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>
         read: of(&shapes.read),
         ..PairedVariants::default()
     };
-    all.pair(api, is_aligned);
+    all.pair(api, naming);
     all.rename(api, naming);
     if let Layout::Only(only) = layout {
         return all.only_variant(shapes, only);
@@ -197,15 +197,22 @@ pub struct PairedVariants {
 
 impl PairedVariants {
     /// Gives the variants of all bodies the names that they have in the first.
-    fn pair(&mut self, api: &Api, is_aligned: bool) {
+    fn pair(&mut self, api: &Api, naming: &Naming<'_>) {
+        let follows = |rule| naming.version.is_some_and(|version| version.follows(rule));
         let mut each = [&mut self.create, &mut self.update, &mut self.read]
             .into_iter()
             .flatten();
-        if let Some(first) = each.next() {
-            each.for_each(|other| match is_aligned {
+        let Some(first) = each.next() else {
+            return;
+        };
+        for other in each {
+            if follows(Rule::NestedUpdates) {
+                pairing::by_distinct_words(api, first, other);
+            }
+            match follows(Rule::AlignedVariants) {
                 true => pairing::by_all_evidence(api, first, other),
                 false => pairing::by_properties(first, other),
-            });
+            }
         }
     }
 

@@ -86,7 +86,7 @@ pub(super) fn without_message(name: &str) -> Vec<&str> {
     words.to_vec()
 }
 
-fn without_shared(mut names: Vec<Vec<&str>>) -> Vec<Vec<&str>> {
+pub(super) fn without_shared(mut names: Vec<Vec<&str>>) -> Vec<Vec<&str>> {
     // From the end, and then from the start.
     for _ in 0..2 {
         while names.len() > 1

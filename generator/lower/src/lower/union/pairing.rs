@@ -1,11 +1,11 @@
 //! Gives the variants of another body the names of the same variants in the first, where their schema names differ
 //! (`Disk`, `DiskUpdate`). Two are the same if each is clearly the most similar to the other.
 
-use super::naming::without_message;
+use super::naming::{without_message, without_shared};
 use super::variant::{Variant, is_numbered};
 use crate::openapi::{Api, Property};
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 const MAX_COMPARED: usize = 200;
@@ -37,6 +37,24 @@ pub fn by_all_evidence(api: &Api, first: &[Variant], others: &mut [Variant]) {
     };
     // A number only says where a variant is listed.
     pair(first, others, is_numbered, same_types);
+}
+
+/// Pairs by the word that distinguishes each name within its body: `water` of `water_drive_post` and `water_drive_patch`.
+pub fn by_distinct_words(api: &Api, first: &[Variant], others: &mut [Variant]) {
+    let distinct = |all: &[Variant]| {
+        let words = all.iter().map(|one| Vec::from_iter(one.name.split('_')));
+        let short = without_shared(words.collect()).into_iter();
+        let names = all.iter().map(|one| one.name.clone());
+        BTreeMap::from_iter(names.zip(short.map(|words| words.join("_"))))
+    };
+    let mut short = distinct(first);
+    short.extend(distinct(others));
+    let is_same = |one: &Variant, other: &Variant| {
+        let is_named = !is_numbered(&one.name) && !is_numbered(&other.name);
+        let is_same = short.get(&one.name) == short.get(&other.name);
+        (is_named && is_same && has_constants(api, one, other)).then_some(())
+    };
+    pair(first, others, |_| false, is_same);
 }
 
 /// Whether `other` has each constant that `one` requires. A response without it would not be recognised.

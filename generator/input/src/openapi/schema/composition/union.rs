@@ -168,7 +168,7 @@ fn read_into(
 }
 
 /// Whether the shape follows from nothing but keywords that restrict values of one type.
-fn is_guessed(schema: &Schema, node: &Tree) -> bool {
+pub fn is_guessed(schema: &Schema, node: &Tree) -> bool {
     let defining = ["type", "allOf", "enum", "const", "properties", "items"];
     let is_map = matches!(&schema.shape, Shape::Object(object) if matches!(object.additional, Additional::Schema(_)));
     !is_map

@@ -2,9 +2,10 @@
 
 use super::{members, required};
 use crate::openapi::schema::composition::{all_of, union};
-use crate::openapi::schema::{Schema, own_keywords};
-use crate::openapi::{Api, Dialect};
+use crate::openapi::schema::{Schema, Shape, own_keywords};
+use crate::openapi::{Api, Dialect, Scalars};
 use crate::source::{Position, Tree};
+use std::mem::discriminant;
 
 /// The keywords that restrict values.
 const RESTRICTING: [&str; 26] = [
@@ -55,6 +56,10 @@ pub fn read(
         }
         stack.push(position.clone());
         let mut more = own_keywords(position, node);
+        // `minItems` restricts arrays, and allows every object (JSON Schema, core 7.6.1).
+        if union::is_guessed(&more, node) && is_other_type(&schema.shape, &more.shape) {
+            more.shape = Shape::Any;
+        }
         members::read(api, &mut more, node);
         all_of::all_of(api, &mut more, node, stack);
         union::read(api, &mut more, node, stack);
@@ -64,6 +69,18 @@ pub fn read(
     let mut wanted = required::Wanted::default();
     wanted.add(node);
     required::apply(schema, wanted.names);
+}
+
+/// Whether no value has both shapes.
+fn is_other_type(target: &Shape, guessed: &Shape) -> bool {
+    match (Scalars::of(target), Scalars::of(guessed)) {
+        (Some(target), Some(guessed)) => target.and(guessed).shape().is_none(),
+        _ if matches!(target, Shape::Any) => false,
+        _ if let Shape::Union(choice) = target => {
+            choice.of_objects() && !matches!(guessed, Shape::Object(_))
+        }
+        _ => discriminant(target) != discriminant(guessed),
+    }
 }
 
 fn describe(schema: &mut Schema, node: &Tree) {

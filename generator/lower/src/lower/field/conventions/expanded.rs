@@ -2,7 +2,7 @@
 //! from `editors.*.id`.
 
 use super::row::{self, Row};
-use super::{Index, Table, is_same_noun, noun_key, references};
+use super::{Index, Table, is_same_noun, noun_key, readable, references};
 use crate::infer::{self, keywords};
 use crate::lexicon;
 use crate::lower::field::projection::EACH;
@@ -65,6 +65,9 @@ pub fn project(table: &mut Table<'_>) {
         });
         let because = format!("responses have it at `{}`", row.source());
         row.note("field.expanded", because);
+        if table.site.shows_server_values && source == at {
+            readable::keep_object(table, &own);
+        }
     }
     table.remove_merged();
 }

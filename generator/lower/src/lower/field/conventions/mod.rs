@@ -13,6 +13,7 @@ mod keys;
 mod lone_wrapper;
 pub mod noise;
 mod parents;
+mod readable;
 mod references;
 mod row;
 mod sections;
@@ -48,6 +49,8 @@ pub struct Site<'a> {
     pub reduces_references: bool,
     /// See [`Rule::RequiredInputs`](crate::mapping::version::Rule).
     pub notes_required_inputs: bool,
+    /// See [`Rule::ReadableValues`](crate::mapping::version::Rule).
+    pub shows_server_values: bool,
     pub targets: &'a targets::Targets,
     /// Attributes that an entry, a rule or a placeholder spells out.
     pub mentioned: Vec<&'a str>,
@@ -122,6 +125,9 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         }
         if site.reduces_references {
             key_references::reduce(&mut table);
+        }
+        if site.shows_server_values {
+            readable::derive_addresses(&mut table);
         }
         noise::mark(&mut table);
     }

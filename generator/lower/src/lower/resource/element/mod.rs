@@ -221,7 +221,7 @@ impl<'a> Parent<'a> {
         let parameters = Parameters::of(subject);
         parameters.report(&[read, write], sink);
         parameters.bind_all([write, read, write, write].map(Some), &mut resource, sink);
-        unbound(&resource.operations)?;
+        unbound(subject, &resource.operations)?;
         Ok(resource)
     }
 

@@ -6,7 +6,7 @@
 use super::addressing::Addressing;
 use crate::diagnostic::Sink;
 use crate::infer::evidence::values::Values;
-use crate::infer::{self, responses};
+use crate::infer::{self, Form, responses};
 use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
@@ -75,7 +75,7 @@ impl<'a> Binder<'a> {
             &mut attributes,
         );
         required_in_tests::note(subject.context.api, shapes, &mut attributes);
-        unbound(&operations)?;
+        unbound(subject, &operations)?;
         let import = self.identity.import();
         Ok(Resource {
             on_destroy,
@@ -94,11 +94,15 @@ impl<'a> Binder<'a> {
 
     fn request(&self, operation: &Operation, entry: Option<&OperationMapping>) -> model::Operation {
         let Context { api, servers, .. } = self.subject.context;
-        let bound = aliases::of_call(
-            api,
-            (operation, self.crud.reading.named),
-            &self.identity.bound,
-        );
+        let item = self.crud.reading.named;
+        let mut bound = aliases::of_call(api, (operation, item), &self.identity.bound);
+        let mut writes = self.crud.update.into_iter().chain(self.crud.delete);
+        let is_write = writes.any(|write| std::ptr::eq(write, operation))
+            && !std::ptr::eq(operation, self.crud.create);
+        let is_item = self.subject.proposal.form == Form::Item;
+        if is_write && is_item && !entry.is_some_and(sends_attributes) {
+            aliases::address_object(api, (operation, item), &mut bound);
+        }
         request::lower(api, servers, operation, &bound, entry)
     }
 
@@ -233,4 +237,9 @@ impl<'a> Binder<'a> {
         };
         follow_ups.lower(operations, attributes, sink);
     }
+}
+
+/// Whether the mapping puts attributes into the request's body or parameters, one of which may be the id.
+fn sends_attributes(entry: &OperationMapping) -> bool {
+    entry.template().is_some() || entry.placeholders().next().is_some()
 }

@@ -14,6 +14,7 @@ use crate::lower::field::per_body::{PerBody, Shapes};
 use crate::lower::field::{Field, Occurrence};
 use crate::lower::identity::id_evidence::is_id_name;
 use crate::lower::operation::crud::Crud;
+use crate::lower::resource::phases::object;
 use crate::mapping::OperationMapping;
 use crate::model::{Attribute, Fact, Kind, PlanRule, Presence, Resource, Returned, Topic};
 use crate::naming;
@@ -37,6 +38,9 @@ struct Found {
 
 /// Adds an attribute for each such value, or makes an existing optional argument keep the generated value.
 pub fn add(subject: Subject<'_>, crud: &Crud<'_>, shapes: &Shapes, resource: &mut Resource) {
+    if object::returns_parent(subject, crud) {
+        return;
+    }
     let noun = &subject.proposal.noun;
     for found in find(subject, crud, shapes, resource) {
         let wire = match &found.path[..] {

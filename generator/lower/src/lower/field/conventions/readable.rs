@@ -1,0 +1,99 @@
+//! Keeps the values of the server readable where an argument would hide them.
+
+use super::row::{self, Row};
+use super::{Table, noise, references};
+use crate::lexicon::{self, server_values};
+use crate::lower::field::secrets;
+use crate::naming;
+use crate::openapi::{Api, Property, Schema, Shape};
+use tfsdk_conventions::{id, is_listed};
+
+/// A larger object is a copy of one that has a life of its own.
+const MOST_PROPERTIES: usize = 6;
+
+/// Adds a computed `ipv4` beside the argument `ipv4_id`, if responses have `ipv4: {id, ip}` and no other type shows `ip`.
+/// `original` is the row before it was reduced to the id.
+pub fn keep_object(table: &mut Table<'_>, original: &Row) {
+    let Some(object) = original
+        .read
+        .as_deref()
+        .filter(|one| row::is_plain_object(one))
+    else {
+        return;
+    };
+    if table.is_taken(&original.name) || has_own_path(table, original, object) {
+        return;
+    }
+    let mut properties = object.properties().iter();
+    if properties.len() > MOST_PROPERTIES
+        || properties
+            .clone()
+            .any(|one| secrets::is_secret_key(&one.name))
+    {
+        return;
+    }
+    if properties.any(|one| is_content(table.api, object, one)) {
+        let mut kept = original.selection(table.api, &original.name, &[]);
+        kept.note(
+            "field.kept",
+            "requests take only its id, and no other type has its values",
+        );
+        table.rows.push(kept);
+    }
+}
+
+fn has_own_path(table: &Table<'_>, row: &Row, object: &Schema) -> bool {
+    let schema = object.name().and_then(|name| naming::attribute(&name).ok());
+    let mut names = lexicon::split(&schema.unwrap_or_default());
+    names.push(naming::singular(&row.name));
+    (names.iter()).any(|name| noise::names_other_object(table.site.collections, name))
+}
+
+/// Whether the property is more than a key, a name or a link of the object.
+fn is_content(api: &Api, object: &Schema, property: &Property) -> bool {
+    let name = naming::attribute(&property.name).unwrap_or_default();
+    !is_listed(&name, server_values::REFERENCE_LABELS)
+        && !id::OF_REFERENCES.contains(&property.name.as_str())
+        && !references::only_describes(&property.name, object, "id")
+        && !api.schema(&property.schema).write_only
+}
+
+/// Lets the server fill in an optional URL or host address of a schema that requests share with responses, if that
+/// schema does not even mark its `id` as read-only. It then specifies nothing about who sets a value.
+pub fn derive_addresses(table: &mut Table<'_>) {
+    let api = table.api;
+    let id = table
+        .shapes
+        .request()
+        .and_then(|request| request.property("id"));
+    let is_unmarked = id.is_some_and(|id| !api.schema(&id.schema).read_only);
+    if !table.site.is_root || !is_unmarked {
+        return;
+    }
+    let is_mirrored = table.shapes.is_mirrored();
+    let is_shared = |row: &Row| row.read.is_some() && (row.is_inherited() || is_mirrored);
+    for at in table.select(|row| is_shared(row) && is_address(row) && !table.is_named(row)) {
+        let row = &mut table.rows[at];
+        if let Some(read) = &mut row.field.bodies.read {
+            *read = read.changed(api, "derived", |schema| schema.read_only = true);
+        }
+        row.refresh(api);
+        let because = "requests share the schema of responses, so the server may fill it in";
+        row.note("field.shared_schema", because);
+    }
+}
+
+fn is_address(row: &Row) -> bool {
+    let Some(schema) = row.sent.as_ref().filter(|_| !row.is_required()) else {
+        return false;
+    };
+    let words = Vec::from_iter(row.name.split('_'));
+    let is_named = match words[..] {
+        [.., kind, "address"] => is_listed(kind, server_values::ADDRESS_WORDS),
+        [.., last] => is_listed(last, server_values::ADDRESS_WORDS),
+        [] => false,
+    };
+    schema.shape == Shape::String
+        && schema.default.is_none()
+        && (is_named || is_listed(&schema.format, server_values::ADDRESS_WORDS))
+}

@@ -1,0 +1,2 @@
+resources:
+  kiln: {at: /kilns, create: {wrap: kiln}, update: {wrap: kiln}}
