@@ -76,7 +76,7 @@ part_lint() {
 # The part `tests` compares with the last release.
 part_releases() {
   needs programs linted_tests
-  check "public API of earlier releases" .ci/public-api 0dfe6773 465658cc 949f64dc 253384e8 7cf4d5ef e1b8b5c3
+  check "public API of earlier releases" .ci/public-api 0dfe6773 465658cc 949f64dc 253384e8 7cf4d5ef e1b8b5c3 204594ef
 }
 
 part_random() {

@@ -81,8 +81,10 @@ impl Api {
 
 /// The entries of a fixture's file, and those that later releases added beside it.
 pub fn by_path(fixture: &str, file: &str) -> Json {
-    let files = ["", "fourth/", "fifth/", "sixth/", "seventh/", "eighth/"]
-        .map(|release| format!("{fixture}/{release}{file}"));
+    let files = [
+        "", "fourth/", "fifth/", "sixth/", "seventh/", "eighth/", "ninth/",
+    ]
+    .map(|release| format!("{fixture}/{release}{file}"));
     let files = files.iter().filter(|file| frozen(file).exists());
     let entries = files.flat_map(|file| read_json(file).as_object().cloned().expect("an object"));
     entries.collect()
