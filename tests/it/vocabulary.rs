@@ -19,6 +19,10 @@ const UNUSED: &[(&str, &str)] = &[
     ("Extensions::basic_logins", "see `authentication::login`"),
     ("Extensions::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),
+    (
+        "Extensions::behaves_as_0_1_5",
+        "see `convergence::releases`",
+    ),
     ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (
@@ -289,7 +293,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
 }
 
 /// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
-const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503), (9, 512)];
+const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503), (9, 512), (10, 513)];
 
 #[test]
 fn a_new_word_raises_the_api_level() {

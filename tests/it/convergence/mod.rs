@@ -33,6 +33,7 @@ mod origins;
 mod others;
 mod refreshing;
 mod refusals;
+mod releases;
 mod repairs;
 mod replacing;
 mod resent;

@@ -1,5 +1,5 @@
 //! Matches the patterns that are valid only in ECMA-262, such as `\y` for `y`, because released mappings may have them.
-//! `regress` cannot stop a search, so it gets no other pattern.
+//! `regress` cannot stop a search, so it gets other patterns only from a provider that behaves as 0.1.5.
 
 use super::Match;
 use regress::Regex;

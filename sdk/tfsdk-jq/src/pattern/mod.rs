@@ -7,6 +7,7 @@ mod ecma;
 use crate::budget;
 use dialect::Options;
 use fancy_regex::{Input, Regex, RegexBuilder};
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -20,6 +21,24 @@ const USUAL_AUTOMATON: usize = 1 << 20;
 const LARGEST_AUTOMATON: usize = 32 << 20;
 /// For a search that backtracks without reading its text, which the budget does not see.
 const MOST_BACKTRACKS: usize = 50_000_000;
+
+/// The syntax that is tried first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Syntax {
+    Jq,
+    Ecma,
+}
+
+thread_local! {
+    /// Each run has a thread of its own.
+    static SYNTAX: Cell<Syntax> = const { Cell::new(Syntax::Jq) };
+}
+
+impl Syntax {
+    pub(crate) fn use_in_this_run(self) {
+        SYNTAX.set(self);
+    }
+}
 
 /// The name of each group.
 type Names = Arc<[Option<String>]>;
@@ -51,12 +70,17 @@ impl Pattern {
     /// # Errors
     /// What is wrong with `source`, which may quote it.
     pub(crate) fn compile(source: &str, flags: &str, text: &str) -> Result<Arc<Self>, String> {
-        type Cache = BTreeMap<(String, String, bool), Arc<Pattern>>;
+        type Cache = BTreeMap<(String, String, bool, Syntax), Arc<Pattern>>;
         static COMPILED: Mutex<Cache> = Mutex::new(BTreeMap::new());
         let cache = || COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
 
         let has_final_newline = text.ends_with('\n');
-        let key = (source.to_owned(), flags.to_owned(), has_final_newline);
+        let key = (
+            source.to_owned(),
+            flags.to_owned(),
+            has_final_newline,
+            SYNTAX.get(),
+        );
         if let Some(known) = cache().get(&key) {
             return Ok(Arc::clone(known));
         }
@@ -71,6 +95,13 @@ impl Pattern {
     }
 
     fn build(source: &str, flags: &str, has_final_newline: bool) -> Result<Self, String> {
+        let is_global = flags.contains('g');
+        if SYNTAX.get() == Syntax::Ecma
+            && let Some(regex) = ecma::compile(source, flags)
+        {
+            let matcher = Matcher::Ecma(Box::new(regex));
+            return Ok(Self { matcher, is_global });
+        }
         let attempt = |has_atomic_classes, size_limit| -> Result<Matcher, String> {
             let options = Options {
                 is_extended: flags.contains('x'),
@@ -97,10 +128,7 @@ impl Pattern {
             Ok(matcher) => matcher,
             Err(problem) => Matcher::Ecma(Box::new(ecma::compile(source, flags).ok_or(problem)?)),
         };
-        Ok(Self {
-            matcher,
-            is_global: flags.contains('g'),
-        })
+        Ok(Self { matcher, is_global })
     }
 
     /// The first match, or all with the flag `g`.

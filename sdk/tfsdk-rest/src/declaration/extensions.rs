@@ -26,6 +26,7 @@ pub struct Extensions {
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
     hook_points: Option<HookPoints>,
+    pub(crate) behaves_as_0_1_5: bool,
     pub(crate) basic_logins: &'static [&'static str],
     pub(crate) refreshed_from_list: &'static [&'static str],
     pub(crate) keeping_omitted: &'static [&'static str],
@@ -53,6 +54,7 @@ impl Extensions {
             arguments: &[],
             has_controls: false,
             hook_points: None,
+            behaves_as_0_1_5: false,
             basic_logins: &[],
             refreshed_from_list: &[],
             keeping_omitted: &[],
@@ -208,6 +210,13 @@ impl Extensions {
     /// template whose `before_…` hook makes the same conversion itself.
     pub const fn hook_points(mut self, points: HookPoints) -> Self {
         self.hook_points = Some(points);
+        self
+    }
+
+    /// Keeps the behaviour of release 0.1.5 where that of 0.1.6 conflicts with it. For example, an update does not send
+    /// back the elements that a `from` expression hides.
+    pub const fn behaves_as_0_1_5(mut self) -> Self {
+        self.behaves_as_0_1_5 = true;
         self
     }
 

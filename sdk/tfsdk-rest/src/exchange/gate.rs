@@ -172,6 +172,7 @@ impl Exchange<'_> {
             masks,
             is_incremental: placeholder::in_template(template).any(is_change),
             refused: pre_read.sent_back.refused.clone(),
+            must_convert: pre_read.sent_back.must_convert.clone(),
             ..Evidence::default()
         })
     }
@@ -199,6 +200,7 @@ impl Exchange<'_> {
         let is_full = is_element || self.is_main(operation) && View::of(operation) == View::Whole;
         let sent_back = &mut self.pre_read().sent_back;
         sent_back.restored = evidence.restored.take();
+        sent_back.unconverted = evidence.unconverted.take();
         sent_back.has_full_body |= is_full;
         sent_back.set_properties(operation, payload.names());
     }

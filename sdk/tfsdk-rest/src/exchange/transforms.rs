@@ -13,9 +13,9 @@ impl<'a> Exchange<'a> {
     /// Enables the hooks and expressions of a resource or data source.
     pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
         let expressions = owner.expressions(&self.client.extensions);
-        let points = self.client.extensions.known_hook_points();
         let transforms = Transforms::new(owner, expressions, known);
-        self.transforms = transforms.map(|transforms| transforms.at_points(points));
+        self.transforms =
+            transforms.map(|transforms| transforms.declared_by(&self.client.extensions));
         self.mask_converted_secrets();
         self
     }

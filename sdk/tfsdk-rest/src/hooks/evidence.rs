@@ -20,6 +20,10 @@ pub(crate) struct Evidence {
     pub refused: BTreeSet<String>,
     /// The hidden properties that the body has got back.
     pub restored: RefCell<BTreeSet<String>>,
+    /// The properties that the server takes only as their `to` gives them, such as a date that it returns as a timestamp.
+    pub must_convert: BTreeSet<String>,
+    /// The properties that the body has in the server's form instead.
+    pub unconverted: RefCell<BTreeSet<String>>,
 }
 
 impl Evidence {
@@ -30,6 +34,15 @@ impl Evidence {
             self.restored.borrow_mut().extend(names);
         }
         is_admitted
+    }
+
+    /// Whether the body may have `property` in the server's form. If so, it counts as having that.
+    pub(super) fn admits_unconverted(&self, property: &str) -> bool {
+        if self.must_convert.contains(property) {
+            return false;
+        }
+        self.unconverted.borrow_mut().insert(property.to_owned());
+        true
     }
 
     /// Has the strings dropped that `expression` makes of masks, which are those that change with the masks. Returns

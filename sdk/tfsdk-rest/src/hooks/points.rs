@@ -12,11 +12,6 @@ use crate::value::{places, pointer};
 use crate::wire::request::{Request, kind};
 
 impl Transforms<'_> {
-    pub(crate) fn at_points(mut self, points: Option<HookPoints>) -> Self {
-        self.points = points;
-        self
-    }
-
     /// The transforms for a point that only [`HookPoints::All`] has.
     pub(crate) fn beyond_basic_points(self) -> Self {
         match self.points {

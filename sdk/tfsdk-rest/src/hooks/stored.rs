@@ -210,6 +210,7 @@ impl Finder<'_> {
             }
             if let Some(stored) = stored
                 && !self.converts_mask(&value)
+                && self.may_send(attribute, &value, &stored)
             {
                 self.found.insert(value.place.clone(), stored);
             }
@@ -315,6 +316,28 @@ impl Finder<'_> {
             None,
         )?;
         (remains != cleared).then_some(remains)
+    }
+
+    /// Whether the request may have `stored` in place of the result of `to`. Only the server can show that it takes a
+    /// value in another format than it returns, so the attempt after a rejection converts it.
+    fn may_send(&self, attribute: &Attribute, value: &Occurrence<'_>, stored: &Json) -> bool {
+        let Some((to, from)) = self.expressions(attribute, &value.address) else {
+            return true;
+        };
+        if self.transforms.behaves_as_0_1_5 {
+            // The digits that `from` rounds away cannot be the server's additions.
+            return from.is_some() && matches!(stored, Json::Number(_));
+        }
+        // Without a `from`, `to` would convert what is already in the server's form.
+        if from.is_none() {
+            return true;
+        }
+        let converted = to.convert(Some(value.sent.clone()), self.transforms.variables());
+        if converted.is_ok_and(|converted| converted.as_ref() == Some(stored)) {
+            return true;
+        }
+        let property = value.place.rsplit('/').next().unwrap_or_default();
+        self.evidence.admits_unconverted(property)
     }
 
     /// The stored form of such a value has the mask too, where the gate would not recognise it.

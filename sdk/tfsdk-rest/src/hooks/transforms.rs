@@ -106,6 +106,8 @@ pub(crate) struct Transforms<'a> {
     pub(super) is_for_parts: bool,
     /// `None` if the declaration does not show them.
     pub(super) points: Option<HookPoints>,
+    /// Whether expressions have the meaning that they had in that release.
+    pub(super) behaves_as_0_1_5: bool,
     /// Whether an attribute of a response is omitted if its conversion fails.
     pub(super) is_lenient: bool,
     runs_before_hooks: bool,
@@ -125,9 +127,17 @@ impl<'a> Transforms<'a> {
             known,
             is_for_parts: false,
             points: None,
+            behaves_as_0_1_5: false,
             is_lenient: false,
             runs_before_hooks: true,
         })
+    }
+
+    /// Applies the provider's settings for all hooks and expressions.
+    pub(crate) fn declared_by(mut self, extensions: &Extensions) -> Self {
+        self.points = extensions.known_hook_points();
+        self.behaves_as_0_1_5 = extensions.behaves_as_0_1_5;
+        self
     }
 
     pub(crate) fn known(self) -> Known<'a> {
@@ -142,6 +152,7 @@ impl<'a> Transforms<'a> {
             known,
             is_for_parts: self.is_for_parts,
             points: self.points,
+            behaves_as_0_1_5: self.behaves_as_0_1_5,
             is_lenient: self.is_lenient,
             runs_before_hooks: self.runs_before_hooks,
         }
@@ -240,7 +251,11 @@ impl<'a> Transforms<'a> {
 
     fn all(self) -> impl Iterator<Item = Expression> {
         let all = self.expressions.iter();
-        all.map(|(key, source)| Expression { key, source })
+        all.map(move |(key, source)| Expression {
+            key,
+            source,
+            has_ecma_patterns: self.behaves_as_0_1_5,
+        })
     }
 
     fn at(self, key: &str) -> Option<Expression> {

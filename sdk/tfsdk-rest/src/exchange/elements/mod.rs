@@ -221,7 +221,7 @@ impl<'a> Elements<'a> {
         self.next = self.next_request(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
-            self.unread = sign_of_more(&accepted.response, &parsed.envelope, read)
+            self.unread = sign_of_more(&accepted.response, parsed.whole_envelope(), read)
                 .map(|sign| self.incomplete(&sign));
         }
         self.may_have_page_zero = self.walk.may_have_page_zero();

@@ -29,6 +29,7 @@ impl Elements<'_> {
         let items = self.take_items(&mut envelope, accepted)?;
         let mut page = Page {
             envelope,
+            sent_envelope: None,
             items,
             received: None,
         };
@@ -38,7 +39,7 @@ impl Elements<'_> {
                 return Err(self.not_a_list(accepted));
             }
             page.received = Some(self.received_items(&unconverted, &page.items));
-            self.restore_metadata(&mut page.envelope, unconverted);
+            page.sent_envelope = self.with_dropped(&page.envelope, unconverted);
         }
         Ok(page)
     }
@@ -77,10 +78,20 @@ impl Elements<'_> {
         if self.omits_list(json) {
             return Ok(Vec::new());
         }
-        Err(self.not_a_list(accepted))
+        let failure = self.not_a_list(accepted);
+        if reports_error(json) {
+            return Err(failure);
+        }
+        Err(failure.for_maintainer(
+            "if this response means that the list is empty, add it to the resource's `gone`, as in \
+             `gone: [404, {status: 200, body: {result: empty}}]`.",
+        ))
     }
 
     fn omits_list(&self, json: &Json) -> bool {
+        if self.exchange.client.extensions.behaves_as_0_1_5 && !is_notice(json) {
+            return true;
+        }
         let resource = self.exchange.resource;
         if resource.is_some_and(|resource| resource.binding.element.is_some()) {
             return parent_omits_collection(self.operation, json);
@@ -116,20 +127,21 @@ impl Elements<'_> {
         longest.into_iter().cloned().collect()
     }
 
-    /// Adds the properties that the expression has dropped. The `count` of a parent object does not apply to its list.
-    fn restore_metadata(&self, envelope: &mut Json, unconverted: Json) {
+    /// `envelope` with the properties that the expression has dropped. The `count` of a parent object does not apply to its list.
+    fn with_dropped(&self, envelope: &Json, unconverted: Json) -> Option<Json> {
         let is_parent = self.operation.pages.is_none()
             && Template::new(self.operation.path).ends_in_parameter();
         let has_groups = envelope.as_array().is_some_and(|rest| !rest.is_empty());
-        if is_parent || has_groups {
-            return;
+        if is_parent || has_groups || self.exchange.client.extensions.behaves_as_0_1_5 {
+            return None;
         }
-        if let Json::Object(mut members) = unconverted {
-            if let Json::Object(converted) = std::mem::take(envelope) {
-                members.extend(converted);
-            }
-            *envelope = Json::Object(members);
+        let Json::Object(mut members) = unconverted else {
+            return None;
+        };
+        if let Json::Object(converted) = envelope {
+            members.extend(converted.clone());
         }
+        Some(Json::Object(members))
     }
 }
 

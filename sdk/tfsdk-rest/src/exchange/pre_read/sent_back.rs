@@ -10,6 +10,10 @@ pub(crate) struct SentBack {
     pub restored: BTreeSet<String>,
     /// Those that no further body gets.
     pub refused: BTreeSet<String>,
+    /// The properties that the last body has in the server's form, and not as their `to` gives them.
+    pub unconverted: BTreeSet<String>,
+    /// Those that every further body converts.
+    pub must_convert: BTreeSet<String>,
     /// The plain attributes that went back with stars, which could be masks.
     pub starred: BTreeSet<String>,
     /// The names and values of the unconfigured secrets that the main body has as they were read.
@@ -42,10 +46,20 @@ impl SentBack {
         self.refuse(|_| true)
     }
 
+    /// Converting a whole value loses more than leaving out one hidden property, so it comes second.
     fn refuse(&mut self, applies: impl Fn(&str) -> bool) -> bool {
-        let count = self.refused.len();
-        self.refused
-            .extend(self.restored.iter().filter(|name| applies(name)).cloned());
-        self.refused.len() > count
+        add_matching(&mut self.refused, &self.restored, &applies)
+            || add_matching(&mut self.must_convert, &self.unconverted, &applies)
     }
+}
+
+/// Returns whether `set` has grown.
+fn add_matching(
+    set: &mut BTreeSet<String>,
+    names: &BTreeSet<String>,
+    applies: &dyn Fn(&str) -> bool,
+) -> bool {
+    let count = set.len();
+    set.extend(names.iter().filter(|name| applies(name)).cloned());
+    set.len() > count
 }

@@ -7,6 +7,7 @@
 
 mod adoption;
 mod attempt;
+mod full_list;
 mod in_parent;
 mod list;
 mod plan;

@@ -3,6 +3,7 @@
 
 use super::{paging, reports_error, reports_success};
 use crate::declaration::Operation;
+use crate::value::embedded;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{PropertyPath, Template, envelope, fold, id, is_listed, status};
 
@@ -131,6 +132,21 @@ fn describes_list(read: &Operation, json: &Json) -> bool {
         || answers(read, json)
         || members.keys().any(is_of_list)
         || says_all_is_well(json)
+        || only_confirms(json)
+}
+
+/// Whether `json` reports success or a count of zero under any name, as `{"result": "ok"}` and `{"hits": 0}` do, and has
+/// no objects under another name than the list's.
+fn only_confirms(json: &Json) -> bool {
+    let (mut has_good_news, mut has_elements) = (false, false);
+    embedded::walk("", json, &mut |name, value| match value {
+        Json::Array(elements) => has_elements |= !elements.is_empty(),
+        scalar => {
+            let text = scalar.scalar_text();
+            has_good_news |= text.is_some_and(|text| is_good_news(name, &text));
+        }
+    });
+    has_good_news && !has_elements && !reports_error(json)
 }
 
 #[cfg(test)]
@@ -152,6 +168,11 @@ mod tests {
             (r#"{"code": 0, "msg": ""}"#, true, true),
             (r#"{"message": "No records found."}"#, true, true),
             (r#"{"id": 7, "status": "maintenance"}"#, true, true),
+            (r#"{"result": "ok"}"#, true, true),
+            (r#"{"header": {"outcome": "Success"}}"#, true, true),
+            (r#"{"hits": 0, "took": 3}"#, true, true),
+            (r#"{"result": "ok", "rows": [{"id": 7}]}"#, false, true),
+            (r#"{"result": "later"}"#, false, true),
             (r#"{"colour": "red"}"#, false, true),
             (r#"{"maintenance": false}"#, false, true),
             (r#"{"maintenance": true}"#, false, false),

@@ -160,9 +160,14 @@ impl<'a> Session<'a> {
             let Err(stop) = self.advance(slot).await else {
                 continue;
             };
+            let is_full = self.list.is_reported_full(self.exchange, &stop.failure);
             let failure = self.explained(slot, stop.failure);
-            match self.rival_of(slot, &removals) {
-                Some(position) if stop.is_conflict => {
+            let mut obstacle = self.rival_of(slot, &removals);
+            if is_full && !removals.is_empty() {
+                obstacle.get_or_insert(0);
+            }
+            match obstacle {
+                Some(position) if stop.is_conflict || is_full => {
                     self.exchange.adapt(Adaptation::MakeRoom);
                     let removed = self.make_room(removals.remove(position)).await;
                     removed.map_err(|_| failure)?;

@@ -1,7 +1,7 @@
 //! Pagination of a list that has an expression. The server counts the items that it has sent, whichever of them the
 //! expression keeps.
 
-use super::{Next, Response, Stuck, Walk};
+use super::{Metadata, Next, Response, Stuck, Walk};
 use crate::declaration::Pages;
 use tfsdk::value::json::Json;
 
@@ -10,6 +10,8 @@ use tfsdk::value::json::Json;
 pub(crate) struct Page {
     /// What is around the items, such as a cursor or a total.
     pub envelope: Json,
+    /// The envelope with what the expression has dropped, perhaps because it is wrong.
+    pub sent_envelope: Option<Json>,
     /// The elements or their groups, after the expression.
     pub items: Vec<Json>,
     /// The items that the server has sent, if the list has an expression.
@@ -17,6 +19,11 @@ pub(crate) struct Page {
 }
 
 impl Page {
+    /// The envelope with the properties that the expression has dropped.
+    pub(crate) fn whole_envelope(&self) -> &Json {
+        self.sent_envelope.as_ref().unwrap_or(&self.envelope)
+    }
+
     pub(crate) fn was_empty(&self) -> bool {
         self.received.as_ref().unwrap_or(&self.items).is_empty()
     }
@@ -33,7 +40,15 @@ impl Walk {
             return self.after(response, &page.envelope, &mut page.items);
         };
         let has_cursor = self.put_cursor_last(received, &page.items);
-        let next = self.after(response, &page.envelope, received)?;
+        let envelope = match &page.sent_envelope {
+            Some(sent) if self.is_positional() => {
+                self.doubtful = Metadata::of(self.paging, response, sent);
+                &page.envelope
+            }
+            Some(sent) => sent,
+            None => &page.envelope,
+        };
+        let next = self.after(response, envelope, received)?;
         if !has_cursor && !self.is_probing() {
             let problem = "has no object with a cursor left after the mapping's expression";
             return Err(Stuck(problem.to_owned()));

@@ -49,6 +49,8 @@ pub(crate) struct Walk {
     first_length: u64,
     length: u64,
     metadata: Metadata,
+    /// The same with what an expression has dropped, such as a total that counts only the page. It never ends a list.
+    doubtful: Metadata,
     /// Whether any page has pointed to a next one.
     had_next: bool,
     /// The smallest total of any page: objects that are created meanwhile are not missing.
@@ -169,7 +171,8 @@ impl Walk {
             (Some(requested), 1) => requested,
             _ => self.first_length,
         };
-        let has_more = self.has_more().unwrap_or(self.length >= usual.max(1));
+        let has_more = self.has_more().or(self.has_more_by(self.doubtful));
+        let has_more = has_more.unwrap_or(self.length >= usual.max(1));
         self.has_begun() && self.is_positional() && !has_more
     }
 
@@ -184,6 +187,7 @@ impl Walk {
             && is_short
             && self.is_positional()
             && self.has_more() != Some(true)
+            && self.has_more_by(self.doubtful) != Some(true)
             && self.claims_more().is_none()
     }
 
@@ -280,13 +284,17 @@ impl Walk {
     fn has_ended(&self, is_repeated: bool) -> bool {
         if self.length == 0 {
             // A filter that is applied after paging leaves empty pages in between.
-            let is_gap = self.metadata.more.or(self.has_more_pages()) == Some(true);
-            return !(self.is_numbered() && is_gap);
+            let is_gap = |by: Metadata| by.more.or(self.has_more_pages(by)) == Some(true);
+            return !(self.is_numbered() && (is_gap(self.metadata) || is_gap(self.doubtful)));
         }
         // Either the server clamps the position to its last page, or it ignores the parameter. After
         // one full page the two look the same.
         let is_clamped = is_repeated && !self.is_one_full_page();
-        self.has_more().map_or(is_clamped, |more| !more)
+        match (self.has_more(), self.has_more_by(self.doubtful)) {
+            (Some(has_more), _) => !has_more,
+            (None, Some(has_more)) => is_repeated && !has_more,
+            (None, None) => is_clamped,
+        }
     }
 
     /// Whether more elements follow, according to the metadata. Any sign of more wins.
@@ -294,6 +302,11 @@ impl Walk {
         if self.is_declared_last() {
             return Some(false);
         }
+        let has_next = self.had_next.then_some(self.metadata.has_next);
+        self.has_more_by(self.metadata).max(has_next)
+    }
+
+    fn has_more_by(&self, metadata: Metadata) -> Option<bool> {
         let exceeds = |total: Option<u64>, is_exact: bool| {
             let total =
                 total.filter(|total| *total > self.read || *total == self.read && is_exact)?;
@@ -302,18 +315,17 @@ impl Walk {
         // A total that equals the first page's length may just count that page.
         let is_later = self.pages > 1;
         let signs = [
-            self.metadata.more,
-            self.had_next.then_some(self.metadata.has_next),
-            self.has_more_pages(),
-            exceeds(self.metadata.total, is_later || !self.is_one_full_page()),
-            exceeds(self.metadata.likely_total, self.read > self.length),
+            metadata.more,
+            self.has_more_pages(metadata),
+            exceeds(metadata.total, is_later || !self.is_one_full_page()),
+            exceeds(metadata.likely_total, self.read > self.length),
         ];
         signs.into_iter().flatten().max()
     }
 
-    fn has_more_pages(&self) -> Option<bool> {
-        let by_count = self.metadata.page_count.map(|count| count > self.pages);
-        let last = self.metadata.last_page.filter(|_| self.is_numbered());
+    fn has_more_pages(&self, metadata: Metadata) -> Option<bool> {
+        let by_count = metadata.page_count.map(|count| count > self.pages);
+        let last = metadata.last_page.filter(|_| self.is_numbered());
         by_count.or(last.map(|last| last >= self.start.saturating_add(self.pages)))
     }
 

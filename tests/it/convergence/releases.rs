@@ -1,0 +1,175 @@
+//! Mappings that 0.1.5 and 0.1.6 ran differently. Either one behaviour suits both, or `behaves_as` chooses.
+
+use super::api::{Api, Store, api, content, document};
+use super::{WIDGET, attach};
+use fake_api::{FakeApi, Response};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+fn mapping(release: &str, keys: &str) -> String {
+    format!("version: 5\nprovider: {{behaves_as: {release}}}\nresources: {{widget: {{{keys}}}}}")
+}
+
+fn widgets() -> Json {
+    let text = json!({"type": "string"});
+    let texts = json!({"type": "array", "items": text});
+    document(
+        "put",
+        json!({"expires": text, "slug": text, "days": texts, "rules": texts, "grace": {"type": "integer"}}),
+    )
+}
+
+fn enveloped() -> Json {
+    let mut document = widgets();
+    let list = &mut document["paths"]["/widgets"]["get"];
+    let items = list["responses"]["200"]["content"]["application/json"]["schema"].take();
+    list["responses"]["200"] = content(&json!({"type": "object", "properties": {"items": items}}));
+    let parameter = |name| json!({"name": name, "in": "query", "schema": {"type": "integer"}});
+    list["parameters"] = ["offset", "limit"].map(parameter).into();
+    document
+}
+
+/// Creates a widget with `config`, and renames it twice.
+async fn rename(api: &mut Api, mut config: Json) {
+    for name in ["a", "b", "c"] {
+        config["name"] = json!(name);
+        api.apply(&config).await;
+    }
+}
+
+#[tokio::test]
+async fn a_value_that_the_server_refuses_as_it_returns_it_is_converted() {
+    let keys = "attributes: {expires: {to: {jq: '.[:10]'}, from: {jq: '.[:10]'}}, \
+                days: {to: {jq: 'map(.[:10])'}, from: {jq: 'map(.[:10])'}}}";
+    for message in ["expires and days must be dates", "bad request"] {
+        let respond = move |store: &mut Store, line: &str, body: &Json| {
+            if body.to_string().contains("T00") {
+                return (400, json!({"message": message}));
+            }
+            store.editing(line, body, |widget| {
+                widget["expires"] = json!("2030-01-02T00:00:00Z");
+                widget["days"] = json!(["2030-01-03T00:00:00Z"]);
+            })
+        };
+        let mut api = api(&widgets(), &mapping("0.1.6", keys), respond).await;
+        for name in ["a", "b"] {
+            api.converges(&json!({"name": name, "expires": "2030-01-02", "days": ["2030-01-03"]}))
+                .await;
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_release_decides_whether_to_alone_converts_the_servers_value() {
+    for (release, sent) in [("0.1.5", 120), ("0.1.6", 2)] {
+        let respond = |store: &mut Store, line: &str, body: &Json| {
+            store.count = body["grace"]
+                .as_u64()
+                .map_or(store.count, |grace| grace as usize);
+            store.editing(line, body, |widget| widget["grace"] = json!(2))
+        };
+        let mapping = mapping(release, "attributes: {grace: {to: {jq: '. * 60'}}}");
+        let mut api = api(&widgets(), &mapping, respond).await;
+        rename(&mut api, json!({})).await;
+        assert_eq!(api.store().count, sent, "{release}");
+    }
+}
+
+#[tokio::test]
+async fn the_release_decides_whether_hidden_elements_go_back() {
+    for keys in [
+        r#"attributes: {rules: {to: {jq: .}, from: {jq: '. - ["default"]'}}}"#,
+        r#"to: {jq: .}, from: {jq: '.rules -= ["default"]'}"#,
+    ] {
+        for (release, copies) in [("0.1.5", 1), ("0.1.6", 3)] {
+            let respond = |store: &mut Store, line: &str, body: &Json| {
+                store.editing(line, body, |widget| {
+                    widget["rules"]
+                        .as_array_mut()
+                        .unwrap()
+                        .push(json!("default"));
+                })
+            };
+            let mut api = api(&widgets(), &mapping(release, keys), respond).await;
+            rename(&mut api, json!({"rules": ["x"]})).await;
+            let stored = api.first()["rules"].to_string();
+            assert_eq!(
+                stored.matches("default").count(),
+                copies,
+                "{release}, {keys}: {stored}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_release_decides_what_a_pattern_matches() {
+    for (release, slug) in [("0.1.5", "K-ln"), ("0.1.6", "Köln")] {
+        let mapping = mapping(
+            release,
+            r#"attributes: {slug: {to: {jq: 'gsub("\\W"; "-")'}}}"#,
+        );
+        let mut api = api(&widgets(), &mapping, Store::respond).await;
+        api.converges(&json!({"name": "a", "slug": "Köln"})).await;
+        assert_eq!(api.first()["slug"], slug);
+    }
+}
+
+#[tokio::test]
+async fn a_total_that_from_drops_neither_ends_nor_fails_a_list() {
+    let keys = "list: {call: GET /widgets, pagination: {offset: offset}}, \
+                read: {list: GET /widgets, unwrap: items, from: {jq: '{items}'}}";
+    for wrong_total in [2, 99] {
+        let server = FakeApi::start(Store::default(), move |store, request| {
+            if (request.method(), request.path()) != ("GET", "/widgets") {
+                return Response::from(store.respond(&request.line, &request.json()));
+            }
+            let built_in = |number| json!({"id": format!("b{number}"), "name": "built-in"});
+            let all = (0..5).map(built_in).chain(store.widgets.list("/widgets"));
+            let offset = request
+                .query("offset")
+                .map_or(0, |offset| offset.parse().unwrap());
+            let items = Vec::from_iter(all.skip(offset).take(2));
+            Response::new(200, json!({"items": items, "total": wrong_total}))
+        });
+        let core = attach(&enveloped(), &mapping("0.1.6", keys), &server.url).await;
+        let mut api = Api { core, server };
+        api.converges(&json!({"name": "a"})).await;
+        api.store().widgets.clear();
+        api.plan(&json!({"name": "a"})).await.expect(Action::Create);
+    }
+}
+
+#[tokio::test]
+async fn a_response_without_its_list_is_empty_if_it_confirms_or_the_mapping_says_so() {
+    let gone = ", gone: [404, {status: 200, body: {result: empty}}]";
+    for (release, keys, result, is_empty) in [
+        ("0.1.6", "", "ok", true),
+        ("0.1.6", "", "empty", false),
+        ("0.1.6", gone, "empty", true),
+        ("0.1.5", "", "empty", true),
+    ] {
+        let respond = move |store: &mut Store, line: &str, body: &Json| {
+            if !line.starts_with("GET /widgets") {
+                return store.respond(line, body);
+            }
+            match store.widgets.list("/widgets") {
+                items if items.is_empty() => (200, json!({"result": result})),
+                items => (200, json!({"items": items})),
+            }
+        };
+        let keys = format!(
+            "list: {{call: GET /widgets, pagination: none}}, read: {{list: GET /widgets}}{keys}"
+        );
+        let mut api = api(&enveloped(), &mapping(release, &keys), respond).await;
+        api.converges(&json!({"name": "a"})).await;
+        api.store().widgets.clear();
+        match api.core.refresh(WIDGET).await {
+            Ok(_) => assert!(
+                is_empty && api.core.state(WIDGET).is_none(),
+                "{release}, {keys}"
+            ),
+            Err(error) => assert!(!is_empty && error.to_string().contains("`gone`"), "{error}"),
+        }
+    }
+}
