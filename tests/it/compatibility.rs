@@ -4,7 +4,9 @@ mod api;
 mod apiary;
 mod badges;
 mod bakery;
+mod brewery;
 mod cellar;
+mod conflicts;
 mod dairy;
 mod harbour;
 mod hook_points;
@@ -109,6 +111,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
         ("apiary", "package/model.yaml"),
         ("bakery", "crate/model.yaml"),
         ("bakery", "package/model.yaml"),
+        ("brewery", "crate/model.yaml"),
+        ("brewery", "package/model.yaml"),
         ("cellar", "crate/model.yaml"),
         ("cellar", "package/model.yaml"),
         ("dairy", "package/model.yaml"),
@@ -134,6 +138,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
             &format!("provider --model {model} --out replayed --sdk 0.1"),
         );
         let changes = succeed(out.path(), &format!("diff {model} replayed"));
+        // `conflicts` checks the places that depend on the release.
+        let (changes, _undecided) = changes.split_once("\n\n").unwrap_or((&changes, ""));
         let is_remark =
             |line: &&str| line.starts_with("review: ") || line.starts_with("not compared: ");
         let changes = changes.lines().filter(|line| !is_remark(line));

@@ -68,7 +68,7 @@ pub use element::Element;
 #[doc(hidden)]
 pub use expressions::Expressions;
 pub use extensions::{
-    BEFORE_REQUEST, Discovery, Extensions, HookArgument, HookPoints, Oidc, OidcFlow,
+    BEFORE_REQUEST, BehavesAs, Discovery, Extensions, HookArgument, HookPoints, Oidc, OidcFlow,
     SchemeExtension,
 };
 pub use facts::{Fact, Topic};

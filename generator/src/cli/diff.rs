@@ -7,7 +7,7 @@ use super::proofs::{ProofArguments, Stale};
 use super::review::Reviews;
 use super::{DIFFERS, DONE, USAGE, WRONG, input, project, regenerate, report};
 use crate::diagnostic::Sink;
-use crate::evolve::{self, Change, Lock, changelog};
+use crate::evolve::{self, Change, Conflict, Lock, changelog};
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::provider_schema::Remaining;
@@ -82,7 +82,12 @@ pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
 pub fn diff(arguments: &DiffArguments) -> u8 {
     let input = &arguments.input;
     let mut reviews = Reviews::open(input, arguments.new.as_deref().unwrap_or(Path::new("")));
-    let (mut changes, earlier, new) = match changes(arguments, &mut reviews) {
+    let Comparison {
+        mut changes,
+        undecided,
+        earlier,
+        new,
+    } = match changes(arguments, &mut reviews) {
         Ok(found) => found,
         Err(code) => return code,
     };
@@ -111,12 +116,18 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
-            text(&changes) + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
+            text(&changes)
+                + &undecided_text(&undecided, "undecided   ")
+                + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
         }
         Format::Json => {
             let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
+            }
+            if !undecided.is_empty() {
+                result["undecided"] =
+                    serde_json::json!({"places": undecided, "help": evolve::release_lines()});
             }
             if !not_compared.is_empty() {
                 result["not_compared"] = serde_json::json!(not_compared);
@@ -128,6 +139,7 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         }
         Format::Markdown => {
             changelog::section(&changes)
+                + &undecided_text(&undecided, "- ")
                 + &remaining.map_or_else(String::new, |all| remaining_text(&all, "- "))
         }
     });
@@ -157,11 +169,16 @@ struct NewSide {
     old: Option<OldProvider>,
 }
 
+struct Comparison {
+    changes: Vec<Change>,
+    /// What may have changed, depending on the release that the mapping was written for.
+    undecided: Vec<Conflict>,
+    earlier: Option<Earlier>,
+    new: NewSide,
+}
+
 /// Loads both sides and compares them. Without OLD, the `--beside` provider is the old side. Fails with an exit code.
-fn changes(
-    arguments: &DiffArguments,
-    reviews: &mut Reviews,
-) -> Result<(Vec<Change>, Option<Earlier>, NewSide), u8> {
+fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Comparison, u8> {
     let input = &arguments.input;
     let old_side = arguments
         .old
@@ -181,7 +198,13 @@ fn changes(
                 .old
                 .as_ref()
                 .map(|path| Earlier::of(previous, path));
-            Ok((changes, earlier, new))
+            let undecided = evolve::undecided(previous, &new.model);
+            Ok(Comparison {
+                changes,
+                undecided,
+                earlier,
+                new,
+            })
         }
         Some(OldSide::Schema(sources, number)) => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
@@ -200,7 +223,12 @@ fn changes(
                 Some(beside) => provider_schema::compare_beside(old, &beside.schema, &new.model),
                 None => provider_schema::compare(&old, &new.model),
             };
-            Ok((changes, Some(earlier), new))
+            Ok(Comparison {
+                changes,
+                undecided: Vec::new(),
+                earlier: Some(earlier),
+                new,
+            })
         }
         None => {
             let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
@@ -209,7 +237,12 @@ fn changes(
                 project::mention_missed_lock(input, &new.model);
                 return Err(nothing_to_compare(input));
             };
-            Ok((old.changes(&new.model), None, new))
+            Ok(Comparison {
+                changes: old.changes(&new.model),
+                undecided: Vec::new(),
+                earlier: None,
+                new,
+            })
         }
     }
 }
@@ -251,6 +284,20 @@ fn load_new(arguments: &DiffArguments, lock: &Lock, reviews: &mut Reviews) -> Op
         replay::read(sources, number, sink).ok()
     })?;
     Some(NewSide { model, old: None })
+}
+
+/// Lists the places that depend on a release that the lock does not name, each after a `bullet`.
+fn undecided_text(undecided: &[Conflict], bullet: &str) -> String {
+    if undecided.is_empty() {
+        return String::new();
+    }
+    let mut text =
+        "\nThe lock does not say which release of gen wrote it, so these may have changed:\n\n"
+            .to_owned();
+    for conflict in undecided {
+        text += &format!("{bullet}{}\n", conflict.sentence());
+    }
+    text + &format!("\nTo decide, {}.\n", evolve::release_lines())
 }
 
 /// Lists the types that the old provider of `--beside` still serves, each after a `bullet`.

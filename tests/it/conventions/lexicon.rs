@@ -28,7 +28,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
         ],
     ),
     (
-        "keywords of OpenAPI and its extensions, JSON:API, HTTP or HTML",
+        "keywords of OpenAPI and its extensions, JSON:API, HTTP, HTML or jq",
         &[
             ("lower/attribute/extensions.rs", "NAMES SECRET"),
             ("lower/field/conventions/json_api.rs", "MEMBERS"),
@@ -36,6 +36,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ("lower/schema/description.rs", "ENTITIES"),
             ("lower/schema/formats.rs", "TEXTS NUMBERS CASELESS"),
             ("lower/schema/suggested.rs", "FORMATS"),
+            ("replay/conflicts.rs", "CALLS"),
         ],
     ),
     (

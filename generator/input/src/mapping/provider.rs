@@ -45,6 +45,7 @@ impl Reader<'_> {
                 }
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "hook_points" => provider.hooks.points = self.hook_points(value, &place),
+                "behaves_as" => provider.hooks.behaves_as = self.behaves_as(value, &place),
                 "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
                 "default_values" => self.default_values(value, &place, &mut provider.hooks),
                 "beside" => provider.hooks.beside = Some(self.beside(value, &place)),

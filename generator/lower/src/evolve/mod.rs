@@ -4,6 +4,7 @@
 //! state upgrades, and `moves` finds the steps to suggest. `diff` lists the changes that users would notice, which
 //! `entries` groups for `gen diff` and the `changelog`. `offers` reports those that the lock holds back.
 //! `conversions` finds the values that no derived step may convert, and `hook_points` keeps hooks where they ran.
+//! `releases` asks which release a mapping was written for, where two of them conflict.
 
 mod advice;
 pub mod changelog;
@@ -18,13 +19,18 @@ mod merged;
 mod moves;
 pub(crate) mod offers;
 mod pairs;
+mod releases;
 mod simulate;
 
+#[doc(hidden)]
+pub use crate::replay::conflicts::Conflict;
 pub use diff::{Change, Rule, diff, serves};
 #[doc(hidden)]
 pub use entries::{Entry, entries};
 pub use history::record;
 pub use lock::{AFRESH, Lock};
+#[doc(hidden)]
+pub use releases::{release_lines, undecided};
 
 use crate::model::Kind;
 

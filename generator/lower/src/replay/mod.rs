@@ -1,6 +1,7 @@
 //! Reads and validates a `model.yaml`, for `--model` and the lock. It may have been edited, so nothing is trusted.
 
 mod baseline;
+pub(crate) mod conflicts;
 pub(crate) mod hook_points;
 mod nesting;
 mod references;
@@ -42,7 +43,9 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
         sink.push(error(message));
     }
     hook_points::recover(&mut model, &file.path);
-    sink.stop_if_errors().map(|()| model)
+    sink.stop_if_errors()?;
+    conflicts::close_needless_question(&mut model);
+    Ok(model)
 }
 
 /// Refuses a model from a newer `gen`, before its new fields can be reported as mistakes.

@@ -60,7 +60,8 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
     facts.extend(messages.lines().map(str::to_owned));
     let messages: String = messages.lines().map(|line| format!("# {line}\n")).collect();
     let text = to_yaml(&model)?;
-    let (_format_version, text) = text.split_once('\n').ok_or("an empty model")?;
+    // After the format and the release.
+    let text = text.splitn(3, '\n').nth(2).ok_or("an empty model")?;
     Ok((messages + text, facts))
 }
 

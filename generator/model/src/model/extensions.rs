@@ -34,6 +34,24 @@ pub struct Extensions {
     /// `None` if the provider has no hook that depends on them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hook_points: Option<HookPoints>,
+    /// `None` if the provider behaves as the release that has generated it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub behaves_as: Option<BehavesAs>,
+}
+
+/// The release whose behaviour a provider has where releases conflict.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum BehavesAs {
+    #[serde(rename = "0.1.5")]
+    Release015,
+    /// Only a mapping has it, because later releases behave alike.
+    #[serde(rename = "0.1.6")]
+    Release016,
+    /// It comes from a lock that names no release. It behaves as 0.1.6, and `gen` asks.
+    #[serde(rename = "undecided")]
+    Undecided,
 }
 
 /// Where the hooks `encode`, `decode` and `after_read` run.

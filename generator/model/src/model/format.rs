@@ -1,27 +1,33 @@
-//! The format version of a serialized model. It describes the file, so it is no field of [`Provider`].
+//! The format version of a serialized model, and the release that wrote it. They describe the file, so they are no fields of
+//! [`Provider`].
 
-use super::Provider;
+use super::{BehavesAs, Provider};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{DeserializeSeed, Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
 /// The format that is written; all earlier ones are read. Raise it in each release that adds a field or variant.
-pub const FORMAT_VERSION: u64 = 2;
+pub const FORMAT_VERSION: u64 = 3;
 
 /// The top-level key of the version. A model without it has version 1.
 pub const FORMAT_KEY: &str = "format_version";
+
+/// The top-level key of the release. Releases up to 0.1.6 wrote none.
+const RELEASE_KEY: &str = "gen_version";
 
 impl Serialize for Provider {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]
         struct File<'a> {
             format_version: u64,
+            gen_version: &'a str,
             #[serde(flatten, with = "Provider")]
             provider: &'a Provider,
         }
         let file = File {
             format_version: FORMAT_VERSION,
+            gen_version: env!("CARGO_PKG_VERSION"),
             provider: self,
         };
         file.serialize(serializer)
@@ -45,42 +51,72 @@ impl<'de> Visitor<'de> for FileVisitor {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Provider, A::Error> {
-        Provider::deserialize(MapAccessDeserializer::new(WithoutVersion(map)))
+        let mut entries = WithoutHeader {
+            map,
+            has_release: false,
+        };
+        let mut model = Provider::deserialize(MapAccessDeserializer::new(&mut entries))?;
+        if !entries.has_release {
+            model
+                .extensions
+                .behaves_as
+                .get_or_insert(BehavesAs::Undecided);
+        }
+        Ok(model)
     }
 }
 
-/// Checks the version, and passes all other entries on.
-struct WithoutVersion<A>(A);
+/// Checks the version, notes the release, and passes all other entries on.
+struct WithoutHeader<A> {
+    map: A,
+    has_release: bool,
+}
 
-impl<'de, A: MapAccess<'de>> MapAccess<'de> for WithoutVersion<A> {
+impl<'de, A: MapAccess<'de>> MapAccess<'de> for WithoutHeader<A> {
     type Error = A::Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
         &mut self,
         seed: K,
     ) -> Result<Option<K::Value>, A::Error> {
-        let seed = match self.0.next_key_seed(Key(seed))?.transpose() {
-            Ok(field) => return Ok(field),
-            Err(unused) => unused,
-        };
-        match self.0.next_value::<std::num::NonZeroU64>()?.get() {
-            ..=FORMAT_VERSION => self.0.next_key_seed(seed),
-            newer => Err(Error::custom(format!(
-                "format version {newer} is too new: upgrade gen"
-            ))),
+        let mut seed = seed;
+        loop {
+            seed = match self.map.next_key_seed(Key(seed))? {
+                None => return Ok(None),
+                Some(Entry::Field(field)) => return Ok(Some(field)),
+                Some(Entry::Format(seed)) => {
+                    let version = self.map.next_value::<std::num::NonZeroU64>()?.get();
+                    if version > FORMAT_VERSION {
+                        let message = format!("format version {version} is too new: upgrade gen");
+                        return Err(Error::custom(message));
+                    }
+                    seed
+                }
+                Some(Entry::Release(seed)) => {
+                    self.map.next_value::<String>()?;
+                    self.has_release = true;
+                    seed
+                }
+            };
         }
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
-        self.0.next_value_seed(seed)
+        self.map.next_value_seed(seed)
     }
 }
 
-/// Reads a field name with the inner seed, or gives the seed back at [`FORMAT_KEY`].
+/// Reads a field name with the inner seed, or gives the seed back at a key of the header.
 struct Key<K>(K);
 
+enum Entry<Field, Seed> {
+    Field(Field),
+    Format(Seed),
+    Release(Seed),
+}
+
 impl<'de, K: DeserializeSeed<'de>> DeserializeSeed<'de> for Key<K> {
-    type Value = Result<K::Value, K>;
+    type Value = Entry<K::Value, K>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         deserializer.deserialize_identifier(self)
@@ -88,7 +124,7 @@ impl<'de, K: DeserializeSeed<'de>> DeserializeSeed<'de> for Key<K> {
 }
 
 impl<'de, K: DeserializeSeed<'de>> Visitor<'de> for Key<K> {
-    type Value = Result<K::Value, K>;
+    type Value = Entry<K::Value, K>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         formatter.write_str("a field name")
@@ -96,8 +132,12 @@ impl<'de, K: DeserializeSeed<'de>> Visitor<'de> for Key<K> {
 
     fn visit_str<E: Error>(self, key: &str) -> Result<Self::Value, E> {
         match key {
-            FORMAT_KEY => Ok(Err(self.0)),
-            _ => self.0.deserialize(StrDeserializer::new(key)).map(Ok),
+            FORMAT_KEY => Ok(Entry::Format(self.0)),
+            RELEASE_KEY => Ok(Entry::Release(self.0)),
+            _ => self
+                .0
+                .deserialize(StrDeserializer::new(key))
+                .map(Entry::Field),
         }
     }
 }

@@ -16,7 +16,7 @@ pub use fields::{Fields, is_digest};
 
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;
-use gen_model::model::{Provider, Reason};
+use gen_model::model::{BehavesAs, Provider, Reason};
 use gen_model::naming;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,13 +25,14 @@ use std::collections::{BTreeMap, BTreeSet};
 const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
 
 /// What cannot matter in the provider. `*` stands for every key.
-const IGNORED_IN_PROVIDER: [&str; 17] = [
+const IGNORED_IN_PROVIDER: [&str; 18] = [
     // How it is published.
     "name",
     "registry",
     "version",
     // How the model came about.
     "format_version",
+    "gen_version",
     "mapping_version",
     "candidates",
     "skipped",
@@ -210,6 +211,11 @@ fn provider_block(model: &Provider) -> Provider {
     block.actions.clear();
     block.ephemeral.clear();
     block.objects.clear();
+    // An open question changes no behaviour.
+    block
+        .extensions
+        .behaves_as
+        .take_if(|release| *release == BehavesAs::Undecided);
     if let Some(connection) = &mut block.connection {
         canonical::omit_default_limits(connection);
     }

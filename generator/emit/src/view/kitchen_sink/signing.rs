@@ -82,6 +82,7 @@ pub fn extensions(text: &str) -> Extensions {
     extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
     extensions.before_request = true;
     extensions.hook_points = Some(HookPoints::Basic);
+    extensions.behaves_as = Some(crate::model::BehavesAs::Release015);
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(
         "labels".to_owned(),

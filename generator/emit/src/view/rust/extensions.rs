@@ -5,7 +5,8 @@ use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
 use crate::model::{
-    BEFORE_REQUEST, Discovery, Fact, HookArgument, HookPoints, Provider, Resource, Switched,
+    BEFORE_REQUEST, BehavesAs, Discovery, Fact, HookArgument, HookPoints, Provider, Resource,
+    Switched,
 };
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
@@ -130,6 +131,9 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     all = with_list(all, "basic_logins", basic_logins.collect());
     if let Some(points @ (HookPoints::Basic | HookPoints::All)) = model.hook_points {
         all = all.method("hook_points", [atom(format!("HookPoints::{points:?}"))]);
+    }
+    if model.behaves_as == Some(BehavesAs::Release015) {
+        all = all.method("behaves_as_0_1_5", []);
     }
     if model.before_request {
         let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");

@@ -466,6 +466,11 @@ provider: {default_values: [tags]}
 # `default_labels` reaches maps, lists of keys and values, and nested labels.
 provider: {default_values: [{at: labels, lists: true}, metadata.labels]}
 ---
+# A mapping from 0.1.5 relies on `\W` matching letters outside ASCII.
+provider: {behaves_as: 0.1.5}
+resources:
+  widget: {attributes: {name: {to: {jq: 'gsub("\\W"; "-")'}}}}
+---
 # The hooks of a crate from before 0.1.5 also run on body templates and further reads.
 provider: {hook_points: all}
 resources:

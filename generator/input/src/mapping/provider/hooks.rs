@@ -2,7 +2,7 @@
 
 use crate::mapping::keys;
 use crate::mapping::read::Reader;
-use crate::model::{BEFORE_REQUEST, HookPoints};
+use crate::model::{BEFORE_REQUEST, BehavesAs, HookPoints};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
@@ -15,6 +15,9 @@ pub struct HooksMapping {
     pub arguments: BTreeMap<String, ArgumentMapping>,
     /// `provider.hook_points`
     pub points: Option<HookPoints>,
+    /// `provider.behaves_as`
+    #[doc(hidden)]
+    pub behaves_as: Option<BehavesAs>,
     /// `provider.default_values`
     pub default_values: Vec<crate::mapping::Placed<String>>,
     /// The `lists` flag of each of those, by address.
@@ -72,6 +75,11 @@ impl Reader<'_> {
             ["basic", "all"],
             [HookPoints::Basic, HookPoints::All],
         )
+    }
+
+    pub(super) fn behaves_as(&mut self, tree: &Tree, at: &Position) -> Option<BehavesAs> {
+        let releases = [BehavesAs::Release015, BehavesAs::Release016];
+        self.keyword(tree, at, ["0.1.5", "0.1.6"], releases)
     }
 
     /// `arguments: {secret_key: {env: ACME_SECRET}, region: {sensitive: false}}`

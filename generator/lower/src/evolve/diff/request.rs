@@ -8,8 +8,8 @@ use super::{ChangeLog, Rule, code};
 use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
-    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expressions, HookPoints, Kind,
-    Presence, Provider, Reset, Resource, Sent, Then, When,
+    Action, Attribute, AttributeMap, BehavesAs, DataSource, Ephemeral, Expressions, HookPoints,
+    Kind, Presence, Provider, Reset, Resource, Sent, Then, When,
 };
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,6 +29,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         &log.renames,
     ));
     hook_points(old, new, log);
+    behaves_as(old, new, log);
     // The hook's arguments are compared with the other attributes of the provider block.
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
@@ -36,6 +37,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         extensions.formats.clear();
         extensions.example_scheme = None;
         extensions.hook_points = None;
+        extensions.behaves_as = None;
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));
@@ -52,6 +54,16 @@ fn hook_points(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         [Some(HookPoints::All), Some(HookPoints::Basic)] => {
             "changed `hook_points` from `all` to `basic`"
         }
+        _ => return,
+    };
+    log.breaking("", Rule::Request, what, REVIEW);
+}
+
+/// An answer to an open question is no change: it keeps what the mapping was written for.
+fn behaves_as(old: &Provider, new: &Provider, log: &mut ChangeLog) {
+    let what = match [old, new].map(|model| model.extensions.behaves_as) {
+        [None, Some(BehavesAs::Release015)] => "changed `behaves_as` from `0.1.6` to `0.1.5`",
+        [Some(BehavesAs::Release015), None] => "changed `behaves_as` from `0.1.5` to `0.1.6`",
         _ => return,
     };
     log.breaking("", Rule::Request, what, REVIEW);

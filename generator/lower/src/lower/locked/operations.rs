@@ -254,6 +254,10 @@ impl Former<'_> {
         kept.delete = (self.step(Topic::DELETE, delete.as_ref(), kept.delete))
             .or(kept.delete.filter(|_| !self.lacks_delete()));
         kept.list = (kept.list).or_else(|| self.step(Topic::LIST, list.as_ref(), None));
+        // The read of a list that is written as a whole lists no objects.
+        if kept.list == kept.read && list.is_none() {
+            kept.list = None;
+        }
         let blank = Proposal::default();
         self.explain(&mut kept, inferred.unwrap_or(&blank));
         let is_same = inferred.is_some_and(|one| {

@@ -3,10 +3,12 @@
 //!
 //! `pairs` matches the two sets. `decisions` merges each pair, `retained` keeps attributes that only the lock has, and
 //! `addition` adds new ones. A decision that the mapping makes is *open*: the lock does not keep it (see `stated`).
+//! `literal_lines` has the exception: an unchanged line keeps its meaning.
 
 mod addition;
 mod decisions;
 mod limits;
+mod literal_lines;
 mod pairs;
 mod retained;
 mod rivals;
@@ -14,6 +16,7 @@ mod stated;
 mod unfolded;
 
 pub use limits::keep as keep_limits;
+pub use literal_lines::keep_in_resource as keep_literal_lines;
 pub use retained::as_locked;
 pub use stated::{Hidden, hidden, moved_properties};
 
@@ -101,7 +104,9 @@ impl Merge<'_> {
             replaces: false,
             outer: BTreeSet::new(),
         };
-        self.object(locked, inferred, &scope)
+        let mut inferred = inferred.clone();
+        literal_lines::keep(locked, &mut inferred);
+        self.object(locked, &inferred, &scope)
     }
 
     fn has_changed(&self, keys: &[&str]) -> bool {

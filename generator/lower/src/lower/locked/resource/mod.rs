@@ -4,6 +4,7 @@
 mod merge;
 mod then;
 
+use super::attribute::keep_literal_lines;
 use super::entry::{self, Changed, Digests};
 use super::fit::{Fit, Followed, Verdict};
 use super::index::is_same_call;
@@ -186,10 +187,9 @@ impl<'a> Attempt<'a> {
     fn lowered(self, entry: Option<&ResourceMapping>) -> Option<Lowered> {
         let subject = self.subject.with_entry(entry);
         let Trial { outcome, sink } = try_with_defaults(subject, self.variant);
-        Some(Trial {
-            outcome: outcome.ok()?,
-            sink,
-        })
+        let mut outcome = outcome.ok()?;
+        keep_literal_lines(self.old, &mut outcome);
+        Some(Trial { outcome, sink })
     }
 
     /// The locked form of `call`, which is one of the [`steps`].
