@@ -2,6 +2,7 @@
 //! generators each test is about, `tests/cases/README.md` tells.
 
 mod answers;
+mod applies;
 mod associations;
 mod calls;
 mod changes;

@@ -17,6 +17,11 @@ const UNUSED: &[(&str, &str)] = &[
     ("Extensions::read_only", "it needs mapping version 5"),
     ("Extensions::expressions", "see `sweep::expressions`"),
     ("Extensions::basic_logins", "see `authentication::login`"),
+    (
+        "Extensions::login_bodies",
+        "see `authentication::login_bodies`",
+    ),
+    ("Extensions::exact_writes", "it needs mapping version 6"),
     ("Extensions::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),
     (
@@ -293,7 +298,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
 }
 
 /// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
-const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503), (9, 512), (10, 513)];
+const LEVELS: &[(usize, usize)] = &[(5, 498), (6, 499), (7, 499), (8, 503), (9, 512), (10, 515)];
 
 #[test]
 fn a_new_word_raises_the_api_level() {

@@ -55,6 +55,13 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .switches(slice(model.resources.iter().filter_map(switches)))
         .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
         .keeping_omitted(slice(model.resources_with(Fact::KeepsOmitted).map(text)))
+        .exact_writes(slice(model.resources_with(Fact::ExactWrites).map(text)))
+        .login_bodies(slice(
+            model
+                .extensions
+                .login_bodies()
+                .map(|(name, body)| (text(name), text(body))),
+        ))
         .default_values(slice(defaults))
         .layouts(slice(layouts))
         .unused_updates(slice(

@@ -17,6 +17,7 @@ mod custom;
 mod data_source;
 mod destroy;
 mod element;
+mod exact_writes;
 mod expressions;
 mod extensions;
 mod facts;

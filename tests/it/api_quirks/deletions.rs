@@ -84,11 +84,11 @@ async fn an_object_that_lingers_is_waited_for_with_or_without_a_sign() {
 }
 
 #[tokio::test]
-async fn only_the_first_delete_is_read_again_unless_objects_have_a_status() {
-    for (document, reads) in [(plain(), [1, 0, 0]), (with_status(), [1, 1, 1])] {
+async fn each_delete_is_read_again() {
+    for document in [plain(), with_status()] {
         let mut api = api(&document, "", Store::respond).await;
-        for expected in reads {
-            assert_eq!(destroyed(&mut api).await, Ok(expected));
+        for _ in 0..3 {
+            assert_eq!(destroyed(&mut api).await, Ok(1));
         }
     }
 }
@@ -127,7 +127,7 @@ async fn an_object_that_stays_without_a_sign_delays_one_destroy_and_warns() {
 
 #[tokio::test]
 async fn a_read_that_fails_after_the_delete_fails_no_destroy() {
-    for status in [400, 403, 500] {
+    for (status, reads) in [(400, 1), (403, 1), (500, 4)] {
         let server =
             move |store: &mut Store, line: &str, body: &Json| match store.respond(line, body) {
                 (404, _) => (status, json!({"message": "no"})),
@@ -135,7 +135,7 @@ async fn a_read_that_fails_after_the_delete_fails_no_destroy() {
             };
         assert_eq!(
             destroyed(&mut api(&with_status(), "", server).await).await,
-            Ok(1)
+            Ok(reads)
         );
     }
 }

@@ -29,7 +29,7 @@ async fn only_what_is_gone_is_made_anew() -> Result<(), Failure> {
         bench.apply(address, &config).await?;
         for status in [400, 401, 403, 409, 500] {
             bench.api.queue().clear();
-            for _ in 0..5 {
+            for _ in 0..10 {
                 bench.api.fail(status);
             }
             assert!(bench.core.refresh(address).await.is_err(), "{status}");

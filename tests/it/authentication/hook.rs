@@ -31,7 +31,7 @@ fn eventful(request: &Request, earlier: &Log) -> Response {
         .replace("key=k1", "")
         .trim_end_matches(['?', '&'])
     {
-        "POST /widgets" if earlier.0.is_empty() => response(503, "{}").header("retry-after", "0"),
+        "POST /widgets" if earlier.0.is_empty() => response(429, "{}").header("retry-after", "0"),
         "POST /widgets" => response(307, "").header("location", "/widgets?again"),
         "POST /widgets?again" => response(201, &pending),
         "GET /widgets/1" if earlier.0.len() < 4 => response(200, &pending),

@@ -4,6 +4,7 @@ mod carriers;
 mod digest;
 mod hook;
 mod login;
+mod login_bodies;
 mod oauth;
 mod oidc;
 mod recipes;

@@ -20,8 +20,14 @@ async fn a_secret_that_an_import_could_not_read_replaces_nothing() {
             json!({"id": "old", "name": "a", name: shown}),
         );
         api.import("old").await;
-        api.converges(&json!({"name": "a", name: "first secret"}))
-            .await;
+        let config = json!({"name": "a", name: "first secret"});
+        assert!(
+            api.apply(&config)
+                .await
+                .contains("only a create can send it"),
+            "{shown}"
+        );
+        api.plan(&config).await.expect(Action::NoOp);
         assert!(
             api.lines().iter().all(|line| line.starts_with("GET")),
             "{shown}"

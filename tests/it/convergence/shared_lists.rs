@@ -116,9 +116,10 @@ async fn a_list_that_fails_or_differs_from_the_reads_is_dropped() {
     let all = Vec::from_iter(1..=8);
     let mut api = managing(8, |_| {}).await;
     api.store().count = 1;
+    // The list is dropped after its three retries.
     assert_eq!(
         run(&mut api, &all, true).await,
-        (vec![Action::NoOp; 8], 1, 8)
+        (vec![Action::NoOp; 8], 4, 8)
     );
     let mut api = managing(8, |element| element["note"] = Json::Null).await;
     assert_eq!(

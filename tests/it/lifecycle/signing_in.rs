@@ -116,3 +116,48 @@ async fn calls_go_through_the_proxy_of_the_environment() -> Result<(), Failure> 
     );
     core.shut_down().await
 }
+
+/// Accepts one connection as a SOCKS 5 proxy (RFC 1928), sends its host name to `asked`, and connects it to `target`.
+async fn serve_socks(
+    listener: tokio::net::TcpListener,
+    target: String,
+    asked: std::sync::mpsc::Sender<Vec<u8>>,
+) -> std::io::Result<()> {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    let (mut client, _) = listener.accept().await?;
+    let (mut greeting, mut request) = ([0; 3], [0; 5]);
+    client.read_exact(&mut greeting).await?;
+    client.write_all(&[5, 0]).await?;
+    client.read_exact(&mut request).await?;
+    let mut host = vec![0; request[4].into()];
+    client.read_exact(&mut host).await?;
+    let _port = client.read_u16().await?;
+    asked.send(host).unwrap();
+    client.write_all(&[5, 0, 0, 1, 0, 0, 0, 0, 0, 0]).await?;
+    let mut server = tokio::net::TcpStream::connect(target).await?;
+    tokio::io::copy_bidirectional(&mut client, &mut server)
+        .await
+        .map(drop)
+}
+
+#[tokio::test]
+async fn calls_go_through_a_socks_proxy() -> Result<(), Failure> {
+    let (api, listener) = (
+        api(),
+        tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap(),
+    );
+    let proxy = format!("socks5h://{}", listener.local_addr().unwrap());
+    let (asked, hosts) = std::sync::mpsc::channel();
+    tokio::spawn(serve_socks(listener, api.url.replace("http://", ""), asked));
+    let environment = [
+        ("KIOSK_ENDPOINT", "http://kiosk.invalid"),
+        ("KIOSK_TOKEN", "t0ken"),
+        ("HTTP_PROXY", proxy.as_str()),
+        ("NO_PROXY", "other.invalid"),
+    ];
+    let mut core = Core::start_with(program(), &environment).await?;
+    core.apply("kiosk_stand.a", stand("Graz")).await?;
+    assert_eq!(hosts.try_recv().unwrap(), b"kiosk.invalid");
+    assert_eq!(api.count("POST /stands"), 1);
+    core.shut_down().await
+}

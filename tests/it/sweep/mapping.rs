@@ -193,6 +193,14 @@ pub fn mapping(draw: &Draw) -> Json {
         _ => operations(draw),
     };
     widget["attributes"] = attributes(draw);
+    // Not by the dice, so that existing seeds keep their draws. A full body would lack a secret whose version stays.
+    let has_version = draw
+        .fields
+        .iter()
+        .any(|field| field.has_configured_version());
+    if draw.fields.len() % 2 == 0 && !has_version {
+        widget["exact_writes"] = json!(true);
+    }
     let mut mapping = json!({"version": 4, "resources": {"widget": widget},
         "generate": {"resources": "listed", "data_sources": "none", "list": "none"}});
     if draw.has(Feature::Scope) {

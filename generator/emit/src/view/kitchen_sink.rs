@@ -331,7 +331,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::MaxProperties.because("1"), Reason::of_read_only(&[format!("/{text}")]), waiting::poll(text), waiting::switch(text), Reason::of_expression("from", text), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Fact::MaxProperties.because("1"), Reason::of_read_only(&[format!("/{text}")]), waiting::poll(text), waiting::switch(text), Reason::of_expression("from", text), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

@@ -22,7 +22,9 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     pub(super) fn provider(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
         self.contradictions(Section::Provider, tree, at);
-        self.needs(&["arguments"], "hooks", tree, at);
+        if !tree.get("auth").is_some_and(auth::may_name_arguments) {
+            self.needs(&["arguments"], "hooks", tree, at);
+        }
         let provider = &mut mapping.provider;
         provider.position = at.clone();
         for (key, value, place) in self.members(tree, at, &keys::PROVIDER) {
@@ -42,6 +44,7 @@ impl Reader<'_> {
                     provider.auth = self.auth(value, &place);
                     provider.hooks.carriers = auth::carriers(value);
                     provider.hooks.oidc_flows = auth::oidc_flows(value);
+                    provider.hooks.login_bodies = auth::login_bodies(value);
                 }
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "hook_points" => provider.hooks.points = self.hook_points(value, &place),

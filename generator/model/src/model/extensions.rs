@@ -85,6 +85,10 @@ pub struct SchemeExtension {
     /// A login sends its username and password by HTTP basic authentication.
     #[serde(skip_serializing_if = "super::is_false")]
     pub basic_login: bool,
+    /// The JSON template of a login's body.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[doc(hidden)]
+    pub login_body: Option<String>,
 }
 
 /// The attributes for a workload's identity token, and how the token request has it.
@@ -180,6 +184,13 @@ impl Extensions {
     pub fn digest(&self) -> impl Iterator<Item = &str> {
         let schemes = self.schemes.iter();
         schemes.filter_map(|(name, one)| one.digest.then_some(name.as_str()))
+    }
+
+    /// The first attribute of each login with a body template, and that template.
+    #[doc(hidden)]
+    pub fn login_bodies(&self) -> impl Iterator<Item = (&str, &str)> {
+        let schemes = self.schemes.iter();
+        schemes.filter_map(|(name, scheme)| Some((name.as_str(), scheme.login_body.as_deref()?)))
     }
 
     /// The first attributes of the logins that use basic authentication.

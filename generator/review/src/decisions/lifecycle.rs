@@ -402,6 +402,10 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         );
         add("hooks", text, json!(resource.hooks));
     }
+    if Fact::ExactWrites.is_among(&resource.reasons) {
+        let text = "exact_writes: requests leave out unchanged values, and one before the delete must succeed";
+        add("exact_writes", text.to_owned(), json!(true));
+    }
     if !waiting.lock.is_empty() {
         let text = format!("writes take turns by {}", word(&waiting.lock));
         add("lock", text, json!(waiting.lock));

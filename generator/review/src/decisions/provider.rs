@@ -110,6 +110,9 @@ fn credential(model: &Provider, scheme: &Authentication) -> String {
             if extension.is_some_and(|extension| extension.basic_login) {
                 credentials += ", by HTTP basic authentication";
             }
+            if let Some(body) = extension.and_then(|extension| extension.login_body.as_deref()) {
+                credentials += &format!(", in the body {}", request::template(body));
+            }
             return format!("{credentials}: {}", granted(grant));
         }
     };

@@ -98,7 +98,7 @@ pub fn constant(name: &str, value: &str) -> String {
     }
 }
 
-fn template(text: &str) -> String {
+pub fn template(text: &str) -> String {
     fn hide_secrets(value: &mut Json) {
         match value {
             Json::Array(elements) => elements.iter_mut().for_each(hide_secrets),

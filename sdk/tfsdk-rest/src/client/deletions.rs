@@ -1,5 +1,5 @@
 //! Records, for each resource type, whether objects can still be read after their delete was accepted. Later deletes of
-//! the run use this to skip or shorten their wait.
+//! the run use this to shorten their wait.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
@@ -11,8 +11,6 @@ pub(crate) struct Deletions(Mutex<BTreeMap<&'static str, Arc<Deleted>>>);
 
 #[derive(Debug, Default)]
 pub(crate) struct Deleted {
-    /// Whether the first deleted object could still be read.
-    pub lingers: OnceCell<bool>,
     /// Whether the read finds an object for any id, as for a setting.
     pub is_always_there: OnceCell<bool>,
     /// Whether an object without a sign of its deletion has outlasted the wait.

@@ -1,6 +1,7 @@
 //! The client's timeouts, retry pauses and size limits.
 
 use super::Client;
+use crate::failure::Failure;
 use std::time::Duration;
 use tfsdk::Context;
 
@@ -49,6 +50,8 @@ impl Default for Limits {
 pub(crate) struct RetryPolicy {
     pub most: u32,
     pub codes: &'static [u16],
+    /// Whether the mapping lists none. Then a 500 is retried too, except for a `PATCH`.
+    pub has_default_codes: bool,
 }
 
 impl Default for RetryPolicy {
@@ -56,11 +59,27 @@ impl Default for RetryPolicy {
         Self {
             most: 3,
             codes: &[408, 429, 502, 503, 504],
+            has_default_codes: true,
         }
     }
 }
 
 impl Client {
+    pub(crate) fn max_retries(&self) -> u32 {
+        self.settings.limits.retry.most
+    }
+
+    /// Names the provider's argument in the `failure` of a request that has used up its retries.
+    pub(crate) fn after_last_retry(&self, failure: Failure) -> Failure {
+        if !self.settings.limits.offers_pace {
+            return failure;
+        }
+        failure.and(&format!(
+            "The provider has retried it as often as its `max_retries` allows: {}.",
+            self.max_retries()
+        ))
+    }
+
     pub(crate) fn first_pause(&self) -> Duration {
         self.settings.limits.pause
     }

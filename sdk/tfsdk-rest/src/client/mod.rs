@@ -21,6 +21,7 @@ mod receive;
 mod recent;
 mod redirect;
 mod refusal;
+mod repeat;
 pub(crate) mod retry;
 mod see_other;
 pub(crate) mod servers;
@@ -45,7 +46,7 @@ use redirect::{follow, is_see_other, redirection, restore_query_credentials};
 use reqwest::Url;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::AtomicU64;
 use std::time::Instant;
 use tfsdk::Context;
 use tfsdk::collect::IntoMap as _;
@@ -150,66 +151,6 @@ impl Client {
             secrets.extend(&connections.secrets);
         }
         secrets
-    }
-
-    /// Sends `request`, retries it where that is safe, and returns the response whatever its status.
-    pub(crate) async fn send_with_retries(
-        &self,
-        context: &Context,
-        request: &Request,
-        secrets: &Secrets,
-    ) -> Result<Response, Failure> {
-        let limits = &self.settings.limits;
-        let mut pause = limits.pause;
-        let choice = self.choice(request)?;
-        let _writing = (request.method != Method::Get).then(|| self.until_write.writing());
-        let mut doubtful = false;
-        let mut repetition = 0;
-        let mut successes = self.successes.load(Ordering::Relaxed);
-        let (result, late) = loop {
-            let result = self.send_signed(context, request, secrets, &choice).await;
-            if self.lost_to_others(&result, &mut successes) {
-                (repetition, pause) = (0, limits.pause);
-            }
-            let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
-            let is_named = || {
-                let (texts, call) = (&self.settings.retry_texts, || request.describe(secrets));
-                repetition < limits.retry.most && retry::matches_retry_text(texts, call, &result)
-            };
-            let next = next.or_else(|| is_named().then(|| retry::after(&result, pause)));
-            let wait = match next.map(|next| next.within(context.time_left(), limits)) {
-                Some(Ok(wait)) => wait,
-                beyond => break (result, beyond.and_then(Result::err).flatten()),
-            };
-            repetition += 1;
-            log(context, request, secrets).retry(repetition, wait);
-            self.pause_for(context, wait).await;
-            if context.is_cancelled() {
-                break (result, None);
-            }
-            doubtful |= request.method != Method::Get
-                && result
-                    .as_ref()
-                    .map_or_else(|error| !error.unsent, Response::may_have_happened);
-            pause = pause.saturating_mul(2);
-        };
-        match result {
-            Ok(response) => Ok(response.after(doubtful).last(late)),
-            Err(error) if doubtful && error.unsent => {
-                Err(error.into_failure().after_doubtful_attempt())
-            }
-            Err(error) => Err(error.into_failure()),
-        }
-    }
-
-    /// Whether this request was rate-limited while others succeeded, judged by `successes`, which it updates. The run
-    /// is then making progress, and must not fail because one request keeps losing the race.
-    fn lost_to_others(&self, result: &Result<Response, SendError>, successes: &mut u64) -> bool {
-        let Ok(response) = result else { return false };
-        let now = self
-            .successes
-            .fetch_add(response.is_success().into(), Ordering::Relaxed);
-        std::mem::replace(successes, now) != now && response.is_rate_limited()
     }
 
     /// Sends an authenticated attempt, and one more with a new token if the API rejects the first token.
@@ -328,10 +269,18 @@ impl Client {
             headers: &headers,
             secrets,
         };
-        for _ in 0..=MAX_REDIRECTS {
+        for redirects in 0..=MAX_REDIRECTS {
             let response = sender.send(&url, credentials).await?;
             match redirection(&url, &response) {
-                None => return Response::read(response, request, secrets, &self.settings).await,
+                None => {
+                    let response =
+                        Response::read(response, request, secrets, &self.settings).await?;
+                    url.set_query(None);
+                    return Ok(Response {
+                        redirected_to: (redirects > 0).then(|| url.into()),
+                        ..response
+                    });
+                }
                 Some(Ok(target)) if is_see_other(request, &url, response.status(), &target) => {
                     return Ok(Response::see_other(&response));
                 }

@@ -6,6 +6,7 @@ use crate::declaration::Signing;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
+use crate::wire::response::Response;
 use percent_encoding::percent_decode_str;
 
 impl Client {
@@ -24,6 +25,28 @@ impl Client {
         };
         let kept: Vec<_> = query.split('&').filter(|pair| !is_secret(pair)).collect();
         format!("{path}?{}", kept.join("&"))
+    }
+
+    /// `request` with the path that has given `response`, against which relative links are resolved (RFC 3986, 5.1.3).
+    pub(crate) fn as_answered(
+        &self,
+        request: &Request,
+        response: &Response,
+        secrets: &Secrets,
+    ) -> Request {
+        let target = response
+            .redirected_to
+            .as_ref()
+            .and_then(|url| self.next(request, url, secrets).ok());
+        let (path, from) = target.map_or_else(
+            || (request.path.clone(), request.from),
+            |target| (target.path, target.from),
+        );
+        Request {
+            path,
+            from,
+            ..request.clone()
+        }
     }
 
     /// A copy of `request` for `address`, a link in its response.

@@ -171,6 +171,7 @@ pub(super) fn sendable(request: &HttpRequest, server: &'static str) -> Request {
         headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
     Request {
         keyed: Default::default(),
+        is_checked: false,
         operation: None,
         method: request.method,
         path: request.path.clone(),

@@ -24,6 +24,9 @@ impl Client {
         let mut failure = Failure::new(format!("{call} returned {status}{message}"))
             .with_status(response.status)
             .or_advise(&advice(request, response, self.settings.limits.offers_pace));
+        if response.is_exhausted && !response.is_rate_limited() {
+            failure = self.after_last_retry(failure);
+        }
         if let Some(late) = &response.late {
             failure = failure.advise(late);
         }

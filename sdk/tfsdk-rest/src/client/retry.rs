@@ -2,8 +2,10 @@
 
 use super::SendError;
 use super::limits::{Limits, RetryPolicy};
+use crate::declaration::Method;
 use crate::value::secrets::{Secrets, Shown};
-use crate::wire::response::Response;
+use crate::wire::request::Request;
+use crate::wire::response::{Response, says_gone};
 use ring::rand::{SecureRandom, SystemRandom};
 use std::time::Duration;
 
@@ -21,12 +23,12 @@ pub(super) enum Next {
 
 /// The pause before a retry; `None` if `result` is final.
 ///
-/// Only idempotent requests are retried. A `PATCH` counts as one, because it sets values and adds nothing. A `POST`
-/// without an idempotency key may have created an object, so it is retried only if no connection was made or the
-/// response says that it was not processed.
+/// Only idempotent requests are retried. A `PATCH` counts as one, unless it adds something. A `POST` without an
+/// idempotency key may have created an object, so it is retried only if no connection was made or the response says that
+/// it was not processed.
 pub(super) fn next(
     retry: RetryPolicy,
-    repeatable: bool,
+    request: &Request,
     result: &Result<Response, SendError>,
     repetition: u32,
     pause: Duration,
@@ -34,7 +36,12 @@ pub(super) fn next(
     if repetition >= retry.most {
         return None;
     }
+    let repeatable = request.repeatable;
     match result {
+        Ok(response) if says_gone(request.gone, response) && response.status == 500 => None,
+        Ok(response) if response.status == 500 && retry.has_default_codes => {
+            (repeatable && request.method != Method::Patch).then(|| after(result, pause))
+        }
         Ok(response) => {
             let is_limited = response.is_rate_limited();
             let is_listed =
@@ -42,7 +49,9 @@ pub(super) fn next(
             let turned_away = is_limited
                 || response.status == 408
                 || response.status == 503 && response.retry_after.is_some();
-            (is_listed && (turned_away || repeatable)).then(|| after(result, pause))
+            let is_checked_patch = request.is_checked && request.method == Method::Patch;
+            (is_listed && (turned_away || repeatable || is_checked_patch))
+                .then(|| after(result, pause))
         }
         Err(error) => {
             let transient = (repeatable || error.unsent) && error.transient;

@@ -39,6 +39,7 @@ fn look(path: &str) -> Request {
     Request {
         operation: None,
         keyed: Default::default(),
+        is_checked: false,
         gone: &[],
         repeatable: true,
         method: Method::Get,

@@ -27,7 +27,8 @@ pub(crate) fn mark(
 ) {
     let root = Peers::root(prior, &Value::Null);
     visit(attributes, plan, &root, &mut |_, value, peers| {
-        if value.is_unknown() && memory.has(&peers.key, Fact::Configured) {
+        // Nothing is removed from a new element that takes the place of another.
+        if value.is_unknown() && !peers.renamed && memory.has(&peers.key, Fact::Configured) {
             *value = Value::Null;
         }
         memory.covers(&peers.key)

@@ -30,6 +30,8 @@ pub struct Extensions {
     pub(crate) basic_logins: &'static [&'static str],
     pub(crate) refreshed_from_list: &'static [&'static str],
     pub(crate) keeping_omitted: &'static [&'static str],
+    pub(crate) exact_writes: &'static [&'static str],
+    login_bodies: &'static [(&'static str, &'static str)],
     pub(crate) default_values: &'static [(&'static str, &'static [&'static str])],
 }
 
@@ -58,6 +60,8 @@ impl Extensions {
             basic_logins: &[],
             refreshed_from_list: &[],
             keeping_omitted: &[],
+            exact_writes: &[],
+            login_bodies: &[],
             default_values: &[],
         }
     }
@@ -80,6 +84,13 @@ impl Extensions {
     /// do not warn that a top-level secret may be erased.
     pub const fn keeping_omitted(mut self, type_names: &'static [&'static str]) -> Self {
         self.keeping_omitted = type_names;
+        self
+    }
+
+    /// Names the resource types that have `exact_writes` in the mapping: their requests leave out what the plan does not
+    /// change, and a request around their delete must succeed like any other write.
+    pub const fn exact_writes(mut self, type_names: &'static [&'static str]) -> Self {
+        self.exact_writes = type_names;
         self
     }
 
@@ -227,6 +238,13 @@ impl Extensions {
         self
     }
 
+    /// Gives [`login`](super::login) schemes, named by their first attribute, a JSON template as their body. In its
+    /// strings, `{NAME}` stands for `username`, `password`, a server variable or one of the [`arguments`](Self::arguments).
+    pub const fn login_bodies(mut self, bodies: &'static [(&'static str, &'static str)]) -> Self {
+        self.login_bodies = bodies;
+        self
+    }
+
     /// Adds provider arguments, which that hook reads with [`Attempt::argument`](crate::hooks::Attempt::argument).
     pub const fn arguments(mut self, arguments: &'static [HookArgument]) -> Self {
         self.arguments = arguments;
@@ -250,6 +268,10 @@ impl Extensions {
     /// The argument for the key ID, if `scheme` uses `private_key_jwt`.
     pub(crate) fn key_id_of(&self, scheme: &str) -> Option<Source> {
         entry(self.private_key_jwt, scheme)
+    }
+
+    pub(crate) fn login_body_of(&self, scheme: &str) -> Option<&'static str> {
+        entry(self.login_bodies, scheme)
     }
 
     pub(crate) fn unused_updates_of(&self, type_name: &str) -> Option<&'static str> {

@@ -162,6 +162,16 @@ pub(crate) async fn complete_current(
     Ok(())
 }
 
+/// What one further read returns for the object `known`, without the conversions of its attributes.
+pub(crate) async fn part(
+    resource: &'static Resource,
+    exchange: &Exchange<'_>,
+    read: &'static Operation,
+    known: &Value,
+) -> Result<Json, Failure> {
+    Ok(send(resource, exchange, read, [known, known]).await?.0)
+}
+
 /// Sends one further read. Returns its part of the object, and the conversions for that.
 async fn send<'a>(
     resource: &'static Resource,

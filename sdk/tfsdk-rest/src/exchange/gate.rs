@@ -206,7 +206,7 @@ impl Exchange<'_> {
     }
 
     /// No attribute has the values that a `from` hides, so only their names show which of them an error must not quote.
-    fn mask_undeclared_secrets(&self, body: &Json) {
+    pub(crate) fn mask_undeclared_secrets(&self, body: &Json) {
         embedded::walk("", body, &mut |_, object| {
             for (name, value) in object.as_object().into_iter().flatten() {
                 if let Some(text) = value.as_str()

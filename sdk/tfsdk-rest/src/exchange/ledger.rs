@@ -107,6 +107,12 @@ pub(crate) struct Ledger {
     outdated_secrets: BTreeSet<String>,
     /// Whether a read of the parent has lacked the element that a write removed.
     is_removal_confirmed: bool,
+    /// The objects in the accepted responses, if they may have a new secret.
+    responses: Vec<Value>,
+    /// Whether a response has said that its request is still being processed.
+    is_processing: bool,
+    /// The failure that the API has reported while the provider waited for a repair.
+    failed_wait: Option<Failure>,
 }
 
 impl Exchange<'_> {
@@ -182,6 +188,31 @@ impl Ledger {
 
     pub(crate) fn take_takeovers(&mut self) -> Vec<Takeover> {
         std::mem::take(&mut self.takeovers)
+    }
+
+    pub(crate) fn add_responses(&mut self, objects: Vec<Value>) {
+        self.responses.extend(objects);
+    }
+
+    pub(crate) fn take_responses(&mut self) -> Vec<Value> {
+        std::mem::take(&mut self.responses)
+    }
+
+    pub(crate) fn mark_processing(&mut self) {
+        self.is_processing = true;
+    }
+
+    pub(crate) fn is_processing(&self) -> bool {
+        self.is_processing
+    }
+
+    pub(crate) fn add_failed_wait(&mut self, failure: Failure) {
+        self.failed_wait = Some(failure);
+    }
+
+    /// A repair that is refused only causes a warning, but one that leaves the object failed is an error.
+    pub(crate) fn check_waits(&self) -> Result<(), Failure> {
+        self.failed_wait.clone().map_or(Ok(()), Err)
     }
 
     pub(crate) fn confirm_removal(&mut self) {

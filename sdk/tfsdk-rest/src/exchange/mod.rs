@@ -6,6 +6,7 @@
 
 mod absence;
 pub(crate) mod capture;
+mod checked_retries;
 mod conditional;
 mod confirming;
 mod echoed_secrets;
@@ -74,6 +75,10 @@ pub(crate) struct Exchange<'a> {
     asked: Arc<AtomicU64>,
     /// Whether an earlier attempt of the last request may have been applied.
     doubtful: Arc<AtomicBool>,
+    /// Set by `adding`.
+    is_adding: bool,
+    /// The pause before the last request may be repeated, if its sender must check first.
+    postponed: Shared<Option<Duration>>,
     not_found: Arc<Mutex<Option<(Request, Response)>>>,
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
@@ -126,6 +131,8 @@ impl<'a> Exchange<'a> {
             transforms: None,
             asked: Arc::default(),
             doubtful: Arc::default(),
+            is_adding: false,
+            postponed: Shared::default(),
             not_found: Arc::default(),
             misfits: Arc::default(),
             ledger: Shared::default(),
@@ -276,7 +283,7 @@ impl<'a> Exchange<'a> {
             blanks_omitted: is_main && self.pre_read().blanks_omitted(),
             ..Others::default()
         };
-        let request = self.build_to_send(Draft {
+        let mut request = self.build_to_send(Draft {
             operation,
             source,
             decision,
@@ -284,6 +291,9 @@ impl<'a> Exchange<'a> {
             current,
             evidence: None,
         })?;
+        if decision.is_some() {
+            self.check_retries_of(operation, &mut request);
+        }
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
             _ => Box::pin(self.send_in_turn(operation, request)).await,
@@ -367,6 +377,7 @@ impl<'a> Exchange<'a> {
         let milliseconds = u64::try_from(asked.as_millis()).unwrap_or(u64::MAX);
         self.asked.store(milliseconds, Ordering::Relaxed);
         self.doubtful.store(response.doubtful, Ordering::Relaxed);
+        *self.postponed.lock() = response.postponed;
         Ok(response)
     }
 

@@ -69,7 +69,7 @@ fn is_routed(response: &Response) -> bool {
     }
 }
 
-fn is_html(response: &Response) -> bool {
+pub(crate) fn is_html(response: &Response) -> bool {
     response.content_type.contains("html") && response.body.trim_ascii_start().starts_with(b"<")
 }
 

@@ -103,6 +103,16 @@ impl<'a> Transforms<'a> {
         })
     }
 
+    /// Whether one of them gets more of the request of `operation` than single values.
+    pub(crate) fn rewrites_whole(self, operation: &Operation) -> bool {
+        self.owner.role(operation).is_some_and(|role| {
+            self.before(role).is_some()
+                || self
+                    .rewriter(role, &Value::Null, None)
+                    .is_beyond_attributes()
+        })
+    }
+
     /// Whether an expression gets the unchanged arguments in a partial body of `operation`, and so may send them.
     pub(crate) fn sees_unchanged(self, operation: &Operation) -> bool {
         let takes_object = |role| {

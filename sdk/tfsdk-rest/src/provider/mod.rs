@@ -105,6 +105,7 @@ impl RestProvider {
         limits.retry.most = connection.retries.unwrap_or(limits.retry.most);
         if !connection.retry_codes.is_empty() {
             limits.retry.codes = connection.retry_codes;
+            limits.retry.has_default_codes = false;
         }
         let servers = Servers {
             declaration,

@@ -30,6 +30,22 @@ fn with_in_use_advice(failure: Failure) -> Failure {
     }
 }
 
+/// Names the requests that a failed destroy has sent, such as one that switches the object off.
+fn with_earlier_requests(exchange: &Exchange<'_>, failure: Failure) -> Failure {
+    let ledger = exchange.ledger();
+    let operations = ledger.accepted().map(|entry| entry.operation);
+    let calls =
+        Vec::from_iter(operations.map(|call| format!("{} {}", call.method.http(), call.path)));
+    if calls.is_empty() {
+        return failure;
+    }
+    failure.and(&format!(
+        "The API has already accepted {} for this destroy, and the provider does not undo that. The next plan shows \
+         what has changed.",
+        calls.join(" and ")
+    ))
+}
+
 impl RestResource {
     /// Carries out `on_destroy`. After a delete request, waits until the object is gone.
     pub(super) async fn delete_object(
@@ -90,59 +106,66 @@ impl RestResource {
                     return Ok(());
                 };
                 self.renew_tag(&exchange, &known, content).await?;
-                let prepared = Box::pin(self.before_delete(&exchange, &known, content)).await?;
-                let content = Content::unchanged(&prepared);
-                let decision = &self.decision(content);
-                let send = || self.send_write(Write::new(&exchange, delete, &known, decision));
-                let explain = |failure| {
-                    self.with_deactivation_advice(
-                        &exchange,
-                        request.prior,
-                        with_in_use_advice(failure),
-                    )
-                };
-                let mut reply = send().await?;
-                if let Reply::Refused(failure, Refusal::Conflict) = reply {
-                    let refusal = explain(failure);
-                    if self
-                        .await_blocking_operation(&exchange, &request, refusal)
-                        .await?
-                    {
-                        return self.after_delete(&exchange, &known, content).await;
-                    }
-                    reply = send().await?;
-                }
-                let mut may_linger = false;
-                match reply {
-                    Reply::Gone(failure) => {
-                        self.confirm_deleted(&exchange, delete, &known, failure)
-                            .await?
-                    }
-                    Reply::Refused(failure, _)
-                        if Box::pin(self.means_gone(&exchange, &failure, &known)).await => {}
-                    reply => {
-                        let accepted = reply.accepted_write().map_err(explain)?;
-                        self.check_reported_error(&exchange, &accepted, &known)
-                            .await
-                            .map_err(with_in_use_advice)?;
-                        let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
-                        self.wait_gone(&exchange, &underway, &known).await?;
-                        let write = Write::new(&exchange, delete, &known, decision);
-                        may_linger =
-                            !self.is_waited_for(&underway) && !self.shows_removal(write, &accepted);
-                    }
-                }
-                self.warn_of_erased(&exchange, &known, decision, &mut response.diagnostics)
-                    .await;
+                let prepared = Box::pin(self.before_delete(&exchange, &known, content)).await;
+                let prepared =
+                    prepared.map_err(|failure| with_earlier_requests(&exchange, failure))?;
+                let decision = self.decision(Content::unchanged(&prepared));
+                let write = Write::new(&exchange, delete, &known, &decision);
+                let diagnostics = &mut response.diagnostics;
+                let sent = Box::pin(self.send_delete(write, &request, diagnostics)).await;
+                let may_linger =
+                    sent.map_err(|failure| with_earlier_requests(&exchange, failure))?;
                 // A request after the delete may be what removes the object.
-                self.after_delete(&exchange, &known, content).await?;
+                self.after_delete(&exchange, &known, decision.content())
+                    .await?;
                 if may_linger {
-                    self.await_lingering(&exchange, &known, &mut response.diagnostics)
-                        .await?;
+                    self.await_lingering(&exchange, &known, diagnostics).await?;
                 }
                 Ok(())
             }
         }
+    }
+
+    /// Sends the delete, and runs its waits. Returns whether nothing has shown yet that the object is gone.
+    async fn send_delete(
+        &self,
+        write: Write<'_>,
+        request: &DeleteRequest<'_>,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<bool, Failure> {
+        let (exchange, known) = (write.exchange, write.arguments);
+        let explain = |failure| {
+            self.with_deactivation_advice(exchange, request.prior, with_in_use_advice(failure))
+        };
+        let mut reply = self.send_write(write).await?;
+        if let Reply::Refused(failure, Refusal::Conflict) = reply {
+            if self
+                .await_blocking_operation(exchange, request, explain(failure))
+                .await?
+            {
+                return Ok(false);
+            }
+            reply = self.send_write(write).await?;
+        }
+        let mut may_linger = false;
+        match reply {
+            Reply::Gone(failure) => self.confirm_deleted(write, failure, diagnostics).await?,
+            Reply::Refused(failure, _)
+                if Box::pin(self.means_gone(exchange, &failure, known)).await => {}
+            reply => {
+                let accepted = reply.accepted_write().map_err(explain)?;
+                self.check_reported_error(exchange, &accepted, known)
+                    .await
+                    .map_err(with_in_use_advice)?;
+                let underway = self.underway(Step::Delete, exchange, &accepted, known);
+                self.wait_gone(exchange, &underway, known).await?;
+                may_linger =
+                    !self.is_waited_for(&underway) && !self.shows_removal(write, &accepted);
+            }
+        }
+        self.warn_of_erased(exchange, known, write.decision, diagnostics)
+            .await;
+        Ok(may_linger)
     }
 
     /// Completes the sentence "Terraform now manages it, and …".
@@ -225,6 +248,46 @@ impl RestResource {
         current
     }
 
+    /// Reads the object after a reset, and warns of the values that it has kept. `None` if it is not read.
+    async fn read_reset(
+        &self,
+        exchange: &Exchange<'_>,
+        decision: &Decision,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Option<Value>, Failure> {
+        let content = decision.content();
+        if !exchange.ledger().has_written() {
+            return Ok(None);
+        }
+        let Ok(Some(found)) = self.fetch(exchange, content.prior).await else {
+            return Ok(None);
+        };
+        let kept = |stored: &Value| {
+            let mut kept = self.ignored_changes(decision, stored);
+            // The server may choose the same value again, and a mask is the same for any secret.
+            kept.retain(|attribute| {
+                !attribute.may_be_computed() || !at(content.plan, attribute.name).is_null()
+            });
+            kept.retain(|attribute| !attribute.sensitive);
+            kept
+        };
+        let shown = self.read_until_shown(exchange, content.prior, found, |stored| {
+            !kept(stored).is_empty()
+        });
+        let after = match shown.await {
+            Ok(found) => found.value,
+            Err(WaitFailure::Failed(failure, _)) => return Err(failure),
+            Err(_) => return Ok(None),
+        };
+        for name in kept(&after).iter().map(|attribute| attribute.name) {
+            diagnostics.warning(
+        format!("The destroy has not reset `{name}`"),
+        format!("The API accepted the request, but still returns the old value of `{name}`. Reset it outside Terraform."),
+    );
+        }
+        Ok(Some(after))
+    }
+
     /// Updates the object to `values`. Sends nothing if a read shows that it has them already.
     async fn reset(
         &self,
@@ -252,7 +315,7 @@ impl RestResource {
             Box::pin(self.read_before_write(write)).await?;
             match self.send_reset(write).await? {
                 Reply::Gone(failure) => {
-                    return self.confirm_deleted(exchange, update, prior, failure).await;
+                    return self.confirm_deleted(write, failure, diagnostics).await;
                 }
                 reply => {
                     let accepted = reply.accepted_write()?;
@@ -266,8 +329,9 @@ impl RestResource {
         self.send_follow_ups(exchange, (decision, prior), due, &mut state)
             .await?;
         let wanted = self.with_values(&Value::Object(Default::default()), values);
-        Box::pin(self.warn_of_reset_on_destroy(exchange, prior, [&wanted, &found], diagnostics))
-            .await;
+        if let Some(after) = Box::pin(self.read_reset(exchange, decision, diagnostics)).await? {
+            self.warn_of_reset_on_destroy(exchange, [&wanted, &found, &after], diagnostics);
+        }
         self.warn_of_resent_secrets(exchange, decision, diagnostics);
         self.warn_of_erased(exchange, prior, decision, diagnostics)
             .await;

@@ -68,7 +68,7 @@ pub fn of_extended_resource(
     extensions: &Extensions,
 ) -> Vec<SampleRequest> {
     let resource = RestResource {
-        switches: extensions.switches_of(declaration.type_name),
+        options: super::Options::of(declaration.type_name, extensions),
         ..RestResource::new(declaration, None)
     };
     let mut run = Run {

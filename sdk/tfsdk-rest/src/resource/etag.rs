@@ -68,6 +68,11 @@ impl RestResource {
             match Box::pin(self.recover(write, failure, refusal)).await {
                 Recovery::Retry(current) => {
                     exchange.adapt(Adaptation::NewVersion);
+                    // The values of others that the body has are as old as the rejected version.
+                    if exchange.pre_read().is_current() && !self.is_delete(operation) {
+                        exchange.pre_read().expire();
+                        Box::pin(self.read_before_write(write)).await?;
+                    }
                     if let Some(IfMatch::Field(name)) = operation.if_match {
                         decision.to_mut().assume(name, at(&current, name).clone());
                     }

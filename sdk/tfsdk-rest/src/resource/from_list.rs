@@ -35,7 +35,7 @@ impl RestResource {
     /// The list operation, unless reads depend on the state, involve ETags or further reads, or follow an import.
     fn list_for_reads(&self, exchange: &Exchange<'_>) -> Option<&'static Operation> {
         let binding = self.declaration.binding;
-        let is_plain = self.refreshes_from_list
+        let is_plain = self.options.refreshes_from_list
             && exchange.client.list_bytes() > 0
             && binding.read?.method == Method::Get
             && exchange.transforms.is_none_or(Transforms::reads_alike)

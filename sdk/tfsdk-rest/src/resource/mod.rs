@@ -9,6 +9,7 @@
 //! | An object leaves the state only on evidence that it is gone | `absence`, `in_list` |
 //! | A deleted object that is still readable is waited for | `waiting::lingering` |
 //! | No delete hits the object of another instance | `instances` |
+//! | Every write is accepted, awaited and read back in the same way | `write::acceptance` |
 //! | A request carries each planned change, or the plan or the apply says so | `write` |
 //! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
 //! | A value that only a failed or unechoed request had is sent again, or plans warn | `update::unconfirmed` |
@@ -50,6 +51,7 @@ pub(crate) mod layout;
 pub(crate) mod listing;
 mod lock;
 mod occupant;
+mod options;
 mod other_history;
 mod owned;
 mod plan;
@@ -88,6 +90,7 @@ use crate::hooks::{self, Known};
 use crate::private_state::{Private, Record};
 use crate::schema::{self, timeouts};
 use async_trait::async_trait;
+use options::Options;
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 use tfsdk::Value;
@@ -105,14 +108,7 @@ use tfsdk::timeouts::Operation;
 #[derive(Clone, Copy, Debug)]
 pub struct RestResourceType {
     declaration: &'static declaration::Resource,
-    unused_updates: Option<&'static str>,
-    refreshes_from_list: bool,
-    keeps_omitted: bool,
-    deactivation: Option<&'static str>,
-    max_properties: Option<usize>,
-    read_only: &'static [&'static str],
-    polls: &'static [declaration::Operation],
-    switches: &'static [declaration::Switch],
+    options: Options,
 }
 
 impl RestResourceType {
@@ -127,27 +123,13 @@ impl RestResourceType {
     ) -> Self {
         Self {
             declaration,
-            deactivation: extensions.deactivation_of(declaration.type_name),
-            max_properties: extensions.max_properties_of(declaration.type_name),
-            read_only: extensions.read_only_of(declaration.type_name),
-            switches: extensions.switches_of(declaration.type_name),
-            polls: extensions.polls_of(declaration.type_name),
-            unused_updates: extensions.unused_updates_of(declaration.type_name),
-            refreshes_from_list: (extensions.refreshed_from_list).contains(&declaration.type_name),
-            keeps_omitted: extensions.keeping_omitted.contains(&declaration.type_name),
+            options: Options::of(declaration.type_name, extensions),
         }
     }
 
     fn instance(&self, client: Option<Arc<Client>>) -> RestResource {
         RestResource {
-            unused_updates: self.unused_updates,
-            refreshes_from_list: self.refreshes_from_list,
-            keeps_omitted: self.keeps_omitted,
-            deactivation: self.deactivation,
-            max_properties: self.max_properties,
-            read_only: self.read_only,
-            polls: self.polls,
-            switches: self.switches,
+            options: self.options,
             ..RestResource::new(self.declaration, client)
         }
     }
@@ -182,14 +164,7 @@ pub struct RestResource {
     client: Option<Arc<Client>>,
     /// Whether another provider may have written the state.
     has_predecessor: bool,
-    unused_updates: Option<&'static str>,
-    refreshes_from_list: bool,
-    keeps_omitted: bool,
-    deactivation: Option<&'static str>,
-    max_properties: Option<usize>,
-    read_only: &'static [&'static str],
-    polls: &'static [declaration::Operation],
-    switches: &'static [declaration::Switch],
+    options: Options,
     private: Private,
     writing: Arc<Mutex<Weak<Writing>>>,
 }
@@ -200,14 +175,7 @@ impl RestResource {
             declaration,
             client,
             has_predecessor: false,
-            unused_updates: None,
-            refreshes_from_list: false,
-            keeps_omitted: false,
-            deactivation: None,
-            max_properties: None,
-            read_only: &[],
-            polls: &[],
-            switches: &[],
+            options: Options::default(),
             private: Private::default(),
             writing: Arc::default(),
         }

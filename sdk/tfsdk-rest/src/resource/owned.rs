@@ -4,7 +4,7 @@
 use super::foreign_secrets::resends_foreign;
 use super::update::keeping::unread;
 use super::{RestResource, system_keys, write::Write};
-use crate::convergence::typed;
+use crate::convergence::{is_respelled, typed};
 use crate::declaration::{Attribute, Kind, Operation, Presence};
 use crate::failure::Failure;
 use crate::value::{
@@ -58,6 +58,10 @@ impl RestResource {
         stored: &Value,
     ) -> (Value, Value) {
         match self.declaration.binding.owns_listed.contains(&name) {
+            true if self.has_members(attribute) => {
+                let respelled = respelled_elements(attribute, known, stored);
+                partition_elements(attribute, &[known, &[&respelled]].concat(), stored)
+            }
             true => partition_elements(attribute, known, stored),
             false => system_keys::split(known, stored),
         }
@@ -209,6 +213,29 @@ fn goes_with_holder(attributes: &[Attribute], address: &str, objects: [&Value; 2
             || is_of_another_variant(one, objects[0])
             || goes_with_holder(members, rest, inner)
     })
+}
+
+/// The elements of `stored` that stand for known ones in another spelling, as `alice` for `Alice`; null if it has none.
+fn respelled_elements(attribute: &Attribute, known: &[&Value], stored: &Value) -> Value {
+    let (Kind::List(element) | Kind::Set(element), false) = (attribute.kind, attribute.is_strict())
+    else {
+        return Value::Null;
+    };
+    let key = |value: &Value| identifying(attribute, element, value);
+    let stored_keys = BTreeSet::from_iter(elements(stored).iter().map(key));
+    let mut missing = Vec::from_iter(
+        known
+            .iter()
+            .flat_map(|collection| elements(collection))
+            .map(key),
+    );
+    missing.retain(|own| !stored_keys.contains(own));
+    let mut respelled = elements(stored).to_vec();
+    respelled.retain(|value| missing.iter().any(|own| is_respelled(own, &key(value))));
+    if respelled.is_empty() {
+        return Value::Null;
+    }
+    Value::List(respelled)
 }
 
 /// Splits `stored` into the elements that one of `known` has, and the rest.

@@ -27,6 +27,7 @@ impl RestResource {
         let (attributes, memory) = (self.declaration.attributes, &record.memory);
         let objects = [request.config, request.prior];
         replacement::drop_needless(self.declaration, record, request, response);
+        self.plan_unlisted_imports(record, request, response);
         let before_resets = self.switched_values(&response.plan);
         plan::reset_removed(attributes, memory, objects, &mut response.plan);
         self.plan_switched_removals(&before_resets, &mut response.plan);
@@ -61,7 +62,7 @@ impl RestResource {
     }
 
     fn warn_of_unused_updates(&self, response: &mut ModifyPlanResponse) {
-        let Some(operations) = self.unused_updates else {
+        let Some(operations) = self.options.unused_updates else {
             return;
         };
         response.diagnostics.warning(
@@ -159,7 +160,15 @@ impl RestResource {
             return;
         }
         let attributes = self.declaration.attributes;
-        let names = Vec::from_iter(unconfigured_changes(attributes, objects, &response.plan));
+        let mut names = Vec::from_iter(unconfigured_changes(attributes, objects, &response.plan));
+        // No update resets the elements of others.
+        names.retain(|address| {
+            !self
+                .declaration
+                .binding
+                .owns_listed
+                .contains(&address.as_str())
+        });
         // Terraform shows only one of the warnings with the same summary, and a plan does not show a secret.
         let mut secrets = names.clone();
         secrets.retain(|address| is_or_holds_secret(&places::chain(attributes, address)));

@@ -17,7 +17,7 @@ impl RestResource {
         Scopes {
             from_provider: binding.from_provider,
             create_and_read: both.map(Into::into),
-            polls: self.polls,
+            polls: self.options.polls,
         }
     }
 

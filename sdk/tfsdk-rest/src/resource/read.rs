@@ -96,7 +96,11 @@ impl RestResource {
         warn_of_misfits(&exchange, &decoded, &mut response.diagnostics);
         self.keep_identity(&mut decoded.value, prior);
         let confirmed = self.confirmed_by(&decoded.value);
-        let stored = self.managed_part(prior, decoded.value);
+        let stored = if loaded.is_being_imported() {
+            self.imported_part(prior, decoded.value)
+        } else {
+            self.managed_part(prior, decoded.value)
+        };
         let attributes = self.declaration.attributes;
         let (mut state, mut moves) = compare_refresh(attributes, &self.memory(), prior, &stored);
         let objects = [prior, &state, &stored];

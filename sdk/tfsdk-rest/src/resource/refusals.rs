@@ -70,7 +70,7 @@ impl RestResource {
         let is_about_object = !failure.is_forbidden() || says("delete deleted deleting deletion");
         if !is_possible
             || !is_about_object
-            || !(says(OF_ACTIVITY) || self.deactivation.is_some() && says("state status"))
+            || !(says(OF_ACTIVITY) || self.options.deactivation.is_some() && says("state status"))
         {
             return failure;
         }
@@ -87,7 +87,7 @@ impl RestResource {
     }
 
     fn way_to_deactivate(&self, prior: &Value) -> (String, Option<Observation>) {
-        if let Some(call) = self.deactivation {
+        if let Some(call) = self.options.deactivation {
             let call = crate::value::plain_text::one_line(call, 300);
             return (
                 format!("Deactivate this one with {call}"),

@@ -104,13 +104,18 @@ impl RestResource {
         let mut named = BTreeSet::new();
         let update = self.declaration.binding.update.iter();
         for operation in update.chain(self.follow_ups(When::Update)) {
+            if written.exchange.ledger().check_waits().is_err() {
+                break;
+            }
             let mut next = self.plan_repair(written, &observed, operation, Round::First);
             let mut is_second = false;
             while let Some(repair) = next.take() {
                 let mut stored = match Box::pin(self.repair(written, &repair)).await {
                     Ok(stored) => stored,
                     Err(failure) => {
-                        repair.report(&failure, diagnostics);
+                        if written.exchange.ledger().check_waits().is_ok() {
+                            repair.report(&failure, diagnostics);
+                        }
                         was_refused = true;
                         let mut kept = repair
                             .kept
@@ -393,7 +398,13 @@ impl RestResource {
                 " The request did not include the value, so the API or someone else has set it.",
             ),
         };
-        let contrast = describe_contrast(&planned, &returned);
+        // The plan may have shown a removed value as known after apply.
+        let contrast = match config.is_none() && is_removed {
+            true => {
+                format!("was removed from the configuration, but the API returns {returned}")
+            }
+            false => describe_contrast(&planned, &returned),
+        };
         let action = match (config, is_removed) {
             _ if difference.resemblance == Resemblance::Similar => UNTIL_RESPELLED,
             _ if difference.resemblance == Resemblance::Extended => {
@@ -404,9 +415,9 @@ impl RestResource {
                  a value that the API keeps."
             }
             (Some(_), _) if !is_kept_for_others => {
-                "Check the value in the API. If the next plan shows a diff, configure a value that the API keeps, or \
-                 report this to the provider's maintainer. Use `ignore_changes` only if the difference is harmless."
+                "If the next plan shows a diff, configure a value that the API keeps."
             }
+            (Some(_), _) => "Apply again to restore the configured value.",
             (None, true) => {
                 "If the next plan shows a diff, configure the API's value, or clear it \
                  outside Terraform."

@@ -5,14 +5,14 @@ use super::switches::Switching;
 use super::write::FollowUp;
 use super::{RestResource, write::Write};
 use crate::convergence::renew_secrets;
-use crate::declaration::{Operation, Step, When};
+use crate::declaration::{Method, Operation, Step, When};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
 use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::value::{at, declared, member, put};
 use crate::wire::request::{Content, Decision, Phase};
-use crate::wire::response;
+
 use tfsdk::Value;
 
 impl RestResource {
@@ -152,18 +152,11 @@ impl RestResource {
         accepted: &Accepted,
         state: &mut Value,
     ) -> Vec<String> {
-        let (then, config) = (write.operation, write.decision.content().config);
-        let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
-        let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
-        let places = read.iter().map(|read| read.unwraps).chain([then.unwraps]);
-        let objects = places.filter_map(|place| response::unwrap(&json, place));
-        let shown = objects.map(|object| {
-            // The response need not be the object that the transforms expect.
-            let exchange = write.exchange.beyond_basic_points();
-            let transformed = exchange.after_hooks(object).ok().flatten();
-            response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
-        });
-        Vec::from_iter(shown.flat_map(|one| renew_secrets(self.declaration, [config, &one], state)))
+        let config = write.decision.content().config;
+        let shown = self.objects_in_response(write, accepted).into_iter();
+        Vec::from_iter(
+            shown.flat_map(|object| renew_secrets(self.declaration, [config, &object], state)),
+        )
     }
 
     /// Waits for the operations that a further write of `step` has started. Unless it belongs to a delete, it is an
@@ -201,18 +194,38 @@ impl RestResource {
             .map(drop)
     }
 
-    /// Sends a request that belongs to a delete, and waits for it. A 404 counts as success.
+    /// Sends a request that comes before or after a delete, and waits for it.
     async fn send_with_delete(
         &self,
         exchange: &Exchange<'_>,
-        then: &'static Operation,
+        (when, then): (When, &'static Operation),
         known: &Value,
         content: Content<'_>,
     ) -> Result<(), Failure> {
         let decision = self.decision(content);
         let write = Write::new(exchange, then, known, &decision);
-        let accepted = match self.send_onto(write, None).await? {
-            Reply::Gone(_) => return Ok(()),
+        let mut reply = self.send_onto(write, None).await?;
+        let is_exact = self.options.has_exact_writes;
+        if is_exact {
+            reply = Box::pin(self.refusal_unless(exchange, known, reply, |_| false)).await;
+        }
+        // What a `DELETE` does not find is removed already. Any other 404 may be about something else, such as a vault.
+        let expects_404 = !is_exact
+            || when == When::Delete
+            || then.method == Method::Delete
+            || !then.gone.is_empty();
+        let reply = Ok(reply);
+        self.record_write(write, &reply, false);
+        let accepted = match reply? {
+            Reply::Gone(_) if expects_404 => return Ok(()),
+            Reply::Gone(failure) => {
+                return match Box::pin(self.fetch_main(exchange, known)).await? {
+            None => Ok(()),
+            Some(_) => Err(failure.for_maintainer(
+                "if this response means that nothing is left to do, give the request `gone: [404]` in the mapping.",
+            )),
+        };
+            }
             reply => reply.accepted()?,
         };
         let waited = self.await_follow_up(exchange, Step::Delete, &accepted, known);
@@ -231,7 +244,10 @@ impl RestResource {
         for then in self.requests_around(When::BeforeDelete) {
             let done = match self.switch_of(then) {
                 Some(switch) => switching.prepare_delete(switch, &mut known.clone()).await,
-                None => self.send_with_delete(exchange, then, known, content).await,
+                None => {
+                    self.send_with_delete(exchange, (When::BeforeDelete, then), known, content)
+                        .await
+                }
             };
             done.map_err(|failure| {
                 failure.and(
@@ -253,7 +269,9 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let mut failed = None;
         for then in self.follow_ups(When::Delete) {
-            let done = self.send_with_delete(exchange, then, known, content).await;
+            let done = self
+                .send_with_delete(exchange, (When::Delete, then), known, content)
+                .await;
             failed = failed.or(done.err());
         }
         failed.map_or(Ok(()), |failure| {

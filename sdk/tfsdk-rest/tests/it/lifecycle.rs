@@ -141,10 +141,10 @@ async fn drift_is_seen_and_undone() {
 
 #[tokio::test]
 async fn an_object_that_cannot_be_read_back_is_tainted() {
-    let mut fails = true;
+    let mut failures = 0..4;
     let api = FakeApi::start(api::store(), move |store, request| {
         let is_drink_read = request.method() == "GET" && request.path().contains("/drinks/");
-        match is_drink_read && std::mem::take(&mut fails) {
+        match is_drink_read && failures.next().is_some() {
             true => Response::raw(500, "not today"),
             false => api::respond(store, request),
         }

@@ -69,11 +69,17 @@ pub fn subject(dice: &mut Dice) -> Subject {
         provider["org"] = json!("ours");
     }
     let server = Server::new(&draw);
+    // No check gives that row of a sheet a meaning yet.
+    let mut mapping = mapping(&draw);
+    mapping["resources"]["widget"]
+        .as_object_mut()
+        .unwrap()
+        .remove("exact_writes");
     Subject {
         name: "widget",
         document: document(&draw),
         locked_document: None,
-        mapping: mapping(&draw),
+        mapping,
         provider,
         configs: configs(dice, &draw),
         probes,

@@ -64,6 +64,7 @@ pub fn extensions(text: &str) -> Extensions {
     let (mut digest, mut oauth) = (SchemeExtension::default(), SchemeExtension::default());
     digest.digest = true;
     oauth.basic_login = true;
+    oauth.login_body = Some(text.to_owned());
     oauth.private_key_jwt = Some(source("key_id"));
     oauth.oidc = Some(Oidc::new(
         ["oidc_token", "oidc_token_file"].map(source),

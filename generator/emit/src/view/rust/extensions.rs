@@ -63,6 +63,8 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     all = with_list(all, "refreshed_from_list", listed);
     let keeping = provider.resources_with(Fact::KeepsOmitted).map(string);
     all = with_list(all, "keeping_omitted", keeping.collect());
+    let exact = provider.resources_with(Fact::ExactWrites).map(string);
+    all = with_list(all, "exact_writes", exact.collect());
     let unused = unused
         .iter()
         .map(|(name, operations)| tuple([string(name), string(operations)]));
@@ -129,6 +131,10 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     all = with_list(all, "oidc", oidc.collect());
     let basic_logins = model.basic_logins().map(string);
     all = with_list(all, "basic_logins", basic_logins.collect());
+    let bodies = model
+        .login_bodies()
+        .map(|(name, body)| tuple([string(name), string(body)]));
+    all = with_list(all, "login_bodies", bodies.collect());
     if let Some(points @ (HookPoints::Basic | HookPoints::All)) = model.hook_points {
         all = all.method("hook_points", [atom(format!("HookPoints::{points:?}"))]);
     }

@@ -16,6 +16,8 @@ pub struct PartsMapping {
     /// By attribute name.
     pub members: BTreeMap<String, MembersMapping>,
     pub refresh: Option<Placed<crate::mapping::Refresh>>,
+    #[doc(hidden)]
+    pub exact_writes: Option<bool>,
     /// The jq expressions of the entry and of its operations, each at its key `from` or `to`.
     #[doc(hidden)]
     pub expressions: Vec<Placed<String>>,

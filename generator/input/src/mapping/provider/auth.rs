@@ -103,6 +103,28 @@ pub(super) fn carriers(auth: &Tree) -> BTreeMap<String, Carrier> {
         .collect()
 }
 
+pub(super) fn login_bodies(auth: &Tree) -> BTreeMap<String, String> {
+    let entries = auth.members().iter();
+    entries
+        .filter_map(|(name, entry)| Some((name.to_string(), entry.get("body")?.to_json())))
+        .collect()
+}
+
+/// Whether a token request has a string with braces, which may name one of `provider.arguments`.
+pub(super) fn may_name_arguments(auth: &Tree) -> bool {
+    fn has_braces(tree: &Tree) -> bool {
+        tree.as_str().is_some_and(|text| text.contains('{'))
+            || tree.elements().iter().any(has_braces)
+            || tree.members().iter().any(|(_, member)| has_braces(member))
+    }
+    auth.members().iter().any(|(_, entry)| {
+        ["body", "fields", "scopes"]
+            .iter()
+            .filter_map(|key| entry.get(key))
+            .any(has_braces)
+    })
+}
+
 pub(super) fn oidc_flows(auth: &Tree) -> BTreeMap<String, OidcFlow> {
     let flow = |entry: &Tree| {
         let word = entry.get("flow")?.as_str()?;
@@ -155,7 +177,12 @@ impl Reader<'_> {
             ..AuthMapping::default()
         };
         self.contradictions(Section::Auth, tree, at);
-        self.needs(&["token", "names", "undocumented"], "call", tree, at);
+        self.needs(
+            &["token", "names", "body", "undocumented"],
+            "call",
+            tree,
+            at,
+        );
         for (key, value, place) in self.members(tree, at, &keys::AUTH) {
             match key {
                 "scheme" => entry.scheme = self.placed(value, place),
@@ -200,6 +227,12 @@ impl Reader<'_> {
                         }
                     }
                 }
+                "body" if matches!(value, Tree::Object(_)) => {}
+                "body" => self.reject(
+                    &place,
+                    value,
+                    "an object, such as `{user: {name: \"{username}\", password: \"{password}\"}}`",
+                ),
                 "from" => {
                     let wanted = "`command` or `file`";
                     for place in self.strings(value, &place, wanted) {
@@ -235,6 +268,9 @@ impl Reader<'_> {
                     "to",
                     "a bearer token has the prefix `Bearer`; write `to: header:Authorization`",
                 ),
+                "names" | "fields" if tree.get("body").is_some() => {
+                    ("body", "the template is the whole body of the login")
+                }
                 "call" | "token_url" if entry.discovery_url.is_some() => {
                     ("discovery_url", "discovery finds the token URL")
                 }

@@ -437,7 +437,8 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 14] = [
+    const FACTS: [Fact; 15] = [
+        Fact::ExactWrites,
         Fact::Switch,
         Fact::Expression,
         Fact::SentBack,

@@ -139,6 +139,7 @@ fn add_resource(
     tree::record_dropped(provider, &type_name, &resource.reasons);
     list_resource::add(context, subject.proposal, subject.entry, &mut resource);
     refresh::decide(subject, &mut resource, sink);
+    crate::lower::resource::exact_writes::decide(subject, &mut resource);
     data_source::of_one(subject, provider, &resource, sink);
     data_source::add_list(subject, provider, Some(&resource), sink);
     data_source::by_name::add(subject, provider, Some(&resource));

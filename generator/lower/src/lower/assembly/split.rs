@@ -128,6 +128,7 @@ fn add_variant(
         list_resource::add(context, proposal, Some(entry), &mut resource);
     }
     refresh::decide(subject, &mut resource, sink);
+    crate::lower::resource::exact_writes::decide(subject, &mut resource);
     data_source::of_one(subject, provider, &resource, sink);
     provider.resources.insert(type_name, resource);
     documentation::add(provider, &proposal.name, entry);

@@ -1,6 +1,8 @@
 //! Lowers additional read requests (a list under the mapping's `read`). The provider sends them after the main read,
 //! and merges their responses into the object.
 
+mod built_object;
+
 use super::{pagination, request};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
@@ -160,7 +162,19 @@ fn add<'a>(
         written_object(subject, (called, &schema), sent, properties)
     });
     let name = || into.as_deref().unwrap_or(noun).to_owned();
+    let is_bare = unwraps.is_empty() && into.is_none();
     let place = match &schema.shape {
+        Shape::Array(Some(_))
+            if is_bare && let Some(names) = built_object::properties(subject, entry) =>
+        {
+            let is_new = |property: &&Property| {
+                names.contains(&property.name)
+                    && properties.iter().all(|known| known.name != property.name)
+            };
+            let mut arguments = Vec::from_iter(sent.iter().filter(is_new).cloned());
+            properties.append(&mut arguments);
+            Place::Merged(names)
+        }
         Shape::Array(Some(_)) => Place::List(name()),
         Shape::Object(object) if into.is_none() && !object.properties.is_empty() => {
             let mut new = object.properties.clone();

@@ -27,6 +27,7 @@ pub fn lower(mapping: &ProviderMapping, provider: &str, access: &Access) -> Exte
 
 /// Reports attributes and files whose names are taken.
 pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
+    report_unknown_placeholders(provider, mapping, sink);
     let settings = provider.settings();
     for (name, _) in provider.extensions.sources() {
         let count = settings.iter().filter(|one| one.name == name).count();
@@ -52,5 +53,38 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
                 .at(&mapping.position.child("hooks"), "")
                 .help("give the resource another name"),
         );
+    }
+}
+
+/// Reports a string such as `"{domain}"` in the body of a login that names no value.
+fn report_unknown_placeholders(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
+    let own = provider
+        .variables
+        .keys()
+        .chain(provider.extensions.arguments.keys());
+    let known = Vec::from_iter(
+        ["username", "password"]
+            .into_iter()
+            .chain(own.map(String::as_str)),
+    );
+    for (key, body) in &mapping.hooks.login_bodies {
+        let Some(entry) = mapping.auth.get(key) else {
+            continue;
+        };
+        let in_braces = body
+            .split('{')
+            .filter_map(|rest| Some(rest.split_once('}')?.0));
+        for name in in_braces.filter(|name| naming::is_legal(name) && !known.contains(name)) {
+            let message =
+                format!("the login's body names `{{{name}}}`, which the provider block lacks");
+            sink.push(
+                Diagnostic::error(Code::MappingValue, message)
+                    .at(&entry.position.child("body"), "")
+                    .help(format!(
+                        "declare `{name}` under `provider.arguments`, or use one of `{}`",
+                        known.join("`, `")
+                    )),
+            );
+        }
     }
 }

@@ -11,6 +11,7 @@
 
 mod association;
 mod element;
+pub mod exact_writes;
 mod link;
 pub mod list_resource;
 pub mod missing_create;

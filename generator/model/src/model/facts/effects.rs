@@ -20,6 +20,7 @@ const FLAGS: &[Fact] = &[
     Fact::MaybeReturned,
     Fact::RefreshesFromList,
     Fact::KeepsOmitted,
+    Fact::ExactWrites,
 ];
 
 /// They steer lowering, pages or tests. Whatever they mean for the provider shows in other values of the model.

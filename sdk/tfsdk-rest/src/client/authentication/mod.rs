@@ -14,6 +14,7 @@ mod hook;
 mod jwt;
 mod oidc;
 mod parameters;
+mod placeholders;
 mod schemes;
 mod token;
 mod unsent;

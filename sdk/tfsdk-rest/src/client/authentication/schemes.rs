@@ -5,6 +5,7 @@ use super::given::{self, Given, Place};
 use super::hook::Hook;
 use super::oidc::{self, Identity};
 use super::parameters::{Need, Parameter, parameters};
+use super::placeholders::Placeholders;
 use super::{Credentials, Environment, TokenSource, fixed, unsent};
 use crate::client::servers::Servers;
 use crate::declaration::OidcFlow;
@@ -395,7 +396,16 @@ fn status(
         .collect();
     if let Authentication::Granted(grant) = declared {
         let address = servers.token_address(grant, extensions.discovery_of(declared.name()));
-        let mut source = TokenSource::new(grant, values, origins, address);
+        let body = extensions.login_body_of(declared.name());
+        let placeholders = match Placeholders::of(grant, body, extensions, servers) {
+            Ok(placeholders) => placeholders,
+            Err(failure) => return Status::Failed(failure),
+        };
+        let mut source = TokenSource::new(placeholders.grant(grant), values, origins, address);
+        source.mask(&Hook::new(extensions, servers.config, servers.environment).secrets);
+        if let Some(body) = body {
+            source.use_login_body(body, &placeholders);
+        }
         if let Some(identity) = identity {
             source.use_identity(identity);
         }

@@ -5,6 +5,7 @@ use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
 use super::grant::{self, Inputs, TokenRequest, TokenResponse};
 use super::oidc::{self, Identity};
+use super::placeholders::Placeholders;
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
@@ -17,6 +18,7 @@ use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 use tfsdk::Context;
+use tfsdk::value::json::Json;
 use tokio::sync::{Mutex, OnceCell};
 
 /// Obtains and caches the tokens of one security scheme.
@@ -32,6 +34,8 @@ pub(crate) struct TokenSource {
     identity: Option<Identity>,
     /// The `Authorization` header of a login.
     login_authorization: Option<String>,
+    /// The body of a login that has a template.
+    login_body: Option<Json>,
     /// The audience of the assertions that the server has accepted.
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
@@ -126,6 +130,7 @@ impl TokenSource {
             key: None,
             identity: None,
             login_authorization: None,
+            login_body: None,
             secrets,
             learned,
             http: OnceCell::new(),
@@ -148,6 +153,28 @@ impl TokenSource {
         let pair = BASE64_STANDARD.encode(format!("{first}:{second}"));
         self.secrets.add(&pair);
         self.login_authorization = Some(format!("Basic {pair}"));
+    }
+
+    /// Makes a login send the JSON `template` with the `values`.
+    pub(super) fn use_login_body(&mut self, template: &str, values: &Placeholders) {
+        let Inputs { first, second, .. } = self.inputs(None);
+        let Ok(template) = Json::parse(template) else {
+            self.address = Err(Failure::new(
+                "The body template of the login is not valid JSON. Report this to the provider's maintainer.",
+            ));
+            return;
+        };
+        self.login_body = Some(
+            values
+                .with_user(first, second)
+                .json(&template)
+                .unwrap_or_else(Json::object),
+        );
+    }
+
+    /// Also masks the `secrets` that its requests may have.
+    pub(super) fn mask(&mut self, secrets: &Secrets) {
+        self.secrets.extend(secrets);
     }
 
     /// Makes the client's secret a private key, which signs assertions and is never sent.
@@ -325,7 +352,10 @@ impl TokenSource {
     /// The token request with the configured credentials.
     fn first_request(&self, grant: &Grant) -> Result<TokenRequest, Failure> {
         let Some(identity) = &self.identity else {
-            let mut request = grant::request(grant, self.inputs(None));
+            let mut request = match &self.login_body {
+                Some(body) => grant::stated_login(grant, body),
+                None => grant::request(grant, self.inputs(None)),
+            };
             request.authorization = self.login_authorization.clone().or(request.authorization);
             return Ok(request);
         };
@@ -418,7 +448,11 @@ impl TokenSource {
                  them.",
                 self.grant.scopes
             )),
-            Some(_) if self.identity.is_some() => failure.and(&format!(
+            Some("invalid_grant") if self.grant.flow == Flow::RefreshToken && self.identity.is_none() => failure.and(&format!(
+                "The request used {}. Check that the refresh token is still valid. One that the server accepts only \
+                 once cannot work: Terraform starts the provider again for the plan and for the apply, and each \
+                 start sends the configured token. Use another credential then.", self.origins)),
+Some(_) if self.identity.is_some() => failure.and(&format!(
 "The request used {}. Check that the identity token has not expired, that the server trusts its issuer, \
                  subject and audience, and whether the server needs a client ID.", self.origins)),
 Some(_) => failure.and(&format!(

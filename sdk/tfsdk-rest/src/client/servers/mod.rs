@@ -144,6 +144,18 @@ impl Servers<'_> {
         Ok(filled)
     }
 
+    /// The value of a variable in a token request, which needs it also if `endpoint` is set.
+    pub(crate) fn variable_of_login(&self, variable: &Variable) -> Result<String, Failure> {
+        let (attribute, environment) = (variable.attribute, variable.environment);
+        if variable.default.is_none() && self.given(attribute, environment)?.is_none() {
+            let text = format!(
+                "The token request needs `{attribute}`. Set it in the provider block, or the environment variable {environment}."
+            );
+            return Err(Failure::of_attribute(attribute, text));
+        }
+        self.variable(variable)
+    }
+
     fn variable(&self, variable: &Variable) -> Result<String, Failure> {
         let (attribute, environment) = (variable.attribute, variable.environment);
         match (self.given(attribute, environment)?, variable.default) {

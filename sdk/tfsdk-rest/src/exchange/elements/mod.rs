@@ -218,7 +218,11 @@ impl<'a> Elements<'a> {
         let mut parsed = self.parse(&accepted).map_err(located)?;
         let next = self.walk.after_page(&accepted.response, &mut parsed);
         let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
-        self.next = self.next_request(request, next)?;
+        let answered =
+            self.exchange
+                .client
+                .as_answered(request, &accepted.response, &self.exchange.secrets);
+        self.next = self.next_request(&answered, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
             self.unread = sign_of_more(&accepted.response, parsed.whole_envelope(), read)

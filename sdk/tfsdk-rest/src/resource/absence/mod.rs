@@ -9,7 +9,7 @@ mod shared_walk;
 use super::RestResource;
 use super::in_list::Listed;
 use super::read::{Existence, Lookup};
-use crate::declaration::Operation;
+use super::write::Write;
 use crate::exchange::{Accepted, Exchange, Retries, gone_with};
 use crate::failure::{Failure, Observation};
 use crate::wire::request::Request;
@@ -200,7 +200,10 @@ impl RestResource {
         }
         // The route may have come back between the read and the probe.
         let found = self.fetch(exchange, known).await?;
-        if let (None, Some(verified_404)) = (&found, &mut verified_404) {
+        let is_doubtful = found.is_none()
+            && listed == Listed::Unknown
+            && self.warn_of_web_page(exchange, read, &missing, diagnostics);
+        if let (None, Some(verified_404), false) = (&found, &mut verified_404, is_doubtful) {
             **verified_404 = wording;
         }
         Ok(found.map_or(Existence::Gone, Existence::Read))
@@ -283,11 +286,11 @@ impl RestResource {
     /// Checks that the object is gone after `write` was refused with `not_found` during a destroy.
     pub(super) async fn confirm_deleted(
         &self,
-        exchange: &Exchange<'_>,
-        write: &'static Operation,
-        known: &Value,
+        write: Write<'_>,
         not_found: Failure,
+        diagnostics: &mut Diagnostics,
     ) -> Result<(), Failure> {
+        let (exchange, operation, known) = (write.exchange, write.operation, write.arguments);
         if not_found.is_forbidden() {
             let listed = self.listed(exchange, known).await;
             let existence = Box::pin(self.verify_denial(exchange, not_found, known, listed)).await;
@@ -297,25 +300,32 @@ impl RestResource {
             return Ok(());
         };
         if self.is_suspect(exchange, &missing) {
-            self.reach_api(exchange, write, &missing, known).await?;
+            self.reach_api(exchange, operation, &missing, known).await?;
         }
         // A singleton stays readable. Some APIs return 404 for a missing permission.
         if !self.is_keyed() {
+            self.warn_of_web_page(exchange, operation, &missing, diagnostics);
             return Ok(());
         }
         match self.occupant(exchange, known).await {
-            Ok(Some(_)) => Err(not_found.advise(
-                "The object can still be read, so it stays in the state. Check that the \
+            Ok(Some(_)) => {
+                return Err(not_found.advise(
+                    "The object can still be read, so it stays in the state. Check that the \
                  credentials have permission to delete it. If reads lag behind deletions, apply \
                  again later.",
-            )),
-            Err(failure) if exchange.context.is_cancelled() => Err(failure),
-            _ if self.listed(exchange, known).await == Listed::Yes => Err(not_found.advise(
+                ));
+            }
+            Err(failure) if exchange.context.is_cancelled() => return Err(failure),
+            _ => {}
+        }
+        match self.listed(exchange, known).await {
+Listed::Yes => return Err(not_found.advise(
                 "The API's list still has the object, so it stays in the state. Apply again later. If the object is \
                  really gone, remove it with `terraform state rm`.",
-            )),
-            _ => Ok(()),
-        }
+)),
+Listed::Unknown => _ = self.warn_of_web_page(exchange, operation, &missing, diagnostics),
+Listed::No => {} }
+        Ok(())
     }
 
     /// Fails if a delete reports an error in a successful response, and the object is still there.

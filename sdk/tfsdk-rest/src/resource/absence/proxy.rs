@@ -3,12 +3,12 @@
 use super::as_missing;
 use crate::declaration::{Method, Operation};
 use crate::exchange::Exchange;
-use crate::exchange::origin::ancestors;
+use crate::exchange::origin::{ancestors, is_html};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::wire::request::{Content, Request};
 use crate::wire::response::{Response, may_lack_object};
-use tfsdk::Value;
+use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::Template;
 
 impl RestResource {
@@ -65,6 +65,38 @@ impl RestResource {
                 ""
             }
         )))
+    }
+
+    /// Warns if only a web page says that an object below a parent is gone. A gateway may lack just that route, so the
+    /// responses at the paths above prove nothing. Returns whether it has warned.
+    pub(super) fn warn_of_web_page(
+        &self,
+        exchange: &Exchange<'_>,
+        operation: &Operation,
+        (request, response): &(Request, Response),
+        diagnostics: &mut Diagnostics,
+    ) -> bool {
+        let parent = operation
+            .path
+            .trim_end_matches('/')
+            .rsplit_once('/')
+            .unwrap_or_default()
+            .0;
+        if !is_html(response)
+            || !Template::new(parent).has_parameters()
+            || self.import_advice().is_some()
+        {
+            return false;
+        }
+        diagnostics.warning(
+    format!("{} counts as deleted", self.declaration.type_name),
+    format!(
+        "{} returned an HTML page with 404, which may come from a gateway and not from the API, and the object was \
+         removed from the state. If it still exists, import it again.",
+        exchange.describe(request)
+    ),
+);
+        true
     }
 
     /// The requests to try: the list, then each path above `item` up to one without parameters, as parents may be gone.

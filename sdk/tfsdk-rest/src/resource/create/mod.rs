@@ -185,9 +185,11 @@ impl RestResource {
                     known: &object.state,
                     may_be_stale: false,
                 };
-                let settled = self.settle(written, last, &mut response.diagnostics).await;
+                let mut settled = self.settle(written, last, &mut response.diagnostics).await;
                 enforced = settled.enforced;
+                self.take_renewed_secrets(exchange, content.config, &mut settled.state);
                 response.created(settled.state);
+                exchange.ledger().check_waits()?;
             }
             Ok(None) => {}
             Err(_) if exchange.is_cut_short() => {

@@ -52,9 +52,27 @@ impl RestResource {
             exchange.set_patience(Some(self.patience_for_new(exchange)));
         }
         let mut fallbacks = Fallbacks::default();
-        let mut retries = None;
+        let (mut retries, mut checks) = (None, 0);
+        let adding = exchange.adding();
+        let sent = if self.always_exists() {
+            write
+        } else {
+            Write {
+                exchange: &adding,
+                ..write
+            }
+        };
         let failure = loop {
-            let reply = self.send_as(write, Intent::Put).await;
+            let reply = self.send_as(sent, Intent::Put).await;
+            if let Ok(Reply::Refused(failure, _)) = &reply
+                && exchange.pause_before_check(&mut checks).await
+            {
+                let orphans = Box::pin(self.orphans(exchange, plan, before)).await;
+                if orphans.is_empty() {
+                    continue;
+                }
+                return Err(self.with_import_advice(exchange, failure.clone(), &orphans));
+            }
             if let Ok(reply @ (Reply::Gone(failure) | Reply::Refused(failure, _))) = &reply {
                 let rejection = failure.rejection();
                 if self
@@ -123,23 +141,35 @@ impl RestResource {
         let may_come = can_look && matches!(failure.status(), None | Some(504));
         let mut retries = Retries::new(exchange, None);
         loop {
-            let mut found = self.objects_like(exchange, plan).await;
-            found.retain(|object| self.may_be_orphan(exchange, plan, before, object));
+            let found = self.orphans(exchange, plan, before).await;
             if !found.is_empty() {
-                let count = match found.len() {
-                    1 => "an object".to_owned(),
-                    count => format!("{count} objects"),
-                };
-                return failure.advise(&format!(
-                    "The API now has {count} with the configured values. Before you apply again, import the one that this \
-                     request created{}.",
-                    self.import_hint(exchange, &found)
-                ));
+                return self.with_import_advice(exchange, failure, &found);
             }
             if !may_come || !retries.pause().await {
                 return failure;
             }
         }
+    }
+
+    async fn orphans(&self, exchange: &Exchange<'_>, plan: &Value, before: &Before) -> Vec<Value> {
+        let mut found = self.objects_like(exchange, plan).await;
+        found.retain(|object| self.may_be_orphan(exchange, plan, before, object));
+        found
+    }
+
+    fn with_import_advice(
+        &self,
+        exchange: &Exchange<'_>,
+        failure: Failure,
+        orphans: &[Value],
+    ) -> Failure {
+        let count = match orphans.len() {
+            1 => "an object".to_owned(),
+            count => format!("{count} objects"),
+        };
+        failure.advise(&format!(
+            "The API now has {count} with the configured values. Before you apply again, import the one that this \
+             request created{}.", self.import_hint(exchange, orphans)))
     }
 
     async fn objects_like(&self, exchange: &Exchange<'_>, plan: &Value) -> Vec<Value> {

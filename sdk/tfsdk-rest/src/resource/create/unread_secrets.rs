@@ -43,7 +43,7 @@ impl RestResource {
         let is_nested = chain.iter().rev().skip(1).any(|outer| !outer.inline);
         let is_sent = !member(write.decision.content().config, chain[0].name).is_null();
         let is_replaced = match View::of(write.operation) {
-            View::Whole => is_nested || !self.keeps_omitted,
+            View::Whole => is_nested || !self.options.keeps_omitted,
             View::Top => is_nested && is_sent,
             View::Merge => false,
         };

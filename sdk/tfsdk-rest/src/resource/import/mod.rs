@@ -1,6 +1,7 @@
 //! Imports an object: parses an import ID such as `north/7` by the resource's template (`{stand}/{id}`) into the
 //! attributes that the following read needs. An ID such as `name:tea` that finds nothing is a `lookup`.
 
+mod listed;
 mod lookup;
 mod terms;
 

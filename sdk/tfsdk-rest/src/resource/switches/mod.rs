@@ -25,7 +25,7 @@ use tfsdk::value::json::Json;
 impl RestResource {
     fn routes(&self, when: When) -> Routes {
         let requests = self.declaration.binding.then;
-        let switches = self.switches.iter().filter(|switch| {
+        let switches = self.options.switches.iter().filter(|switch| {
             let request = requests.get(switch.then);
             request.is_some_and(|request| request.when.covers(when))
         });
@@ -53,7 +53,7 @@ impl RestResource {
     }
 
     pub(super) fn switch_of(&self, operation: &Operation) -> Option<&'static Switch> {
-        let mut switches = self.switches.iter();
+        let mut switches = self.options.switches.iter();
         switches.find(|switch| Some(switch.then) == self.position_of(operation))
     }
 
@@ -65,7 +65,7 @@ impl RestResource {
 
     /// What `object` has for each attribute that a switch sets or requires.
     pub(super) fn switched_values(&self, object: &Value) -> Values {
-        let switches = self.switches.iter();
+        let switches = self.options.switches.iter();
         let named = switches.flat_map(|switch| switch.sets.iter().chain(switch.requires));
         let values = named.map(|(address, _)| (*address, planned_at(object, address).clone()));
         values.collect()

@@ -71,9 +71,7 @@ async fn a_put_sends_what_is_planned() {
 #[tokio::test]
 async fn only_what_was_sent_can_be_refused_silently() {
     let refused = "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
-         returns \"Tea\". Check the value in the API. If the next plan shows a diff, configure a value \
-         that the API keeps, or report this to the provider's maintainer. Use `ignore_changes` only \
-         if the difference is harmless.";
+         returns \"Tea\". If the next plan shows a diff, configure a value that the API keeps.";
     let unsent = "The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
          returns \"manual\". The read before the update showed that someone else has changed it since \
          the plan. Run `terraform apply -refresh-only` to record the API's value.";

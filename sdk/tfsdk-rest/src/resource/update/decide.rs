@@ -65,6 +65,7 @@ impl RestResource {
         }
         let mut decision = Decision::between(attributes, planned, plan, prior, ignored);
         decision.record_removals(planned.plan, &marked);
+        decision.spares_secrets = self.options.has_exact_writes;
         for secret in self.removed_secrets(planned) {
             if !decision.is_ignored(secret) {
                 decision.clear(secret, explicit_null());
@@ -103,7 +104,9 @@ impl RestResource {
             let set = Vec::from_iter(self.set_by(operation).map(|attribute| attribute.name));
             let mut taken = changes.clone();
             taken.retain(|attribute| {
-                set.contains(&attribute.name) || is_in_parameter(operation, attribute)
+                set.contains(&attribute.name)
+                    && self.has_changed_part(operation, attribute, decision)
+                    || is_in_parameter(operation, attribute)
             });
             if !taken.is_empty() || main.is_some() && set.is_empty() {
                 // A new key holds once the request that has it is accepted.
@@ -140,9 +143,10 @@ impl RestResource {
         let (update, content) = (write.operation, write.decision.content());
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let Way {
-            decision: completed,
+            decision: mut completed,
             mut adaptations,
         } = self.with_servers_values(write, &memory);
+        completed.spare(self.to_spare(write.with(&completed)));
         let plan = completed.content().plan;
         let removal = self.removal(update, &memory, content.prior);
         let mut first = completed.clearing(removal.first(plan));
@@ -183,6 +187,12 @@ impl RestResource {
             };
             self.in_body(update).any(differs)
         });
+        let unsparing = first.unsparing();
+        if unsparing.sent_by(update) != first.sent_by(update)
+            || unsparing.secrets_sent_by(update) != first.secrets_sent_by(update)
+        {
+            ways.push(Way::new(unsparing, [Adaptation::AllArguments]));
+        }
         ways.insert(0, Way::new(first, adaptations));
         ways
     }

@@ -35,7 +35,8 @@ impl RestResource {
         let read = match (kind(update), &self.declaration.binding.read) {
             (Body::Echo, Some(read)) => read,
             _ => {
-                let decision = self.keeping_changes_of_others(write);
+                let mut decision = self.keeping_changes_of_others(write);
+                self.narrow_json_patch(write, &mut decision).await;
                 let reply = self.send_onto(write.with(&decision), None).await?;
                 return Ok(explain_version_conflict(reply, update));
             }

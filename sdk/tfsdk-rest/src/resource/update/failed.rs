@@ -67,8 +67,10 @@ impl RestResource {
 
     /// The attributes that the accepted requests of an update have changed, if that needs several (`maxProperties`).
     pub(super) fn stored_by_batches(&self, ledger: &Ledger) -> Vec<&'static str> {
-        let (Some(update), Some(_)) = (&self.declaration.binding.update, self.max_properties)
-        else {
+        let (Some(update), Some(_)) = (
+            &self.declaration.binding.update,
+            self.options.max_properties,
+        ) else {
             return Vec::new();
         };
         let batches = ledger

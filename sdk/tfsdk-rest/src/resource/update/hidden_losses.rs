@@ -139,6 +139,7 @@ impl RestResource {
             .keys()
             .filter_map(|address| address.rsplit('.').next());
         let read_only = self
+            .options
             .read_only
             .iter()
             .filter_map(|place| place.rsplit('/').next());

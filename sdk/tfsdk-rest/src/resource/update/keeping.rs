@@ -169,7 +169,7 @@ impl RestResource {
         let (attributes, mut pre_read) = (self.declaration.attributes, exchange.pre_read());
         pre_read.renew();
         let mut writable = json.clone();
-        for place in self.read_only {
+        for place in self.options.read_only {
             pointer::remove_each(&mut writable, place);
         }
         for property in kept::of(attributes, content, &writable) {

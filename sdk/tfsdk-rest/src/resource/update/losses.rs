@@ -66,7 +66,7 @@ impl RestResource {
         };
         let (attributes, mut before) =
             (self.declaration.attributes, baseline.captured.json.clone());
-        for place in self.read_only {
+        for place in self.options.read_only {
             pointer::remove_each(&mut before, place);
         }
         let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);

@@ -94,6 +94,24 @@ fn partition(attribute: &Attribute, all: &[Value], others: &[Value]) -> (Vec<Val
         .partition(|one| others.contains(&key(one)))
 }
 
+/// The elements that were `read`, in the spelling with which Terraform has added them: `Alice` of `prior` for `alice`.
+fn as_spelled_in(
+    attribute: &Attribute,
+    prior: &[Value],
+    planned: &[Value],
+    read: &[Value],
+) -> Vec<Value> {
+    let respelled = partition(attribute, prior, read).1;
+    let spelling = |stored: &Value| {
+        let is_known = prior.contains(stored) || planned.contains(stored) || attribute.is_strict();
+        let own = respelled
+            .iter()
+            .find(|own| !is_known && is_respelled(own, stored));
+        own.unwrap_or(stored).clone()
+    };
+    read.iter().map(spelling).collect()
+}
+
 /// The requests that turn `stored` into `planned`, removing only `removable` elements. Additions come first, because
 /// APIs refuse to remove the last owner. But `Bob` is removed before `bob` is added, or a server that ignores case
 /// would lose both.
@@ -253,8 +271,9 @@ impl RestResource {
             self.mark_contested(exchange, sets, content.prior, stored.value.clone());
         }
         for (attribute, applied) in sets {
-            let stored = elements(member(&stored.value, attribute.name));
+            let read = elements(member(&stored.value, attribute.name));
             let planned = elements(member(content.plan, attribute.name));
+            let stored = &as_spelled_in(attribute, elements(applied), planned, read)[..];
             let shared = self.declaration.binding.owns_listed;
             let is_shared = shared.contains(&attribute.name);
             // An object that has existed loses only what the plan showed.
@@ -265,8 +284,19 @@ impl RestResource {
             let mut present = partition(attribute, stored, &[planned, &removable].concat()).0;
             for (edit, element) in edits_between(attribute, [stored, planned, &removable]) {
                 *applied = collection(&attribute.kind, present.clone());
-                self.edit_member(exchange, decision, known, (attribute, edit, &element))
-                    .await?;
+                let position = stored.iter().position(|other| *other == element);
+                let sent = position.map_or(&element, |index| &read[index]);
+                let edited = self
+                    .edit_member(exchange, decision, known, (attribute, edit, sent))
+                    .await;
+                // Others have added it in the server's spelling.
+                let exists = is_shared
+                    && edit == Edit::Add
+                    && read.iter().any(|other| is_respelled(other, &element));
+                match edited {
+                    Err(failure) if exists && failure.status() == Some(409) => {}
+                    edited => edited?,
+                }
                 match edit {
                     Edit::Add => present.push(element),
                     Edit::Remove => present.retain(|one| *one != element),

@@ -9,6 +9,7 @@
 
 mod aliases;
 mod before;
+mod beside;
 mod decide;
 mod echo;
 mod failed;
@@ -27,6 +28,7 @@ mod reported_error;
 mod resent_secrets;
 mod send;
 mod shown;
+mod sparing;
 mod unconfirmed;
 mod unplanned;
 mod unsent;
@@ -41,6 +43,7 @@ use crate::client::observe::Adaptation;
 use crate::convergence::ignored::Ignored;
 use crate::failure::Failure;
 use crate::hooks::Known;
+use crate::value::member;
 use crate::wire::request::Content;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
@@ -60,6 +63,8 @@ impl RestResource {
         ignored: Ignored,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
+        let prior = &self.without_unlisted_imports(request.plan, request.prior);
+        let request = UpdateRequest { prior, ..request };
         let objects = [request.prior, request.plan];
         let _locks = self.lock(request.context, &objects).await?;
         self.update_locked(request, Occasion::Planned(ignored), response)
@@ -84,6 +89,7 @@ impl RestResource {
         let _turn = self.take_turn_for_update(exchange, prior).await?;
         exchange.set_patience(self.lag_left(exchange));
         exchange.concurrent_changes().check_against(prior.clone());
+        let is_planned = matches!(occasion, Occasion::Planned(_));
         let ignored = match occasion {
             Occasion::Planned(ignored) => ignored,
             Occasion::Adoption => {
@@ -117,13 +123,15 @@ impl RestResource {
             self.verify(written, progress, response).await
         };
         let outcome = steps.await;
+        let mut renewed = self.take_renewed_secrets(exchange, config, &mut response.state);
+        renewed.retain(|name| is_planned && member(plan, name).is_wholly_known());
         if !exchange.concurrent_changes().is_reported() {
             self.warn_of_overwritten(exchange, content, &mut response.diagnostics);
         }
         self.warn_of_outdated_read(exchange, &mut response.diagnostics);
         self.warn_of_resent_secrets(exchange, decision, &mut response.diagnostics);
         let Err(failure) = outcome else {
-            return Ok(());
+            return self.check_not_renewed(&renewed);
         };
         let ledger = exchange.ledger().clone();
         if ledger.has_doubtful() {

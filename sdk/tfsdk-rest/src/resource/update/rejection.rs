@@ -116,7 +116,7 @@ impl RestResource {
                 .any(|argument| sent.contains(&argument.name) && is_mentioned(rejection, argument));
         // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
         let has_failed = failure.status() == Some(500) && !exchange.pre_read().kept().is_empty();
-        if has_failed && !replace(&mut fallbacks.has_failed, true) {
+        if has_failed && !exchange.is_doubtful() && !replace(&mut fallbacks.has_failed, true) {
             return true;
         }
         let is_about_body =
@@ -137,7 +137,7 @@ impl RestResource {
         let (update, content) = (write.operation, write.decision.content());
         if kind(update) != Body::Changed
             || content.phase == Phase::Create
-            || self.max_properties.is_some()
+            || self.options.max_properties.is_some()
         {
             return Vec::new();
         }

@@ -9,6 +9,7 @@ use super::send::Target;
 use crate::client::observe::Adaptation;
 use crate::convergence::removal::null_members;
 use crate::declaration::{Attribute, Operation, Presence, Step};
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::settle::Written;
@@ -97,7 +98,10 @@ impl RestResource {
     ) -> Result<Decoded, Failure> {
         let underway = self.underway(Step::Update, exchange, accepted, known);
         let waited = self.wait(exchange, &underway, known, known).await;
-        waited.map_err(|error| error.failure())?;
+        if let Err(WaitFailure::Failed(failure, _)) = &waited {
+            exchange.ledger().add_failed_wait(failure.clone());
+        }
+        waited.map_err(WaitFailure::failure)?;
         let found = self.fetch(exchange, known).await?;
         let found =
             found.ok_or_else(|| Failure::new("The object was not found after the update."))?;

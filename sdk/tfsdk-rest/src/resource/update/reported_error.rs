@@ -29,7 +29,7 @@ impl RestResource {
     }
 
     /// Like `unless_refused`, for a request after which `is_done` holds for the object `known`.
-    pub(super) async fn refusal_unless(
+    pub(in crate::resource) async fn refusal_unless(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,

@@ -74,7 +74,7 @@ impl RestResource {
             let rewritten = &entry.decision.rewritten;
             let is_whole = View::of(entry.operation) == View::Whole
                 && exchange.is_main(entry.operation)
-                && !self.keeps_omitted
+                && !self.options.keeps_omitted
                 || self.declaration.binding.element.is_some();
             added.extend(&rewritten.added);
             omitted.extend(

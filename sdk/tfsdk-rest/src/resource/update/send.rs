@@ -10,8 +10,8 @@ use super::progress::Progress;
 use super::rejection::Fallbacks;
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Body, Step};
-use crate::exchange::ledger::{Entry, Outcome};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, Retries};
+use crate::exchange::ledger::Outcome;
+use crate::exchange::{Accepted, Exchange, PreRead, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::plan_or_prior;
@@ -34,6 +34,8 @@ struct Attempt<'a> {
     sent: Vec<&'static Attribute>,
     /// What a JSON Patch needs around its values.
     parents: Parents,
+    /// The other settings of the sub-object that it replaces.
+    beside: PreRead,
     /// The pauses for a new object that the write refers to.
     pauses: Option<Retries<'a>>,
 }
@@ -83,6 +85,9 @@ impl RestResource {
         self.renew_tag(exchange, &progress.arguments, content)
             .await?;
         self.check_new_name(exchange, request).await?;
+        for follow_up in due {
+            self.require_parts_for(exchange, follow_up.operation, decision);
+        }
 
         if let Some(update) = requests.main {
             let write = Write::new(exchange, update, &progress.arguments, decision);
@@ -193,6 +198,7 @@ impl RestResource {
         let mut attempt = Attempt::default();
         if !matches!(target, Target::Member(_)) {
             attempt.fallbacks = Fallbacks::as_accepted(write);
+            attempt.beside = Box::pin(self.settings_beside(write)).await?;
             attempt.parents = Box::pin(self.find_parents(write.with(&ways[0].decision))).await?;
         }
         loop {
@@ -225,7 +231,13 @@ impl RestResource {
             };
             let first = write.with(&ways[0].decision);
             let rejection = write.exchange.last_rejection();
+            let is_invalid =
+                matches!(&last, Reply::Refused(failure, _) if failure.is_invalid_request());
             let is_simplified = match &mut target {
+                _ if is_invalid && attempt.beside.withhold_all() => {
+                    write.exchange.adapt(Adaptation::DropUnmanaged);
+                    true
+                }
                 Target::Planned => {
                     self.simplify_body(first, (&last, &rejection), &mut attempt.fallbacks)
                 }
@@ -260,6 +272,17 @@ impl RestResource {
         {
             return Ok(None);
         }
+        match &reply {
+            Reply::Accepted(_) => Box::pin(self.note_lost_beside(write, &mut attempt.beside)).await,
+            Reply::Refused(failure, _)
+                if failure.is_invalid_request()
+                    && attempt.beside.withhold_mentioned(&rejection) =>
+            {
+                write.exchange.adapt(Adaptation::DropNamedProperty);
+                return Ok(None);
+            }
+            _ => {}
+        }
         if let Some(adaptation) = self
             .follow_rejection(write, rejected, &mut attempt.fallbacks)
             .await
@@ -287,6 +310,7 @@ impl RestResource {
         let mut decision = way.decision.only(&attempt.sent, later);
         decision.omit_masks(config);
         decision.add_parents(&attempt.parents.missing);
+        decision.beside = attempt.beside.kept().to_vec();
         if attempt.fallbacks.sends_all {
             for attribute in self.left_unsent(way.with(&decision)) {
                 decision.resend(attribute.name);
@@ -312,19 +336,10 @@ impl RestResource {
             Ok(reply) => Ok(Box::pin(self.unless_refused(write, reply)).await),
             failure => failure,
         };
-        if let Some(outcome) = Outcome::of(exchange, &reply) {
-            if outcome == Outcome::Accepted {
-                self.record_update(write);
-            }
-            let adaptations = exchange.take_adaptations();
-            exchange.ledger().add(Entry {
-                operation: write.operation,
-                decision: write.decision.clone(),
-                outcome,
-                adaptations,
-                has_more,
-            });
+        if matches!(reply, Ok(Reply::Accepted(_))) {
+            self.record_update(write);
         }
+        self.record_write(write, &reply, has_more);
         reply
     }
 
@@ -337,7 +352,7 @@ impl RestResource {
     ) -> (Vec<&'static Attribute>, Vec<&'static Attribute>) {
         let update = write.operation;
         let is_limited = kind(update) == Body::Changed && write.exchange.is_main(update);
-        let (Some(limit), true) = (self.max_properties, is_limited) else {
+        let (Some(limit), true) = (self.options.max_properties, is_limited) else {
             return Default::default();
         };
         let mut changes = Vec::from_iter(write.decision.changes().filter(|one| {

@@ -52,7 +52,7 @@ impl RestResource {
     }
 
     /// The attributes that the update changes, and that `stored` has as they were.
-    pub(super) fn ignored_changes(
+    pub(in crate::resource) fn ignored_changes(
         &self,
         decision: &Decision,
         stored: &Value,

@@ -173,23 +173,15 @@ impl RestResource {
         }
     }
 
-    /// Reads the object that a destroy has given the values `wanted`, and names the other arguments that differ from `before`.
-    pub(in crate::resource) async fn warn_of_reset_on_destroy(
+    /// Names the arguments that a destroy has changed beside those that it has given the values `wanted`.
+    pub(in crate::resource) fn warn_of_reset_on_destroy(
         &self,
         exchange: &Exchange<'_>,
-        known: &Value,
-        [wanted, before]: [&Value; 2],
+        [wanted, before, after]: [&Value; 3],
         diagnostics: &mut Diagnostics,
     ) {
         let mut arguments = Vec::from_iter(self.readable_arguments());
         arguments.retain(|argument| wanted.attribute(argument.name).is_none());
-        let has_written = exchange.ledger().has_written();
-        if arguments.is_empty() || !has_written {
-            return;
-        }
-        let Ok(Some(after)) = self.fetch(exchange, known).await else {
-            return;
-        };
         let mut changes = self.hidden_by_conversions(exchange).unwrap_or_default();
         changes.retain(|address, _| {
             arguments
@@ -199,7 +191,7 @@ impl RestResource {
         changes.extend(unconfigured::find(
             self.declaration.attributes,
             &arguments,
-            [wanted, before, &after.value],
+            [wanted, before, after],
         ));
         for (address, values) in changes {
             warn(exchange, &address, values, diagnostics);
@@ -310,9 +302,7 @@ pub(super) fn warn(
     diagnostics.warning(
         format!("`{address}` has changed although the plan did not show it"),
         format!(
-            "For `{address}`, the API returned {reads}. The request may have overwritten a change that someone made since \
-             the plan, the API may derive the value, or the first read may have lagged. If the earlier value was right, \
-             configure it or set it again."
+            "For `{address}`, the API returned {reads}. If the earlier value was right, configure it."
         ),
     );
 }

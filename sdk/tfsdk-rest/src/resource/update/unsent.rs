@@ -1,7 +1,8 @@
 //! Warns when an update stores an argument in the state without sending it, although the object has another value. This
 //! happens after an import, to arguments that the document says no read returns. The document may be wrong, so the
-//! response is searched for properties with similar names.
+//! response is searched for properties with similar names. A secret cannot be compared, so it is always named.
 
+use crate::convergence::is_unread;
 use crate::declaration::{Attribute, Kind};
 use crate::resource::settle::Written;
 use crate::resource::{RestResource, versions};
@@ -20,13 +21,29 @@ struct Unsent<'a> {
     path: AttributePath,
     attribute: &'static Attribute,
     value: &'a Value,
+    is_secret: bool,
 }
 
 impl RestResource {
     /// Reads the object, and warns of each argument that was never sent and that the response contradicts.
     pub(super) async fn warn_of_unsent(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
         let (exchange, attributes) = (written.exchange, self.declaration.attributes);
-        let unsent = self.stored_unsent(written);
+        let (secrets, unsent): (Vec<_>, Vec<_>) = self
+            .stored_unsent(written)
+            .into_iter()
+            .partition(|unsent| unsent.is_secret);
+        for secret in secrets {
+            let detail = format!(
+                "`{}` is now in the state, but only a create can send it and no read shows it, so the object may have \
+                 another value. If it does, replace the object with `terraform apply -replace`.",
+                secret.path
+            );
+            diagnostics.attribute_warning(
+                secret.path.clone(),
+                format!("`{}` was neither sent nor checked", secret.path),
+                detail,
+            );
+        }
         if unsent.is_empty() {
             return;
         }
@@ -54,28 +71,40 @@ impl RestResource {
     /// The configured values that the prior state lacks because no read returns them, and that no request has had.
     fn stored_unsent<'a>(&self, written: Written<'a>) -> Vec<Unsent<'a>> {
         let mut found = Vec::new();
-        if !Kind::Object(self.declaration.attributes).has(|one| !one.returned) {
+        if !Kind::Object(self.declaration.attributes).has(|one| !one.returned || may_be_secret(one))
+        {
             return found;
         }
         let ledger = written.exchange.ledger().clone();
         written.decision.walk(&mut |attribute, chain, step| {
             let address = address(chain);
             let value = at(written.content.config, &address);
-            if value.is_null() || may_be_secret(attribute) {
+            if value.is_null() || attribute.write_only && may_be_secret(attribute) {
                 return false;
             }
             if matches!(attribute.kind, Kind::Object(_)) {
                 return true;
             }
-            let is_new = step.prior.is_null() && chain.iter().any(|one| !one.returned);
+            let is_secret = chain.iter().any(|one| may_be_secret(one));
+            // The import has read a mask or a hash.
+            let imported = at(written.content.prior, &address);
+            let was_masked =
+                is_secret && imported != value && is_unread(attribute, imported, value);
+            let is_new =
+                was_masked || step.prior.is_null() && chain.iter().any(|one| !one.returned);
             let is_sent = !attribute.replaces && ledger.accepted().any(|one| self.had(one, chain));
             // The ids must be right, since the read found the object by them.
             let is_id = self.identity().contains(&address.as_str());
-            if is_new && !is_sent && !is_id && !attribute.kind.has(may_be_secret) {
+            let is_comparable = !attribute.kind.has(may_be_secret) && !is_secret;
+            let is_fixed_secret = is_secret
+                && chain.iter().any(|one| one.replaces)
+                && self.private.get().was_imported();
+            if is_new && !is_id && (is_fixed_secret || is_comparable && !is_sent) {
                 found.push(Unsent {
                     path: versions::path(&address),
                     attribute,
                     value,
+                    is_secret,
                 });
             }
             false

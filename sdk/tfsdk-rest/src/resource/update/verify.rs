@@ -7,8 +7,9 @@ use super::progress::Progress;
 use crate::convergence::Carried;
 use crate::declaration::{Body, Kind, Presence, Sent};
 use crate::exchange::ledger::Entry;
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{check_types, warn_of_misfits};
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Written, plan_or_prior};
 use crate::resource::write::Write;
@@ -49,16 +50,8 @@ impl RestResource {
             written.decision,
             &mut response.diagnostics,
         );
-        let Some(first) = problems.issued.first() else {
-            return Ok(());
-        };
-        let names = problems.issued.join("`, `");
-        let failure = Failure::new(format!(
-            "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
-             state has the new value. Apply again to update the resources that refer to it."
-        ));
-        let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
-        Err(failure.suggest(self.declaration.type_name, Some(observed)))
+        written.exchange.ledger().check_waits()?;
+        self.check_not_renewed(&problems.issued)
     }
 
     /// Reads the object, compares it with the plan, and sets the state.
@@ -70,7 +63,9 @@ impl RestResource {
     ) -> Result<Problems, Failure> {
         let (exchange, planned, known) = (written.exchange, written.content, written.known);
         let attributes = self.declaration.attributes;
-        let has_written = progress.main.is_some() || progress.has_followed;
+        let has_written = progress.main.is_some()
+            || progress.has_followed
+            || self.awaits_status() && exchange.ledger().has_written();
         let read = self
             .read_updated(written, progress.returned, has_written, &mut response.state)
             .await;
@@ -143,15 +138,28 @@ impl RestResource {
                 && !blanks_parent(returned)
                 && !fills_in_computed(&object, written.content.plan, &returned.value)
         };
-        if returned.as_ref().is_some_and(is_like_read) || self.declaration.binding.read.is_none() {
+        let may_be_early = |returned: &Decoded| {
+            self.awaits_status() && self.lacks_update(written, &returned.value)
+        };
+        let is_final = |returned: &Decoded| is_like_read(returned) && !may_be_early(returned);
+        if returned.as_ref().is_some_and(is_final) || self.declaration.binding.read.is_none() {
             return Ok(returned);
         }
         match (self.fetch(exchange, known).await?, has_written) {
-            (Some(mut found), true) => {
-                let mut retries = self.read_retries(exchange);
-                while self.lacks_update(written, &found.value) && retries.pause().await {
-                    found = self.fetch(exchange, known).await?.unwrap_or(found);
-                }
+            (Some(found), true) => {
+                let lacks_update = |stored: &Value| self.lacks_update(written, stored);
+                let found =
+                    match Box::pin(self.read_until_shown(exchange, known, found, lacks_update))
+                        .await
+                    {
+                        Ok(found) => found,
+                        Err(WaitFailure::Failed(failure, Some(mut failed))) => {
+                            self.keep_identity(&mut failed.value, known);
+                            *state = self.refreshed(written.content.prior, failed.value);
+                            return Err(failure);
+                        }
+                        Err(error) => return Err(error.failure()),
+                    };
                 self.read_until_stable(exchange, known, found)
                     .await
                     .map(Some)

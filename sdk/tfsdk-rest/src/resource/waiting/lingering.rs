@@ -2,14 +2,14 @@
 
 use super::steps::{INTERRUPTED, STILL_THERE};
 use crate::client::deletions::Deleted;
-use crate::declaration::{Attribute, Presence};
+
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::schema::timeouts::LIMIT;
 use crate::value::untyped;
-use crate::wire::response::{Deletion, may_show_deletion, with_own_statuses};
+use crate::wire::response::{Deletion, with_own_statuses};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use tfsdk::value::json::Json;
@@ -19,8 +19,7 @@ use tfsdk::{Diagnostics, Value};
 const MARGIN: Duration = Duration::from_millis(500);
 
 impl RestResource {
-    /// Reads the object after its delete, and waits while it is still there. To save requests, only the first deleted
-    /// object of a type is read; the others are read only if that one lingered, or if the type has a status attribute.
+    /// Reads the object after its delete, and waits while it is still there.
     pub(in crate::resource) async fn await_lingering(
         &self,
         exchange: &Exchange<'_>,
@@ -32,38 +31,10 @@ impl RestResource {
         }
         let deleted = exchange.client.deletions.of(self.declaration.type_name);
         // The delete has succeeded, so a failure of this read is ignored.
-        let read = || async {
-            let seen = Box::pin(self.deletion(exchange, known)).await;
-            seen.unwrap_or_default()
+        let Ok(Some(seen)) = Box::pin(self.deletion(exchange, known)).await else {
+            return Ok(());
         };
-        let mut first = None;
-        let sample = async {
-            let seen = read().await;
-            let lingers = matches!(seen, Some(Deletion::Running(_) | Deletion::Unmarked));
-            first = Some(seen);
-            lingers
-        };
-        let lingers = *deleted.lingers.get_or_init(|| sample).await;
-        // A server may ignore only the write that empties a collection.
-        let is_element = self.declaration.binding.element.is_some();
-        let seen = match first {
-            Some(seen) => seen,
-            None if lingers || is_element || self.has_status() => read().await,
-            None => None,
-        };
-        match seen {
-            Some(seen) => {
-                Box::pin(self.poll_until_gone(exchange, known, &deleted, seen, diagnostics)).await
-            }
-            None => Ok(()),
-        }
-    }
-
-    /// Whether one request shows a status that only the API sets.
-    fn has_status(&self) -> bool {
-        let is_status =
-            |one: &Attribute| one.presence == Presence::Computed && may_show_deletion(one.name);
-        self.item_is_read() && self.declaration.attributes.iter().any(is_status)
+        Box::pin(self.poll_until_gone(exchange, known, &deleted, seen, diagnostics)).await
     }
 
     /// Reads how far the deletion has come; `None` if the object is gone.

@@ -98,7 +98,7 @@ impl RestResource {
         let all = requests.operations().flat_map(|operation| {
             let is_main = (requests.main).is_some_and(|main| std::ptr::eq(main, operation));
             let view = match View::of(operation) {
-                View::Whole if is_main && self.keeps_omitted => View::Top,
+                View::Whole if is_main && self.options.keeps_omitted => View::Top,
                 view => view,
             };
             let replaces_all = self.memory().blanks_omitted();

@@ -1,6 +1,7 @@
 //! What creates and updates share: one request with its decision, and the operations that can carry an attribute.
-//! `check` reports the changes that none carries.
+//! `check` reports the changes that none carries, and `acceptance` ends each request.
 
+mod acceptance;
 mod check;
 mod masked_entries;
 
@@ -64,7 +65,11 @@ impl RestResource {
         let binding = self.declaration.binding;
         let is_set = |one: &&Attribute| one.is_shown() && !configured(one, config).is_null();
         let follow_ups = self.follow_ups(When::Create).filter_map(|operation| {
-            let names = Vec::from_iter(self.set_by(operation).filter(is_set).map(|one| one.name));
+            let decision = self.decision(Content::of_arguments(config));
+            let set = self
+                .set_by(operation)
+                .filter(|one| is_set(one) && self.has_changed_part(operation, one, &decision));
+            let names = Vec::from_iter(set.map(|one| one.name));
             let is_due = !names.is_empty() || self.set_by(operation).next().is_none();
             is_due.then_some(FollowUp { operation, names })
         });

@@ -126,6 +126,9 @@ pub(super) fn build(
         }
     };
     mask::put(&mut body, operation, &decision);
+    for property in &decision.beside {
+        property.add_to(&mut body, "", false);
+    }
     encoded(operation, rewrite::body(operation, others, fillers, body)?).map(Some)
 }
 
@@ -167,7 +170,8 @@ pub(super) fn unwrapped(
         (Body::JsonPatch, _) => return commands(decision, others, ""),
         (Body::Only(names), _) => {
             let mut json = Json::object();
-            for attribute in all.filter(|one| names.contains(&one.name)) {
+            for attribute in all.filter(|one| names.contains(&one.name) && !decision.is_spared(one))
+            {
                 if let Some(own) = encode::member(attribute, step.of(attribute.name).known(), view)?
                 {
                     encode::put(&mut json, attribute, own);
@@ -200,6 +204,7 @@ fn template<'a>(
         others,
         rest,
         element: decision.element.as_deref(),
+        decision,
     }
 }
 

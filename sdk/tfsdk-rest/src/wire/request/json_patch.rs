@@ -5,7 +5,8 @@ use super::view::View;
 use super::{Others, encode, removed};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
-use crate::value::{pointer, projection};
+use crate::value::secrets::mask;
+use crate::value::{member, pointer, projection};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -46,6 +47,13 @@ pub(super) fn commands(
                 .map(|json| others.converted(json, &place))
                 .transpose()?;
             let path = format!("{around}{place}");
+            if let Some(parts) = value
+                .as_ref()
+                .and_then(|new| commands_for_parts(decision, others, attribute, (&path, new)))
+            {
+                commands.extend(parts);
+                continue;
+            }
             let mut missing = decision.missing_parents.iter();
             let exists = !step.of(attribute.name).prior.is_null()
                 && !missing.any(|parent| place.starts_with(&format!("{parent}/")));
@@ -74,6 +82,70 @@ pub(super) fn commands(
         commands.push(command("remove", path, None));
     }
     Ok(Json::Array(commands))
+}
+
+/// The commands that give the map or object at `path` the value `new` part by part, so that it keeps the parts which
+/// Terraform does not know. `None` if it is replaced as a whole.
+fn commands_for_parts(
+    decision: &Decision,
+    others: Others<'_>,
+    attribute: &Attribute,
+    (path, new): (&str, &Json),
+) -> Option<Vec<Json>> {
+    let place = pointer::in_request(attribute);
+    let stored = decision.stored.as_ref()?.pointer(&place)?;
+    if attribute.inline
+        || attribute.kind.has(Attribute::is_form)
+        || stored.as_object().is_none()
+        || new.as_object().is_none()
+    {
+        return None;
+    }
+    let prior = member(decision.content().prior, attribute.name);
+    let old = encode::member(
+        attribute,
+        decision.root().between(prior, prior),
+        View::Whole,
+    );
+    let old = match (attribute.kind, old.ok().flatten()) {
+        (Kind::Map(_) | Kind::Object(_), Some(old)) => {
+            let mut old = projection::written(attribute, old);
+            others.add_to(&mut old, &place);
+            old
+        }
+        // Of a map without a prior value, only the keys are known.
+        (Kind::Map(_), None) => stored
+            .as_object()?
+            .keys()
+            .map(|key| (key.clone(), Json::Null))
+            .collect(),
+        _ => return None,
+    };
+    let mut all = Vec::new();
+    add_differences(path, [&old, new, stored], &mut all);
+    Some(all)
+}
+
+/// Adds the commands that take `stored`, an object at `path`, from `old` to `new`. What neither has stays.
+fn add_differences(path: &str, [old, new, stored]: [&Json; 3], all: &mut Vec<Json>) {
+    let path_of = |name: &str| format!("{path}/{}", pointer::escape(name));
+    for (name, value) in old.as_object().into_iter().flatten() {
+        let is_mask = value.as_str().is_some_and(mask::is_mask);
+        if new.get(name).is_none() && stored.get(name).is_some() && !is_mask {
+            all.push(command("remove", path_of(name), None));
+        }
+    }
+    for (name, value) in new.as_object().into_iter().flatten() {
+        match (old.get(name), stored.get(name), value) {
+            (Some(old), ..) if old == value => {}
+            (old, Some(stored @ Json::Object(_)), Json::Object(_)) => add_differences(
+                &path_of(name),
+                [old.unwrap_or(&Json::Null), value, stored],
+                all,
+            ),
+            _ => all.push(command("add", path_of(name), Some(value.clone()))),
+        }
+    }
 }
 
 /// Adds the missing parents, outermost first. One is an array if a change is at its index 0.
@@ -119,6 +191,20 @@ fn remove_constants(former: &Json, around: &str, all: &mut Vec<Json>) {
             all.push(command("remove", path, None));
         }
     }
+}
+
+/// Whether the patch in `body` inserts into an array or removes from one, which a second attempt would do again.
+pub(super) fn moves_elements(body: &[u8], wraps: &str) -> bool {
+    let json = Json::parse_bytes(body).unwrap_or_default();
+    let commands = json
+        .pointer(&pointer::of(wraps))
+        .and_then(Json::as_array)
+        .unwrap_or_default();
+    commands.iter().any(|command| {
+        let [name, path] =
+            ["op", "path"].map(|key| command.get(key).and_then(Json::as_str).unwrap_or_default());
+        !matches!(name, "replace" | "test") && (index_of(path).is_some() || path.ends_with("/-"))
+    })
 }
 
 /// The index at the end of a pointer to an element.

@@ -88,6 +88,8 @@ pub(crate) struct Request {
     pub gone: &'static [Gone],
     /// Whether it is safe to retry.
     pub repeatable: bool,
+    /// Whether its sender repeats it after a 5xx, once a read has shown that it was not applied.
+    pub is_checked: bool,
     /// The members of its response whose names are values.
     pub keyed: Keyed,
     /// The operation whose response it gets; `None` for a request that is made up, such as a poll.
@@ -189,11 +191,16 @@ impl Request {
         query.extend(mask::query(operation, decision));
         let mut headers = arguments::headers(operation.headers, operation.cookies, source)?;
         let key = key::header(operation)?;
-        let repeatable = operation.method != Method::Post || key.is_some();
+        let moves_elements = is_json_patch(operation)
+            && body
+                .as_ref()
+                .is_some_and(|body| json_patch::moves_elements(body, operation.wraps));
+        let repeatable = key.is_some() || operation.method != Method::Post && !moves_elements;
         headers.extend(key);
         let planned = decision.map_or(&Value::Null, |one| one.content().plan);
         Ok(Self {
             repeatable,
+            is_checked: false,
             operation: Some(operation),
             keyed: Keyed::of(operation, source.attributes, &[planned, source.arguments]),
             method: operation.method,
@@ -220,6 +227,7 @@ impl Request {
     pub(crate) fn get(operation: &Operation) -> Self {
         Self {
             repeatable: true,
+            is_checked: false,
             operation: None,
             keyed: Keyed::default(),
             method: Method::Get,

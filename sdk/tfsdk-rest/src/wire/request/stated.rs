@@ -1,6 +1,6 @@
 //! Builds the bodies that a declaration spells out as a JSON template with placeholders.
 
-use super::decision::Transition;
+use super::decision::{Decision, Transition};
 use super::view::View;
 use super::{Element, Others, encode, part};
 use crate::declaration::{Attribute, Body, Kind, Operation};
@@ -28,6 +28,7 @@ pub(super) struct Values<'a> {
     pub rest: Option<&'a Json>,
     /// What `"{pools.to-add}"` and its like stand for.
     pub element: Option<&'a Element>,
+    pub decision: &'a Decision,
 }
 
 impl Values<'_> {
@@ -112,6 +113,11 @@ impl Values<'_> {
         if let Some((attribute, part, place)) =
             placeholder::address(&text).and_then(|one| named(one, attributes, step))
         {
+            if self.decision.is_spared(attribute)
+                && attributes.iter().any(|top| std::ptr::eq(top, attribute))
+            {
+                return Ok(None);
+            }
             // A placeholder may be in an array, which no patch merges.
             let view = if self.view == View::Merge {
                 View::Top

@@ -66,8 +66,8 @@ impl Decision {
     /// The decision for the body of `operation`. A partial one lacks the write-only values that may not have changed.
     pub(crate) fn seen_by(&self, operation: &Operation) -> Cow<'_, Self> {
         match View::of(operation) {
-            View::Whole => Cow::Borrowed(self),
-            View::Top | View::Merge => self.without_unchanged_secrets(),
+            View::Whole if !self.spares_secrets => Cow::Borrowed(self),
+            _ => self.without_unchanged_secrets(),
         }
     }
 
@@ -91,6 +91,7 @@ impl Decision {
         let replaced = self.attributes.iter().filter(|one| {
             kind(operation) != Body::None
                 && carries(operation, one, self.phase)
+                && !self.is_spared(one)
                 && (!is_partial
                     || self.effect(one).is_change()
                     || repeated.contains(&one.name)
@@ -112,7 +113,7 @@ impl Decision {
             let objects = Vec::from_iter(self.changes().filter_map(around));
             let all = self.attributes.iter().filter(|_| !objects.is_empty());
             let along = all.filter(|one| around(one).is_some_and(|own| objects.contains(&own)));
-            names.extend(along.map(|one| one.name));
+            names.extend(along.filter(|one| !self.is_spared(one)).map(|one| one.name));
         }
         names
     }

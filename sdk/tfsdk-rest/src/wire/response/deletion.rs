@@ -26,12 +26,6 @@ const RUNNING: [&str; 5] = [
     "tearingdown",
 ];
 
-/// Whether a property of this name may show a running deletion.
-pub(crate) fn may_show_deletion(name: &str) -> bool {
-    let name = fold(name);
-    is_status(&name) || is_flag(&name)
-}
-
 /// The object of a `type_name` without the statuses of other things, such as `backup_status`.
 pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
     const QUALIFIERS: &str = "current delete deletion entity lifecycle object operating operation operational \

@@ -8,7 +8,7 @@ pub(crate) mod rate_limit;
 mod received;
 mod walk;
 
-pub(crate) use deletion::{Deletion, may_show_deletion, with_own_statuses};
+pub(crate) use deletion::{Deletion, with_own_statuses};
 pub(crate) use gone::{
     deletion_mark, has_nothing, is_deleted, is_empty_for_null, lacks_object, may_lack_object,
     read_has, says_gone,

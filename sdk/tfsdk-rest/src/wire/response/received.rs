@@ -29,6 +29,12 @@ pub(crate) struct Response {
     pub doubtful: bool,
     /// A sentence on why the request was not retried although the server named a time.
     pub late: Option<String>,
+    /// The pause after which the sender of a checked request may repeat it.
+    pub postponed: Option<Duration>,
+    /// Whether the request has failed in each of its retries.
+    pub is_exhausted: bool,
+    /// The URL that has responded, without its query, if the request was redirected.
+    pub redirected_to: Option<String>,
 }
 
 impl Response {
@@ -48,16 +54,6 @@ impl Response {
             headers: headers.clone(),
             ..Self::default()
         }
-    }
-
-    pub(crate) fn after(mut self, doubtful: bool) -> Self {
-        self.doubtful = doubtful;
-        self
-    }
-
-    pub(crate) fn last(mut self, late: Option<String>) -> Self {
-        self.late = late;
-        self
     }
 
     pub(crate) fn is_success(&self) -> bool {

@@ -157,6 +157,8 @@ impl Shape {
         if self.role == Role::Singleton {
             relay["create"] = relay["update"].clone();
         }
+        // Not by the dice, so that existing seeds keep their draws.
+        relay["exact_writes"] = json!(self.features.len() % 2 == 1);
         json!({
             "version": 5,
             "generate": {"resources": "listed", "data_sources": "none", "list": "none"},

@@ -340,7 +340,7 @@ impl Entry<'_> {
         grant.form = body.is_some_and(|media| media.is_form());
         let name = |what: &str| {
             let stated = self.stated.names.get(what).cloned();
-            stated.unwrap_or_else(|| what.to_owned())
+            self.login_property(operation, stated.as_deref().unwrap_or(what))
         };
         if !self.stated.names.is_empty() {
             grant.names = Some(model::Names {
@@ -370,7 +370,10 @@ impl Entry<'_> {
             Some(stated) => Some(token_location(stated)),
             None => operation.and_then(|call| login::token(self.api, call)),
         };
-        grant.fields.clone_from(&self.stated.fields);
+        let fields = self.stated.fields.iter();
+        grant.fields = fields
+            .map(|(name, value)| (self.login_property(operation, name), value.clone()))
+            .collect();
         grant.placement = self.placement(scheme);
         Some(grant)
     }

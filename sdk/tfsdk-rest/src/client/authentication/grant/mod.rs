@@ -133,6 +133,34 @@ fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     }
 }
 
+/// The request of a login whose template has given `body`.
+pub(super) fn stated_login(grant: &Grant, body: &Json) -> TokenRequest {
+    if !grant.form {
+        return TokenRequest {
+            authorization: None,
+            media_type: "application/json",
+            body: body.to_string(),
+        };
+    }
+    let members = body.as_object().into_iter().flatten();
+    let texts = Vec::from_iter(members.map(|(name, value)| {
+        (
+            name,
+            value.scalar_text().unwrap_or_else(|| value.to_string()),
+        )
+    }));
+    let members = Vec::from_iter(
+        texts
+            .iter()
+            .map(|(name, text)| (name.as_str(), text.as_str())),
+    );
+    TokenRequest {
+        authorization: None,
+        media_type: "application/x-www-form-urlencoded",
+        body: form(&members),
+    }
+}
+
 /// `Basic …` of a client: RFC 6749 encodes id and secret as in a form first.
 pub(super) fn basic(id: &str, secret: &str) -> String {
     let pair = format!("{}:{}", encode(id), encode(secret));

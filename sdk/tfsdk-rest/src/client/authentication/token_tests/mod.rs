@@ -71,6 +71,7 @@ async fn called(client: &Client) -> Result<u16, Failure> {
     let request = Request {
         operation: None,
         keyed: Default::default(),
+        is_checked: false,
         repeatable: true,
         gone: &[],
         method: Method::Post,

@@ -21,6 +21,13 @@ pub(super) enum Change<'a> {
 }
 
 impl Change<'_> {
+    fn is_addition(self) -> bool {
+        match self {
+            Self::Scalar(_, edit, _) => edit == Edit::Add,
+            Self::Object(_, _, trace) => trace.is_addition(),
+        }
+    }
+
     fn is_shown_by(self, parent: &Value) -> bool {
         match self {
             Self::Scalar(set, edit, element) => {
@@ -40,6 +47,8 @@ pub(in crate::resource::update) struct MemberWrite<'a> {
     pub(super) unmanaged: PreRead,
     /// The pauses while the parent is busy.
     pauses: Retries<'a>,
+    /// How often a read has shown that a failed addition was not applied.
+    checks: u32,
     /// That of the last attempt which the ledger has.
     pub(super) outcome: Option<Outcome>,
     /// Who has added the element, if its addition was refused although it exists.
@@ -65,6 +74,7 @@ impl<'a> MemberWrite<'a> {
             change,
             unmanaged: PreRead::default(),
             pauses: Retries::new(exchange, has_written.then(|| resource.lag(exchange))),
+            checks: 0,
             outcome: None,
             added_by: None,
         }
@@ -122,6 +132,15 @@ impl RestResource {
             target.record(exchange, outcome);
         }
         let reply = reply?;
+        if exchange.pause_before_check(&mut target.checks).await {
+            let parent = Box::pin(self.read_members(exchange, way.arguments)).await?;
+            if !change.is_shown_by(&parent.value) {
+                return Ok(None);
+            }
+            target.record(exchange, Outcome::Doubtful);
+            target.added_by = Some(AddedBy::EarlierAttempt);
+            return Ok(Some(reply));
+        }
         let Reply::Refused(failure, refusal @ (Refusal::Other | Refusal::Conflict)) = &reply else {
             return Ok(Some(reply));
         };
@@ -157,8 +176,10 @@ impl RestResource {
             }
             (Change::Object(..), None) => way.arguments.clone(),
         };
+        let adding = target.change.is_addition().then(|| way.exchange.adding());
+        let exchange = adding.as_deref().unwrap_or(way.exchange);
         self.send_onto(
-            Write::new(way.exchange, way.operation, &arguments, &decision),
+            Write::new(exchange, way.operation, &arguments, &decision),
             None,
         )
         .await

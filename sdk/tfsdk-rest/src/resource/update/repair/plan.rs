@@ -334,7 +334,12 @@ impl RestResource {
             (Phase::Create, true) => (first.method, first.path) != (update.method, update.path),
             (Phase::Update, true) => kind(update) == Body::Changed,
             (Phase::Update, false) => {
-                !ledger.has_accepted(update) && View::of(first) == View::Whole
+                // A partial request still replaces an object that has a member of the follow-up request.
+                let shares_object = self.options.has_exact_writes
+                    && self
+                        .in_body(update)
+                        .any(|attribute| ledger.accepted().any(|entry| entry.has(attribute)));
+                !ledger.has_accepted(update) && (View::of(first) == View::Whole || shares_object)
             }
             (Phase::Create, false) => false,
         }

@@ -39,6 +39,20 @@ impl Decision {
         self.hold(address, &Value::Null);
     }
 
+    /// Leaves these top-level attributes out of a partial body that would have them although they are unchanged.
+    pub(crate) fn spare(&mut self, names: Vec<&'static str>) {
+        self.spared = names;
+    }
+
+    /// A copy that spares nothing, for a server that needs every value.
+    pub(crate) fn unsparing(&self) -> Self {
+        Self {
+            spared: Vec::new(),
+            spares_secrets: false,
+            ..self.clone()
+        }
+    }
+
     /// Sends the top-level attribute although it is unchanged.
     pub(crate) fn resend(&mut self, name: &str) {
         let stored = self.resent.get(name).unwrap_or(member(&self.prior, name));

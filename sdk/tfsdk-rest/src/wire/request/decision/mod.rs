@@ -6,6 +6,7 @@ mod edits;
 
 pub(crate) use content::{Content, Phase, explicit_null, is_explicit_null, is_sendable};
 
+use super::kept::Kept;
 use super::path::argument;
 use super::{Element, RewrittenSecrets};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence, Validator};
@@ -14,6 +15,7 @@ use crate::value::{at, changed, configured, elements, member, pair, put};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 /// What a write does to one attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +49,14 @@ pub(crate) struct Decision {
     ignored: Arc<BTreeSet<String>>,
     /// The pointers of the objects and arrays around changed values that the object lacks.
     pub(super) missing_parents: BTreeSet<String>,
+    /// The top-level attributes that a partial body leaves out unless they change.
+    pub(super) spared: Vec<&'static str>,
+    /// Whether a full body, too, lacks the write-only values whose version stays.
+    pub(crate) spares_secrets: bool,
+    /// The unmanaged properties of the sub-object that the request replaces, by their pointers in the body.
+    pub(crate) beside: Vec<Kept>,
+    /// The object as last read, if a JSON Patch is to change single entries and members of it.
+    pub(crate) stored: Option<Arc<Json>>,
     pub(crate) rewritten: RewrittenSecrets,
     /// The object of a list, if the request is for that alone.
     pub(crate) element: Option<Arc<Element>>,
@@ -80,6 +90,10 @@ impl Decision {
             unchanged: content.unchanged.to_vec(),
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
+            spared: Vec::new(),
+            spares_secrets: false,
+            beside: Vec::new(),
+            stored: None,
             rewritten: RewrittenSecrets::default(),
             element: None,
             sides: Arc::default(),
@@ -94,21 +108,17 @@ impl Decision {
         prior: Value,
         ignored: BTreeSet<String>,
     ) -> Self {
+        let unplanned = Content {
+            plan: &Value::Null,
+            prior: &Value::Null,
+            ..content
+        };
         Self {
-            attributes,
             phase: Phase::Update,
-            config: Arc::new(content.config.clone()),
-            aligned: None,
             plan: Arc::new(plan),
             prior: Arc::new(prior),
             ignored: Arc::new(ignored),
-            resent: Arc::default(),
-            removals: Arc::default(),
-            unchanged: content.unchanged.to_vec(),
-            missing_parents: BTreeSet::new(),
-            rewritten: RewrittenSecrets::default(),
-            element: None,
-            sides: Arc::default(),
+            ..Self::of(attributes, unplanned)
         }
     }
 
@@ -186,6 +196,10 @@ impl Decision {
     /// The effect on a top-level attribute.
     pub(crate) fn effect(&self, attribute: &Attribute) -> Effect {
         self.root().of(attribute.name).effect(attribute)
+    }
+
+    pub(super) fn is_spared(&self, attribute: &Attribute) -> bool {
+        self.spared.contains(&attribute.name) && !self.effect(attribute).is_change()
     }
 
     /// The top-level attributes that are set or removed.

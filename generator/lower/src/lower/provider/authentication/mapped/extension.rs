@@ -2,7 +2,7 @@
 
 use super::super::mechanism;
 use super::Entry;
-use crate::infer::login;
+use crate::infer::{json_pointer, login};
 use crate::lower::reference::lookup::is_called;
 use crate::mapping::Variables;
 use crate::mapping::version::Rule;
@@ -24,10 +24,37 @@ impl Entry<'_> {
             }
             Authentication::Granted(grant) if grant.flow == Flow::Login => {
                 extension.basic_login = self.basic_login().is_some();
+                extension.login_body = self.login_body().cloned();
             }
             _ => {}
         }
         extension
+    }
+
+    fn login_body(&self) -> Option<&String> {
+        self.mapping.provider.hooks.login_bodies.get(self.key)
+    }
+
+    /// The place of the login's property `name`. `user.name` is a property path if the document has that path, and from
+    /// version 6 on unless it has that very name. A form has no nested objects.
+    pub(super) fn login_property(&self, login: Option<&Operation>, name: &str) -> String {
+        let body = login.and_then(Operation::body);
+        if !name.contains('.') || name.starts_with('/') || body.is_some_and(|media| media.is_form())
+        {
+            return name.to_owned();
+        }
+        let schema = body.and_then(|media| media.schema.as_ref());
+        let has = |pointer: &str| {
+            schema
+                .is_some_and(|schema| json_pointer::schema_at(self.api, schema, pointer).is_some())
+        };
+        let nested = json_pointer::of(&Vec::from_iter(name.split('.')));
+        let is_path = has(&nested) || self.mapping.follows(Rule::ConfirmedWrites);
+        if is_path && !has(&json_pointer::of(&[name])) {
+            nested
+        } else {
+            name.to_owned()
+        }
     }
 
     /// The login operation, if it takes its credentials by basic authentication. `names` states that the body has them.
@@ -35,8 +62,11 @@ impl Entry<'_> {
         let call = self.stated.call.as_ref()?;
         let mut operations = self.api.operations.iter();
         let operation = operations.find(|operation| is_called(&call.value, operation))?;
-        (self.stated.names.is_empty() && login::takes_basic(self.api, operation))
-            .then_some(operation)
+        let is_in_body = !self.stated.names.is_empty()
+            || self
+                .login_body()
+                .is_some_and(|body| body.contains("{password}"));
+        (!is_in_body && login::takes_basic(self.api, operation)).then_some(operation)
     }
 
     pub(super) fn is_digest(&self) -> bool {

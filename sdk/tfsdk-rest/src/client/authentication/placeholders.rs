@@ -1,0 +1,112 @@
+//! Fills the values of the provider block into a token request: into the fields and scopes of a grant, and into the body
+//! template of a login.
+
+use super::given;
+use super::parameters::hook_parameters;
+use crate::client::servers::Servers;
+use crate::declaration::{Extensions, Grant};
+use crate::failure::Failure;
+use std::collections::BTreeMap;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::Template;
+
+/// What each `{name}` stands for; `None` for an argument that is not set.
+#[derive(Clone, Default)]
+pub(super) struct Placeholders(BTreeMap<&'static str, Option<String>>);
+
+impl Placeholders {
+    /// The server variables and the provider's own arguments that `grant` or its `body` names.
+    pub(super) fn of(
+        grant: &Grant,
+        body: Option<&str>,
+        extensions: &Extensions,
+        servers: Servers<'_>,
+    ) -> Result<Self, Failure> {
+        let is_named = |name: &str| {
+            let fields = grant.fields.iter().map(|(_, value)| *value);
+            let mut texts = fields.chain(grant.scopes.iter().copied()).chain(body);
+            texts.any(|text| text.contains(&format!("{{{name}}}")))
+        };
+        let mut values = BTreeMap::new();
+        for variable in servers
+            .declaration
+            .variables
+            .iter()
+            .filter(|variable| is_named(variable.attribute))
+        {
+            values.insert(
+                variable.attribute,
+                Some(servers.variable_of_login(variable)?),
+            );
+        }
+        for argument in hook_parameters(extensions).filter(|argument| is_named(argument.source.0)) {
+            let given = given::find(&argument, servers.config, servers.environment)?;
+            values.insert(
+                argument.source.0,
+                given.map(|given| given.text().to_owned()),
+            );
+        }
+        Ok(Self(values))
+    }
+
+    /// `grant` with the values in its fields and scopes. It lives as long as the process, like a declared one.
+    pub(super) fn grant(&self, grant: &'static Grant) -> &'static Grant {
+        if self.0.is_empty() {
+            return grant;
+        }
+        let filled = |template: &str| Some(&*self.text(template)?.leak());
+        let fields = grant
+            .fields
+            .iter()
+            .filter_map(|(name, value)| Some((*name, filled(value)?)));
+        let scopes = grant.scopes.iter().filter_map(|scope| filled(scope));
+        Box::leak(Box::new(Grant {
+            fields: Vec::from_iter(fields).leak(),
+            scopes: Vec::from_iter(scopes).leak(),
+            ..*grant
+        }))
+    }
+
+    pub(super) fn with_user(&self, username: &str, password: &str) -> Self {
+        let mut all = self.clone();
+        all.0.insert("username", Some(username.to_owned()));
+        all.0.insert("password", Some(password.to_owned()));
+        all
+    }
+
+    /// `template` with its values; `None` if one is not set. Braces around any other name stay.
+    pub(super) fn text(&self, template: &str) -> Option<String> {
+        let (mut filled, mut rest) = (String::new(), template);
+        while let Some((before, name, after)) = Template::new(rest).split_first() {
+            filled.push_str(before);
+            match self.0.get(name) {
+                Some(value) => filled.push_str(value.as_ref()?),
+                None => filled.push_str(&format!("{{{name}}}")),
+            }
+            rest = after;
+        }
+        Some(filled + rest)
+    }
+
+    /// `template` with its values. A string with an unset one is left out, and so is whatever that leaves empty:
+    /// `{"scope": {"project": "{project}"}}` has no `scope` without a `project`.
+    pub(super) fn json(&self, template: &Json) -> Option<Json> {
+        match template {
+            Json::String(text) => self.text(text).map(Json::String),
+            Json::Array(elements) if !elements.is_empty() => {
+                let filled =
+                    Vec::from_iter(elements.iter().filter_map(|element| self.json(element)));
+                (!filled.is_empty()).then_some(Json::Array(filled))
+            }
+            Json::Object(members) if !members.is_empty() => {
+                let filled = Vec::from_iter(
+                    members
+                        .iter()
+                        .filter_map(|(name, member)| Some((name.clone(), self.json(member)?))),
+                );
+                (!filled.is_empty()).then(|| filled.into_iter().collect())
+            }
+            constant => Some(constant.clone()),
+        }
+    }
+}

@@ -1,0 +1,39 @@
+//! Lets the sender of a request that adds something decide on its retries. A gateway may return 503 after the API has
+//! applied the request, so the sender first reads whether the addition exists.
+
+use super::Exchange;
+use crate::declaration::{Method, Operation};
+use crate::wire::request::Request;
+
+impl Exchange<'_> {
+    /// A copy whose writes add something.
+    pub(crate) fn adding(&self) -> Box<Self> {
+        Box::new(Self {
+            is_adding: true,
+            ..self.clone()
+        })
+    }
+
+    /// Keeps the client from repeating `request`, a write, unless a second attempt would add nothing.
+    pub(super) fn check_retries_of(&self, operation: &Operation, request: &mut Request) {
+        let is_idempotent = !matches!(operation.method, Method::Post | Method::Patch)
+            || !operation.idempotency_key.is_empty();
+        if self.is_adding && !is_idempotent {
+            (request.repeatable, request.is_checked) = (false, true);
+        }
+    }
+
+    /// Pauses if the last write may be repeated unless a read shows it, and counts that among its `retries`.
+    pub(crate) async fn pause_before_check(&self, retries: &mut u32) -> bool {
+        let postponed = self.postponed.lock().take();
+        let Some(pause) = postponed else {
+            return false;
+        };
+        if *retries >= self.client.max_retries() {
+            return false;
+        }
+        *retries += 1;
+        self.client.pause_for(self.context, pause).await;
+        !self.context.is_cancelled()
+    }
+}

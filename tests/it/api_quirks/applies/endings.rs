@@ -1,0 +1,224 @@
+//! Every write ends in the same way.
+
+use super::*;
+
+#[tokio::test]
+async fn a_failed_request_before_the_delete_stops_it() {
+    let mut document = document("patch", json!({}), json!({}));
+    add(&mut document, "post", "backup", Json::Null);
+    let (full, no_vault) = (
+        (200, json!({"success": false, "message": "full"})),
+        (404, json!({"message": "no such vault"})),
+    );
+    for (version, keys, (status, refusal), is_deleted) in [
+        (6, "}]", full.clone(), false),
+        (6, "}]", no_vault.clone(), false),
+        (5, "}], exact_writes: true", no_vault.clone(), false),
+        (6, ", gone: [404]}]", no_vault.clone(), true),
+        (6, "}], exact_writes: false", full.clone(), true),
+        (5, "}]", no_vault, true),
+        (5, "}]", full, true),
+    ] {
+        let entry =
+            format!("then: [{{when: before_delete, call: 'POST /widgets/{{id}}/backup'{keys}");
+        let respond = move |server: &mut Server, request: &Request| match request.path() {
+            "/widgets/1/backup" => Response::new(status, refusal.clone()),
+            _ => server.respond(request),
+        };
+        let mut bench = bench(&document, (version, &entry), respond).await;
+        bench.converges(&json!({"name": "a"})).await;
+        assert_eq!(
+            bench.destroy().await.is_ok(),
+            is_deleted,
+            "{version} {entry} {status}"
+        );
+        assert_eq!(bench.widget().is_null(), is_deleted);
+    }
+}
+
+#[tokio::test]
+async fn a_failed_delete_names_the_request_before_it() {
+    let document = document(
+        "patch",
+        json!({"powered": "boolean"}),
+        json!({"powered": "boolean"}),
+    );
+    let entry =
+        "then: [{when: before_delete, call: 'PATCH /widgets/{id}', body: {powered: false}}]";
+    let respond = |server: &mut Server, request: &Request| match request.method() {
+        "DELETE" => Response::new(403, json!({"error": "not you"})),
+        _ => server.respond(request),
+    };
+    let mut bench = bench(&document, (5, entry), respond).await;
+    bench
+        .converges(&json!({"name": "a", "powered": true}))
+        .await;
+    assert_has(
+        &bench.destroy().await.unwrap_err(),
+        "already accepted PATCH /widgets/{id}",
+    );
+}
+
+#[tokio::test]
+async fn a_later_delete_is_confirmed_like_the_first() {
+    let respond = |server: &mut Server, request: &Request| {
+        if request.method() == "DELETE" && server.widget["name"] == "stuck" {
+            server.widget["status"] = json!("DELETE_FAILED");
+            return Response::empty(204);
+        }
+        server.respond(request)
+    };
+    let mut bench = bench(&document("patch", json!({}), json!({})), (5, ""), respond).await;
+    bench.converges(&json!({"name": "free"})).await;
+    assert_eq!(bench.destroy().await.as_deref(), Ok(""));
+    bench.converges(&json!({"name": "stuck"})).await;
+    assert_has(&bench.destroy().await.unwrap_err(), "DELETE_FAILED");
+}
+
+#[tokio::test]
+async fn an_update_that_fails_after_the_first_poll_is_an_error() {
+    let document = document(
+        "patch",
+        json!({"size": "integer"}),
+        json!({"size": "integer", "status": "string"}),
+    );
+    let respond = |server: &mut Server, request: &Request| {
+        if request.method() == "PATCH" {
+            server.other = json!(["failed", "updating", "ready"]);
+            return Response::new(202, server.widget.clone());
+        }
+        server.respond(request);
+        if request.method() == "POST" {
+            server.widget["status"] = json!("ready");
+        }
+        if let Some(status) = server.other.as_array_mut().and_then(Vec::pop) {
+            server.widget["status"] = status;
+        }
+        Response::new(200, server.widget.clone())
+    };
+    let entry = "wait: {field: status, done: [ready], fail: [failed]}";
+    let mut bench = bench(&document, (5, entry), respond).await;
+    bench.converges(&json!({"name": "a", "size": 1})).await;
+    assert_has(
+        &bench
+            .apply(&json!({"name": "a", "size": 2}))
+            .await
+            .unwrap_err(),
+        "`status` is `failed`",
+    );
+    assert_eq!(bench.bodies("PATCH /widgets/1").len(), 1);
+    assert_eq!(bench.core.state(WIDGET).unwrap().get("/size"), 1);
+}
+
+#[tokio::test]
+async fn a_secret_that_the_update_renews_is_stored() {
+    let mut document = document("put", json!({}), json!({}));
+    let issued = body(&json!({"id": "string", "name": "string", "client_secret": "string"}));
+    document["paths"]["/widgets"]["post"]["responses"]["200"] = issued.clone();
+    document["paths"]["/widgets/{id}"]["put"]["responses"]["200"] = issued;
+    let respond = |server: &mut Server, request: &Request| {
+        let response = server.respond(request);
+        if request.method() == "GET" {
+            return response;
+        }
+        let name = server.widget["name"].as_str().unwrap();
+        Response::new(
+            200,
+            json!({"id": "1", "name": name, "client_secret": format!("secret-of-{}", &name[..1])}),
+        )
+    };
+    let mut bench = bench(&document, (5, ""), respond).await;
+    bench.converges(&json!({"name": "a"})).await;
+    bench.converges(&json!({"name": "aa"})).await;
+    assert_has(
+        &bench.apply(&json!({"name": "b"})).await.unwrap_err(),
+        "renewed `client_secret`",
+    );
+    assert_eq!(
+        bench.core.state(WIDGET).unwrap().get("/client_secret"),
+        "secret-of-b"
+    );
+    bench.plan(&json!({"name": "b"})).await.expect(Action::NoOp);
+}
+
+#[tokio::test]
+async fn an_ignored_reset_is_reported() {
+    let document = document(
+        "patch",
+        json!({"mode": "string"}),
+        json!({"mode": "string"}),
+    );
+    let respond = |server: &mut Server, request: &Request| match request.method() {
+        "PATCH" => Response::empty(204),
+        _ => server.respond(request),
+    };
+    let mut bench = bench(
+        &document,
+        (5, "on_destroy: {reset: {mode: closed}}"),
+        respond,
+    )
+    .await;
+    bench.converges(&json!({"name": "a", "mode": "open"})).await;
+    assert_has(
+        &bench.destroy().await.unwrap(),
+        "still returns the old value of `mode`",
+    );
+}
+
+#[tokio::test]
+async fn a_further_read_may_turn_a_list_into_an_object() {
+    let mut document = document("patch", json!({}), json!({}));
+    add(
+        &mut document,
+        "get",
+        "firings",
+        json!([{"degrees": "integer"}]),
+    );
+    let entry = "read: ['GET /widgets/{id}', {call: 'GET /widgets/{id}/firings', from: {jq: '{hottest: (map(.degrees) | max)}'}}], \
+                 attributes: {hottest: {undocumented: true, computed: true, type: integer, read: always}}";
+    let respond = |server: &mut Server, request: &Request| match request.path() {
+        "/widgets/1/firings" => Response::new(200, json!([{"degrees": 900}, {"degrees": 1200}])),
+        _ => server.respond(request),
+    };
+    let mut bench = bench(&document, (5, entry), respond).await;
+    bench.converges(&json!({"name": "a"})).await;
+    assert_eq!(bench.core.state(WIDGET).unwrap().get("/hottest"), 1200);
+}
+
+#[tokio::test]
+async fn the_default_of_a_new_element_causes_no_warning() {
+    let pool = json!({"name!": "string", "disk": "integer"});
+    let mut document = document("patch", json!({}), json!({"pools": [pool]}));
+    add(&mut document, "post", "pools", pool);
+    add(
+        &mut document,
+        "patch",
+        "pools/{name}",
+        json!({"disk": "integer"}),
+    );
+    add(&mut document, "delete", "pools/{name}", Json::Null);
+    let entry = "members: {pools: {key: name, add: 'POST /widgets/{id}/pools', update: 'PATCH /widgets/{id}/pools/{name}', \
+                 remove: 'DELETE /widgets/{id}/pools/{name}'}}";
+    let respond = |server: &mut Server, request: &Request| {
+        let Some(rest) = request.path().strip_prefix("/widgets/1/pools") else {
+            return server.respond(request);
+        };
+        let mut pools = server.widget["pools"]
+            .as_array()
+            .cloned()
+            .unwrap_or_default();
+        if request.method() == "POST" {
+            let sent = request.json();
+            pools.push(json!({"name": sent["name"], "disk": sent["disk"].as_u64().unwrap_or(50)}));
+        } else {
+            pools.retain(|pool| request.method() != "DELETE" || pool["name"] != rest[1..]);
+        }
+        server.widget["pools"] = pools.into();
+        Response::empty(204)
+    };
+    let mut bench = bench(&document, (5, entry), respond).await;
+    bench.converges(&json!({"name": "a", "pools": [{"name": "a", "disk": 200}, {"name": "b"}, {"name": "c"}]})).await;
+    bench
+        .converges(&json!({"name": "a", "pools": [{"name": "b"}, {"name": "d"}, {"name": "c"}]}))
+        .await;
+}
