@@ -12,7 +12,7 @@ pub enum Excuse {
     UnreadAfterImport,
     /// An import finds the members of others in a removed subset that is not computed, and the plan resets them.
     ResetAfterImport,
-    /// No update takes the value, and after an import nothing proves that it has changed.
+    /// No update takes the value, and after an import nothing proves that it has changed, or that the object has it.
     UnprovenAfterImport,
     /// A write-only value whose configured version is unchanged may be another one now, so a partial update omits it.
     UnchangedVersion,
@@ -82,6 +82,15 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                     && is_create_only
                     && field.is_versioned()
                     && (transition.changes(index) || is_set && field.has(Key::Version)),
+            ),
+            (
+                Excuse::UnprovenAfterImport,
+                *step == Step::Import
+                    && is_create_only
+                    && is_set
+                    && field.is_secret()
+                    && field.is_hidden()
+                    && !field.is_write_only(),
             ),
             (
                 Excuse::UnchangedVersion,
