@@ -77,6 +77,12 @@ resources:
   widget:
     then: [{when: update, call: "PUT /widgets/{id}/note", body: {text: "{note}"}}]
 ---
+# The destroy goes on if the request before it finds nothing to do.
+resources:
+  widget:
+    then: [{when: before_delete, call: "POST /widgets/{id}/deactivate"}]
+    exact_writes: false
+---
 # Two operations switch `status`, and only an inactive widget can be deleted.
 resources:
   widget:
@@ -516,6 +522,12 @@ provider:
 provider:
   auth:
     login: {call: POST /login, undocumented: true, token: /data/jwt, names: {username: email, password: secret}}
+---
+# The login has a nested body, with a further argument of the provider block.
+provider:
+  arguments: {domain: {sensitive: false}}
+  auth:
+    login: {call: POST /login, undocumented: true, body: {user: {name: "{username}", password: "{password}", domain: "{domain}"}}}
 ---
 # An old provider keeps all types but one resource and one data source, and its block configures both providers.
 provider:

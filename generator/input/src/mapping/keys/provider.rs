@@ -45,7 +45,7 @@ blocks! {
         "hooks": List(&Words(&["before_request"])) => "Makes `gen` create `src/hooks/before_request.rs` once, for you to edit. Its Rust function can sign or change each HTTP request, including retries.";
         "hook_points": Words(&["basic", "all"]) => "Which requests and responses your Rust hooks `encode`, `decode` and `after_read` run on. With `basic`, the hooks skip `body` templates, deletes, entries of a parent object (`element`), all but the first request under `read`, and the responses to follow-up requests (`then`) and polls (`wait`). `gen` 0.1.4 and earlier always behaved like `basic`. Default: `all`, except that a provider that already has hooks keeps its previous setting when you regenerate it.";
         "behaves_as": Words(&["0.1.5", "0.1.6"]) => "The release of `gen` that your mapping was written for. It matters only for a few jq expressions and `members`, on which these two releases conflict, and `gen` asks for it if your provider has one. Default: `0.1.6`, as which all later releases behave.";
-        "arguments": Map(&Object(&ARGUMENT)) => "String arguments to add to the provider block, by name. Your Rust hook `before_request` can read them, for example to get a signing key.";
+        "arguments": Map(&Object(&ARGUMENT)) => "String arguments to add to the provider block, by name. Your Rust hook `before_request` can read them, for example to get a signing key, and a token request can have them in braces.";
         "beside": Either(&[Text, Object(&BESIDE)]) => "An existing provider that runs beside the generated provider while you migrate. Users keep their provider block, and the old provider serves each type until you move that type with `takes_over`. `beside: PATH` is short for `beside: {executable: PATH}`.";
     }
     DEFAULT_VALUES ["at"]: "A resource attribute, such as `labels`, that gets default entries from the provider block." {
@@ -63,7 +63,7 @@ blocks! {
         "file": Text => "The path or `https` URL of the executable, or of a release's zip archive.";
         "sha256": Text => "The SHA-256 checksum of the executable or archive under `file`. It is required if `file` is a URL. For a local file, `gen` by default computes the checksum when it generates the provider.";
     }
-    ARGUMENT: "An attribute of the provider block for the `before_request` hook." {
+    ARGUMENT: "An attribute of the provider block for the `before_request` hook or a token request." {
         "env": Text => "The environment variable that can set the argument. Default: the provider's and the argument's names in capitals, such as `ACME_SIGNING_KEY`.";
         "sensitive": Flag => "Whether the argument's value is masked in logs and errors. Default: `true`.";
         "description": Text => "The argument's description in the provider's documentation.";
@@ -91,7 +91,7 @@ blocks! {
         "env": Either(&[Text, Map(&Text)]) => "The environment variable that holds the credential. For a method with several values, give a map to variable names, with keys from `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "The OAuth 2 scopes to request; `[]` lets the server choose. By default, the `client_credentials` and `password` flows request the scopes of all operations that the provider uses, except scopes that the OpenAPI document lists only for other flows.";
         "token_url": Text => "The OAuth 2 token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl` in the OpenAPI document. The `refresh_token` flow defaults to the `refreshUrl` or `tokenUrl` of the document's `authorizationCode` or `password` flow.";
-        "fields": CONSTANTS => "More fields of the token request, such as `audience`.";
+        "fields": CONSTANTS => "More fields of the token request, such as `audience`. Their values may have server variables and `provider.arguments` in braces.";
         "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the OAuth 2 token request has the client's id and secret. With `private_key_jwt`, users configure `private_key` and `private_key_id` instead of `client_secret`. Default: `header`.";
         "discovery_url": Text => "The OpenID Connect issuer or its discovery document, which names the token endpoint. Default: the scheme's `openIdConnectUrl`.";
         "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: `true` if the OpenAPI security scheme has `scheme: digest`.";
@@ -101,6 +101,7 @@ blocks! {
         "undocumented": Flag => "Set this to `true` if the OpenAPI document lacks the login operation that you name in `call`.";
         "token": Text => "Where the login response has the token: a property, a JSON pointer or `header:NAME`. Default: the only property with a name like `token` or `jwt`.";
         "names": Object(&LOGIN) => "Which properties of the login request take the user name and the password. By default, `gen` looks for names like `email`, `login` and `pass`.";
+        "body": Map(&Value::Any) => "The whole body of the login request, in place of `names` and `fields`. In its strings, `{username}`, `{password}`, server variables and `provider.arguments` get their values. A string with an unset argument is left out.";
         "from": List(&Words(&["command", "file"])) => "Lets users get the token from a command or a file. For an `auth` entry named `token`, the provider block gains `token_command` or `token_file`.";
         "ignore": Flag => "Leaves this entry's security scheme out of the provider.";
     }

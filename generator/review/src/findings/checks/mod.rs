@@ -9,6 +9,7 @@ mod constraints;
 mod credentials;
 mod element_requests;
 mod envelopes;
+mod exact_writes;
 mod examples;
 mod inputs;
 mod keys;
@@ -39,6 +40,7 @@ const ADVISORY: &[Check] = &[
     scopes::check,
     states::check,
     updates::check,
+    exact_writes::check,
     secrets::check,
     credentials::check,
     samples::check,
