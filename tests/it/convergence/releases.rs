@@ -4,7 +4,6 @@ use super::api::{Api, Store, api, content, document};
 use super::{WIDGET, attach};
 use fake_api::{FakeApi, Response};
 use serde_json::{Value as Json, json};
-use tfsdk_testing::Action;
 
 fn mapping(release: &str, keys: &str) -> String {
     format!("version: 5\nprovider: {{behaves_as: {release}}}\nresources: {{widget: {{{keys}}}}}")
@@ -116,10 +115,14 @@ async fn the_release_decides_what_a_pattern_matches() {
 }
 
 #[tokio::test]
-async fn a_total_that_from_drops_neither_ends_nor_fails_a_list() {
+async fn a_total_that_from_drops_ends_no_list() {
     let keys = "list: {call: GET /widgets, pagination: {offset: offset}}, \
                 read: {list: GET /widgets, unwrap: items, from: {jq: '{items}'}}";
-    for wrong_total in [2, 99] {
+    for (release, wrong_total, is_gone) in [
+        ("0.1.6", 2, true),
+        ("0.1.5", 99, true),
+        ("0.1.6", 99, false),
+    ] {
         let server = FakeApi::start(Store::default(), move |store, request| {
             if (request.method(), request.path()) != ("GET", "/widgets") {
                 return Response::from(store.respond(&request.line, &request.json()));
@@ -132,11 +135,13 @@ async fn a_total_that_from_drops_neither_ends_nor_fails_a_list() {
             let items = Vec::from_iter(all.skip(offset).take(2));
             Response::new(200, json!({"items": items, "total": wrong_total}))
         });
-        let core = attach(&enveloped(), &mapping("0.1.6", keys), &server.url).await;
+        let core = attach(&enveloped(), &mapping(release, keys), &server.url).await;
         let mut api = Api { core, server };
         api.converges(&json!({"name": "a"})).await;
         api.store().widgets.clear();
-        api.plan(&json!({"name": "a"})).await.expect(Action::Create);
+        let refreshed = api.core.refresh(WIDGET).await;
+        assert_eq!(refreshed.is_ok(), is_gone, "{release}, {wrong_total}");
+        assert_eq!(api.core.state(WIDGET).is_none(), is_gone);
     }
 }
 

@@ -44,7 +44,7 @@ pub fn undecided(old: &Provider, new: &Provider) -> Vec<Conflict> {
 pub fn release_lines() -> String {
     let line = |release: &str| Suggestion::at(["provider"]).set("behaves_as", release);
     format!(
-        "write {} if the mapping was written for 0.1.5, or {} to keep the present behaviour",
+        "write {} if the mapping was written for 0.1.5, or {} if for 0.1.6",
         line("0.1.5"),
         line("0.1.6")
     )

@@ -38,7 +38,7 @@ impl Conflict {
                 "has a `to` without a `from`: 0.1.5 converted the server's value again in each update, and 0.1.6 sends it back as it was read"
             }
             Cause::HiddenParts => {
-                "may hide a part of the server's value with `from`: 0.1.5 left that part out of updates, and 0.1.6 sends it back"
+                "may hide a part of the server's value from Terraform: 0.1.5 left that part out of updates, and 0.1.6 sends it back"
             }
             Cause::Pattern => {
                 "has a regular expression: in 0.1.5 `\\w`, `\\d` and `\\b` knew only ASCII, and in 0.1.6 they know all scripts and `$` also matches before a final newline"

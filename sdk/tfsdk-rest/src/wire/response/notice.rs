@@ -91,6 +91,9 @@ fn is_good_news(name: &str, text: &str) -> bool {
 ///
 /// An envelope exists only for its list, so it must be recognisable without it. A parent object may have any properties.
 pub(crate) fn omits_collection(read: &Operation, json: &Json) -> bool {
+    if denies_collection(read, json) {
+        return true;
+    }
     let first_step = PropertyPath::new(read.unwraps).steps().next();
     let is_bare_envelope =
         first_step.is_some_and(|name| json.get(&name).is_none() && is_in_envelope(read, &name));
@@ -135,18 +138,43 @@ fn describes_list(read: &Operation, json: &Json) -> bool {
         || only_confirms(json)
 }
 
-/// Whether `json` reports success or a count of zero under any name, as `{"result": "ok"}` and `{"hits": 0}` do, and has
-/// no objects under another name than the list's.
+/// Whether `json` reports success or a count of zero under any name, as `{"result": "ok"}` and `{"hits": 0}` do, and
+/// nothing else that could be news, such as `"index": "rebuilding"` or objects under another name than the list's.
 fn only_confirms(json: &Json) -> bool {
-    let (mut has_good_news, mut has_elements) = (false, false);
-    embedded::walk("", json, &mut |name, value| match value {
-        Json::Array(elements) => has_elements |= !elements.is_empty(),
-        scalar => {
-            let text = scalar.scalar_text();
-            has_good_news |= text.is_some_and(|text| is_good_news(name, &text));
+    let (mut has_good_news, mut has_other_news) = (false, false);
+    embedded::walk("", json, &mut |name, value| {
+        if value
+            .scalar_text()
+            .is_some_and(|text| is_good_news(name, &text))
+        {
+            has_good_news = true;
+            return;
         }
+        has_other_news |= match value {
+            Json::Array(elements) => !elements.is_empty(),
+            Json::Bool(is_set) => *is_set,
+            // A version or a time begins with a digit.
+            Json::String(text) => text.starts_with(char::is_alphabetic),
+            _ => false,
+        };
     });
-    has_good_news && !has_elements && !reports_error(json)
+    has_good_news && !has_other_news && !reports_error(json)
+}
+
+/// Whether `json` has a message such as "No boxes found" for `GET /boxes`.
+fn denies_collection(read: &Operation, json: &Json) -> bool {
+    let collection = read.path.trim_end_matches('/').rsplit('/').next();
+    let collection = fold(collection.unwrap_or_default());
+    if collection.is_empty() {
+        return false;
+    }
+    let start = format!("no{collection}");
+    let mut texts = json
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter_map(|(_, value)| value.as_str());
+    texts.any(|text| fold(text).starts_with(&start)) && !reports_error(json)
 }
 
 #[cfg(test)]
@@ -173,6 +201,9 @@ mod tests {
             (r#"{"hits": 0, "took": 3}"#, true, true),
             (r#"{"result": "ok", "rows": [{"id": 7}]}"#, false, true),
             (r#"{"result": "later"}"#, false, true),
+            (r#"{"health": "ok", "index": "rebuilding"}"#, false, true),
+            (r#"{"message": "No boxes found"}"#, true, false),
+            (r#"{"message": "No upstream found"}"#, false, false),
             (r#"{"colour": "red"}"#, false, true),
             (r#"{"maintenance": false}"#, false, true),
             (r#"{"maintenance": true}"#, false, false),

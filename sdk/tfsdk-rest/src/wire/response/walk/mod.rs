@@ -49,7 +49,8 @@ pub(crate) struct Walk {
     first_length: u64,
     length: u64,
     metadata: Metadata,
-    /// The same with what an expression has dropped, such as a total that counts only the page. It never ends a list.
+    /// The same with what an expression has dropped, such as a total that counts only the page. It never ends a list,
+    /// but may show that objects are missing.
     doubtful: Metadata,
     /// Whether any page has pointed to a next one.
     had_next: bool,
@@ -231,12 +232,13 @@ impl Walk {
         self.metadata = metadata;
         self.had_next |= metadata.has_next;
         let is_trusted = self.paging.is_none() || self.is_positional();
-        let likely = metadata.likely_total.filter(|_| is_trusted);
-        let total = metadata.total.or(likely);
+        let total_by = |by: Metadata| by.total.or(by.likely_total.filter(|_| is_trusted));
+        let total = total_by(metadata).or(total_by(self.doubtful));
         // A page past the end often reports a total of 0.
         let total = total.filter(|total| *total > 0);
         self.expected = self.expected.into_iter().chain(total).min();
-        let pages = metadata.page_count.or(metadata.last_page);
+        let pages_by = |by: Metadata| by.page_count.or(by.last_page);
+        let pages = pages_by(metadata).or(pages_by(self.doubtful));
         self.expected_pages = pages.or(self.expected_pages);
     }
 
@@ -357,7 +359,7 @@ impl Walk {
         let (flag, total) = self.paging.map_or(("", ""), |own| (own.more, own.total));
         let is_whole = self.paging.is_some_and(|own| own.pages == Pages::Whole);
         match flag {
-            _ if self.metadata.more != Some(true) => {}
+            _ if self.metadata.more.or(self.doubtful.more) != Some(true) => {}
             "" if is_whole => {}
             "" => return Some("a flag that indicates more objects".to_owned()),
             flag => return Some(format!("`{flag}`")),
