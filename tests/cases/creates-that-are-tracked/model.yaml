@@ -577,6 +577,15 @@ resources:
     - mill_id
     - id
     on_destroy: delete
+    find:
+      method: GET
+      path: /mills/{id}
+      path_parameters:
+        id: mill_id
+      body: by_method
+      unwraps: /wheels
+      among:
+        label: label
     schema_version: 0
     reasons:
     - rule: group.item
@@ -589,6 +598,8 @@ resources:
       because: '`DELETE /mills/{mill_id}/wheels/{id}` scores 10: DELETE on the item (10)'
     - rule: name.parent
       because: '`mill_wheel` begins with its parent'
+    - rule: identity.find
+      because: the create returns the parent, and `GET /mills/{id}` lists objects with their `label`
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
