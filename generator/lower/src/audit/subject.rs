@@ -6,6 +6,7 @@ use crate::fit::index::Index;
 use crate::model::{self, Attribute, AttributeMap, Fact, Presence, Provider, Resource};
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::{Pointer, Position, Tree};
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::PropertyPath;
 
@@ -19,6 +20,8 @@ pub struct Audit<'a> {
     /// How many operations have each optional parameter.
     pub optional_parameters: BTreeMap<&'a str, usize>,
     pub unused_updates: BTreeMap<&'a str, String>,
+    /// Whether the document writes its samples as `default`, once a check has found that out.
+    pub has_sample_defaults: OnceCell<bool>,
 }
 
 impl<'a> Audit<'a> {
@@ -37,6 +40,7 @@ impl<'a> Audit<'a> {
             operations: api.operations.iter().map(|one| (one.call(), one)).collect(),
             optional_parameters,
             unused_updates: provider.unused_updates(),
+            has_sample_defaults: OnceCell::new(),
         }
     }
 }

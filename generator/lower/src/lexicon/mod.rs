@@ -12,6 +12,7 @@
 //! | [`secrets`] | Sensitive values |
 //! | [`credentials`] | Authentication, logins, expiry and idempotency keys |
 //! | [`states`] | The names and values of a status |
+//! | [`tasks`] | The target and the outcomes of a task |
 //! | [`deletion`] | Soft deletion, and the states around a delete |
 //! | [`operations`] | What an operation does, and to which object |
 //! | [`writes`] | Whether a write creates, and who chooses the key |
@@ -41,6 +42,7 @@ pub mod scopes;
 pub mod secrets;
 pub mod server_values;
 pub mod states;
+pub mod tasks;
 pub mod upserts;
 pub mod values;
 pub mod vendors;

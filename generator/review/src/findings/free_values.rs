@@ -9,7 +9,7 @@ use tfsdk_conventions::is_listed;
 const HOLDERS: &str = "credential env environment envvar file header secret var variable";
 const VALUES: &str = "content contents data value";
 /// Words before a `key` that names or sorts something, or that is public.
-const OTHER_KEYS: &str = "attribute cache deploy display event field foreign gpg group idempotency label lookup \
+const OTHER_KEYS: &str = "attribute cache display event field foreign group idempotency label lookup \
     metric object parent partition primary pub public raw routing search site sort ssh tag";
 /// Words before a URL that is mostly given with its credentials.
 const CONNECTIONS: &str =
@@ -102,16 +102,8 @@ fn is_key(place: Place<'_>, words: &[String]) -> bool {
     }
     match words {
         [.., kind, _] => !is_listed(kind, OTHER_KEYS) && !names_type(place.model, kind),
-        // A bare `key` mostly names a value or an element, and a name has limits.
-        _ => {
-            let is_public = split(place.owner)
-                .iter()
-                .any(|word| is_listed(word, OTHER_KEYS));
-            let is_name = place.is_nested
-                || place.has_sibling("value values")
-                || !attribute.validators.is_empty();
-            !is_name && !is_public
-        }
+        // A bare `key` that reads return names a value or an object.
+        _ => !place.is_nested && !attribute.is_readable() && !place.has_sibling("value values"),
     }
 }
 

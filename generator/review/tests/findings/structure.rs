@@ -89,6 +89,15 @@ fn a_status_without_values_is_asked_about_only_for_infrastructure() {
 }
 
 #[test]
+fn the_name_of_a_state_is_a_status() {
+    let document = kilns("{stateName: {type: string, readOnly: true, enum: [CREATING, READY]}}");
+    assert_eq!(
+        repair_of(&document, "state.unawaited"),
+        "resources: {kiln: {wait: {field: state_name, done: [READY]}}}"
+    );
+}
+
+#[test]
 fn a_part_is_not_awaited_while_the_object_waits_for_a_person() {
     assert_silent(&kilns(
         "{status: {type: string, readOnly: true, enum: [pending_verification, ready]},
@@ -127,6 +136,19 @@ fn only_a_plain_setter_is_offered_for_a_replacing_argument() {
     for rest in ["/rebuild", "/actions/restore", ":clone", "/reset"] {
         assert_silent(&with_write(rest, SIZE));
     }
+}
+
+#[test]
+fn an_unused_update_hides_no_other_write() {
+    let mut document = with_write("/resize", SIZE);
+    let paths = &mut document["paths"];
+    paths["/kilns/{id}"].as_object_mut().unwrap().remove("put");
+    paths["/kilns/{id}/actions#ChangeHeat"] =
+        with_write("/heat", "{heat: {type: integer}}")["paths"]["/kilns/{id}/heat"].clone();
+    paths["/kilns/{id}/actions#ChangeHeat"]["post"]["summary"] = "Update the heat".into();
+    let entries = ask(&document, "{}");
+    assert_eq!(entries.len(), 2, "{entries:?}");
+    assert!(ids(&entries).contains(&"update.unused/size"));
 }
 
 #[test]

@@ -2,14 +2,10 @@
 
 use crate::infer::{flat, keywords};
 use crate::lexicon::split;
+use crate::lexicon::tasks::{FAILURES, HEDGES, MESSAGES, STATES, UNFINISHED};
 use crate::naming::fold;
 use crate::openapi::{Api, Schema, Shape};
 use tfsdk_conventions::{is_listed, status};
-
-/// Further words of a failed task.
-const FAILURES: &str = "expired rejected timeout";
-/// Further words of a task that has not ended.
-const UNFINISHED: &str = "created progress todo unknown unspecified";
 
 pub struct Outcomes {
     /// The property with the state.
@@ -81,7 +77,7 @@ fn state(api: &Api, task: &Schema) -> Option<(String, Vec<String>)> {
     for property in task.properties() {
         let schema = flat(api, &property.schema);
         let values = match schema.shape {
-            Shape::String if is_listed(&fold(&property.name), "phase state status") => {
+            Shape::String if is_listed(&fold(&property.name), STATES) => {
                 keywords::enum_values(api, &property.schema)
             }
             Shape::Boolean if property.name == "done" => vec!["true".to_owned()],
@@ -97,9 +93,7 @@ fn meaning(value: &str) -> Meaning {
     let words = split(value);
     let last = words.last().map_or("", String::as_str);
     let is_failure = |word: &String| status::is_failed(word) || is_listed(word, FAILURES);
-    let is_qualified = words
-        .iter()
-        .any(|word| is_listed(word, "not partial partially"));
+    let is_qualified = words.iter().any(|word| is_listed(word, HEDGES));
     if status::is_failed(value) || words.iter().any(is_failure) {
         Meaning::Failed
     } else if status::is_pending(value) || status::is_pending(last) {
@@ -120,8 +114,7 @@ fn message(api: &Api, task: &Schema) -> Option<String> {
     if error.is_some_and(|error| error.property("message").is_some()) {
         return Some("error.message".to_owned());
     }
-    let names = ["errormessage", "error", "message", "reason", "detail"];
-    names.into_iter().find_map(|name| {
+    MESSAGES.into_iter().find_map(|name| {
         let found = task
             .properties()
             .iter()

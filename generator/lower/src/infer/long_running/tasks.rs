@@ -6,19 +6,13 @@
 
 use super::outcomes::Outcomes;
 use crate::infer::{flat, json_pointer, key, keywords};
+use crate::lexicon::tasks::{BYSTANDERS, LINKS, TARGETS};
 use crate::model::{LifeStep, Sign, Wait};
 use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 use std::rc::Rc;
 use tfsdk_conventions::status::TASK_NOUNS;
 use tfsdk_conventions::{Template, id, is_listed};
-
-/// What a task calls the object that it works on.
-const TARGETS: &str = "entity object reference resource result subject target";
-/// Objects in a task that are not its target.
-const BYSTANDERS: &str = "account actor author createdby creator error initiator organisation organization owner \
-    parent project region requester tenant user workspace zone";
-const LINKS: [&str; 5] = ["href", "link", "location", "uri", "url"];
 
 /// A task in the response to a write.
 #[derive(Clone, Debug)]
@@ -140,7 +134,10 @@ fn sections(api: &Api, call: &Operation, object: &Schema) -> Vec<Section> {
         all.extend(inner);
     }
     all.retain(|one| id_of(&one.schema).is_some());
-    all.retain(|one| is_named_task(one) || !is_part_of(&one.schema, object));
+    all.retain(|one| {
+        is_named_task(one)
+            || Outcomes::of(api, &one.schema).is_some() && !is_part_of(&one.schema, object)
+    });
     all
 }
 

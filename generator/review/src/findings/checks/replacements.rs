@@ -14,14 +14,29 @@ use crate::openapi::{Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
-    if let Some(finding) = unused(subject).or_else(|| repeatable_create(subject)) {
-        return vec![finding];
+    let mut arguments =
+        Vec::from_iter(subject.members.iter().filter(|one| forces_replacement(one)));
+    let Some((whole, taken)) = unused(subject).or_else(|| repeatable_create(subject)) else {
+        return of_arguments(subject, &arguments);
+    };
+    // That update may leave other arguments to other writes.
+    arguments.retain(|one| !taken.contains(&one.name));
+    let others = of_arguments(subject, &arguments).into_iter();
+    [whole]
+        .into_iter()
+        .chain(others.map(|one| one.suspected_if(true)))
+        .collect()
+}
+
+fn of_arguments(subject: &Subject<'_>, arguments: &[&Member<'_>]) -> Vec<Finding> {
+    if arguments.is_empty() {
+        return Vec::new();
     }
     let writes = setters::writes_below(subject);
     let update_only = update_only(subject);
     let mut found = Vec::new();
     let mut asked = BTreeSet::new();
-    for argument in subject.members.iter().filter(|one| forces_replacement(one)) {
+    for argument in arguments {
         let is_whole = argument.outer.is_empty() && argument.attribute.replaces;
         // Variants repeat their members.
         if !is_whole && asked.contains(argument.name) {
@@ -51,8 +66,8 @@ fn forces_replacement(argument: &Member<'_>) -> bool {
     attribute.replaces || is_collection && attribute.kind.contains(|member| member.replaces)
 }
 
-/// Every change replaces the object, although an unused operation takes some of its arguments.
-fn unused(subject: &Subject<'_>) -> Option<Finding> {
+/// Every change replaces the object, although an unused operation takes some of its arguments. Also returns those.
+fn unused<'a>(subject: &Subject<'a>) -> Option<(Finding, Vec<&'a str>)> {
     if subject.resource.operations.update.is_some() {
         return None;
     }
@@ -74,16 +89,19 @@ fn unused(subject: &Subject<'_>) -> Option<Finding> {
         noun(subject)
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &operation.position, message);
-    Some(finding.repaired_by([Repair::entry("update", call)]))
+    Some((finding.repaired_by([Repair::entry("update", call)]), names))
 }
 
 /// A custom method such as `:attach` does something else, whatever its HTTP method.
 fn is_update(operation: &Operation) -> bool {
     let last = operation.path.rsplit('/').next().unwrap_or_default();
-    match last.rsplit_once("}:") {
-        Some((_, verb)) => words::sets(verb),
-        None => operation.method != Method::Post || writes::edits(operation),
+    if last
+        .rsplit_once("}:")
+        .is_some_and(|(_, verb)| !words::sets(verb))
+    {
+        return false;
     }
+    operation.method != Method::Post || writes::edits(operation)
 }
 
 /// The arguments that force replacement, and that the operation has in its body or its query.
@@ -109,7 +127,7 @@ fn taken_by<'a>(subject: &Subject<'a>, operation: &Operation) -> Vec<&'a str> {
 }
 
 /// Settings are written at their own URL, and their delete only resets them.
-fn repeatable_create(subject: &Subject<'_>) -> Option<Finding> {
+fn repeatable_create<'a>(subject: &Subject<'a>) -> Option<(Finding, Vec<&'a str>)> {
     let create = subject.create.documented;
     let is_own_url = subject
         .step(Role::Read)
@@ -131,7 +149,10 @@ fn repeatable_create(subject: &Subject<'_>) -> Option<Finding> {
         noun(subject)
     );
     let finding = Finding::new(Kind::UpdateUnused, "", &create.position, message);
-    Some(finding.repaired_by([Repair::entry("update", call)]))
+    Some((
+        finding.repaired_by([Repair::entry("update", call)]),
+        taken_by(subject, create),
+    ))
 }
 
 /// A write below the object takes the argument. The likeliest is one that is named after it, or plainly sets it.
@@ -151,6 +172,7 @@ fn beside_write(
             !write.is_own_operation(argument),
             write.follow_up(subject, argument).is_none(),
             !write.is_named_after(argument),
+            write.removes(),
             write.size(subject) > 1,
             is_post,
         )

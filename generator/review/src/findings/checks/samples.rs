@@ -13,7 +13,8 @@ use tfsdk_conventions::suggestion::Value;
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let arguments = subject.members.iter().filter(|one| sends_default_text(one));
     let addresses = Vec::from_iter(arguments.clone().map(|one| one.address.as_str()));
-    if addresses.is_empty() || !has_default_id(subject) {
+    let known = &subject.audit.has_sample_defaults;
+    if addresses.is_empty() || !*known.get_or_init(|| has_default_id(subject)) {
         return Vec::new();
     }
     let message = format!(

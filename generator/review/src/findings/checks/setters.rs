@@ -27,6 +27,8 @@ pub struct Write<'a> {
     /// Whether it belongs to a collection of other objects, whose properties only happen to have the same names.
     is_of_child: bool,
     is_used_elsewhere: bool,
+    /// Whether its path is the object's, to the names of the parameters, and goes on with plain segments.
+    is_plainly_below: bool,
 }
 
 pub fn writes_below<'a>(subject: &Subject<'a>) -> Vec<Write<'a>> {
@@ -59,6 +61,10 @@ pub fn writes_below<'a>(subject: &Subject<'a>) -> Vec<Write<'a>> {
         let mut resources = subject.audit.provider.resources.values();
         all.push(Write {
             operation,
+            is_plainly_below: operation
+                .path
+                .strip_prefix(item.trim_end_matches('/'))
+                .is_some_and(|rest| rest.starts_with('/') && !rest.contains([':', '#'])),
             is_of_child: is_of_child(&near, operation, &rest),
             is_used_elsewhere: resources.any(|other| uses(other, operation)),
             rest,
@@ -70,7 +76,10 @@ pub fn writes_below<'a>(subject: &Subject<'a>) -> Vec<Write<'a>> {
 }
 
 fn segments(path: &str) -> Vec<&str> {
-    Vec::from_iter(path.split(['/', ':']).filter(|segment| !segment.is_empty()))
+    Vec::from_iter(
+        path.split(['/', ':', '#'])
+            .filter(|segment| !segment.is_empty()),
+    )
 }
 
 /// The segments of `path` after those of `item`, whatever their parameters are called.
@@ -167,10 +176,7 @@ impl Write<'_> {
 
     /// Whether the document says that it changes `argument`: by a `PUT` at its name, or by requests for its elements.
     pub fn is_own_operation(&self, argument: &Member<'_>) -> bool {
-        if self.operation.path.contains(':')
-            || !argument.outer.is_empty()
-            || !argument.attribute.replaces
-        {
+        if !self.is_plainly_below || !argument.outer.is_empty() || !argument.attribute.replaces {
             return false;
         }
         let name = argument
@@ -183,6 +189,11 @@ impl Write<'_> {
             [own] => fold(own) == noun && self.operation.method != Method::Post,
             _ => false,
         }
+    }
+
+    /// Whether it takes a value away, as `detach_from_network` does.
+    pub fn removes(&self) -> bool {
+        self.rest.iter().any(|segment| words::removes(segment))
     }
 
     /// How many properties its body has.

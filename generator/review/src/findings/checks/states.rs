@@ -52,8 +52,12 @@ fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a
     if !is_own
         || attribute.kind != model::Kind::String
         || attribute.presence == Presence::Required
-        || !words::is_status(member.name)
-        || states::is_foreign(subject.api, subject.type_name, &member.address)
+        || !words::is_status(words::without_label(member.name))
+        || states::is_foreign(
+            subject.api,
+            subject.type_name,
+            words::without_label(&member.address),
+        )
     {
         return None;
     }

@@ -17,16 +17,21 @@ const NO_WAIT: &str = "an apply may end before the object is usable, and a failu
 
 pub fn check(subject: &Subject<'_>, statuses: &[Status<'_>]) -> Vec<Finding> {
     let waits = &subject.resource.waiting.waits;
-    let mut after_create = waits
-        .iter()
-        .filter(|one| one.after.contains(&LifeStep::Create))
-        .peekable();
-    let found = match after_create.peek() {
-        Some(_) => after_create.find_map(|wait| {
-            statuses
-                .iter()
-                .find_map(|status| misread(subject, status, wait))
-        }),
+    let after_create = Vec::from_iter(
+        waits
+            .iter()
+            .filter(|one| one.after.contains(&LifeStep::Create)),
+    );
+    let of_wait = |wait: &&Wait| {
+        statuses
+            .iter()
+            .find_map(|status| misread(subject, status, wait))
+    };
+    let found = match after_create.split_first() {
+        // After a task has ended, the object may be past any such value.
+        Some((first, later)) => {
+            of_wait(first).or_else(|| Some(later.iter().find_map(of_wait)?.suspected_if(true)))
+        }
         None => without_wait(subject, statuses),
     };
     found.into_iter().chain(unawaited_delete(subject)).collect()
@@ -48,7 +53,11 @@ fn without_wait(subject: &Subject<'_>, statuses: &[Status<'_>]) -> Option<Findin
 }
 
 fn is_own(subject: &Subject<'_>, status: &Status<'_>) -> bool {
-    states::is_own(subject.api, subject.type_name, status.address)
+    states::is_own(
+        subject.api,
+        subject.type_name,
+        words::without_label(status.address),
+    )
 }
 
 fn returns_202(subject: &Subject<'_>) -> bool {
@@ -74,7 +83,7 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     let address = status.address;
     let ready = status.states.those(&[State::Ready, State::Finished]);
     let shown = shown_busy(subject, status);
-    let is_shown = !shown.is_empty() && !ready.is_empty();
+    let is_shown = !shown.is_empty() && !ready.is_empty() && !address.ends_with("_name");
     let fact = if is_shown {
         format!(
             "`{address}` may be {} before it is {}",
@@ -139,7 +148,7 @@ fn suspicion(subject: &Subject<'_>, status: &Status<'_>) -> Option<String> {
     if let Some(value) = values.find(|value| words::is_activity(value)) {
         return Some(format!("`{address}` may be `{value}`"));
     }
-    let is_slow = words::is_lifecycle(address) && may_take_time(subject);
+    let is_slow = words::is_lifecycle(words::without_label(address)) && may_take_time(subject);
     is_slow
         .then(|| format!("The server sets `{address}` to values that the document does not list"))
 }
@@ -218,8 +227,8 @@ fn misread(subject: &Subject<'_>, status: &Status<'_>, wait: &Wait) -> Option<Fi
     ]);
     wrong.extend(endings(subject, status).failed);
     wrong.retain(is_done);
-    let is_suspected = wrong.is_empty();
-    if is_suspected {
+    let is_suspected = wrong.is_empty() || status.address.ends_with("_name");
+    if wrong.is_empty() {
         wrong = activities(status);
         wrong.retain(is_done);
     }

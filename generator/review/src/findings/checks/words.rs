@@ -330,3 +330,14 @@ pub fn sets(verb: &str) -> bool {
 pub fn scales(verb: &str) -> bool {
     is_listed(verb, "resize scale")
 }
+
+pub fn removes(segment: &str) -> bool {
+    split(segment)
+        .iter()
+        .any(|word| is_listed(word, "delete detach remove unassign"))
+}
+
+/// `state` for `state_name`.
+pub fn without_label(name: &str) -> &str {
+    name.strip_suffix("_name").unwrap_or(name)
+}
