@@ -114,7 +114,7 @@ fn a_draft_counts_its_questions_and_leaves_them_to_the_review() {
 
 #[test]
 fn text_of_the_document_stays_text_in_a_question_and_a_remark() {
-    let hostile = "x\u{1b}[2J\n# heading";
+    let hostile = "x\u{1b}[2J\n# headline";
     let phase = json!({"type": "string", "enum": ["PROVISIONING", "READY", hostile]});
     let burner = json!({"type": "object", "readOnly": true, "properties": {"phase": phase}});
     let mut document = kilns(json!({"burner": burner}));
@@ -129,9 +129,9 @@ fn text_of_the_document_stays_text_in_a_question_and_a_remark() {
         "test",
     ] {
         let text = project.text(command);
-        assert_has(&text, &["state.unawaited", "heading"]);
+        assert_has(&text, &["state.unawaited", "headline"]);
         assert!(
-            !text.contains('\u{1b}') && !text.contains("\n# heading"),
+            !text.contains('\u{1b}') && !text.contains("\n# headline"),
             "{text}"
         );
     }
