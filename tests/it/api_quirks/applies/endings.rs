@@ -222,3 +222,26 @@ async fn the_default_of_a_new_element_causes_no_warning() {
         .converges(&json!({"name": "a", "pools": [{"name": "b"}, {"name": "d"}, {"name": "c"}]}))
         .await;
 }
+
+#[tokio::test]
+async fn the_values_of_a_removed_element_cause_no_warning() {
+    let properties = json!({"routes": [{"target!": "string"}]});
+    let respond = |server: &mut Server, request: &Request| {
+        server.respond(request);
+        for route in server.widget["routes"].as_array_mut().unwrap() {
+            route["origin"] = json!(format!("added for {}", route["target"]));
+        }
+        Response::new(200, server.widget.clone())
+    };
+    let mut bench = bench(
+        &document("put", properties.clone(), properties),
+        (5, ""),
+        respond,
+    )
+    .await;
+    for target in ["east", "west"] {
+        bench
+            .converges(&json!({"name": "a", "routes": [{"target": target}]}))
+            .await;
+    }
+}

@@ -324,10 +324,12 @@ impl RestResource {
                     .pointer(&before.pointer)
                     .filter(|shown| **shown == before.value);
                 let after = after.map_or(shown.unwrap_or(&Json::Null), |after| &after.value);
+                // An element with another key may be a new one, for which the server has chosen values of its own.
+                let may_be_new = before.is_doubtful && !before.is_masked();
                 !is_derived
                     && is_erased(
                         [&before.value, after],
-                        before.is_outdated(attributes, content),
+                        may_be_new || before.is_outdated(attributes, content),
                     )
             });
         }
