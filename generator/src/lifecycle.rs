@@ -50,26 +50,16 @@ pub(crate) struct Tests<'a> {
 
 impl Tests<'_> {
     pub fn run(self, model: &Provider, finished: impl Fn(&str)) -> BTreeMap<String, Report> {
-        // The provider's hook does not run here, so nothing declares its arguments.
-        let mut cases = self.cases.clone();
-        let arguments = &model.extensions.arguments;
-        cases
-            .provider
-            .retain(|name, _| !arguments.contains_key(name));
-        let tests = Tests {
-            cases: &cases,
-            ..self
-        };
         let subsets = Subsets::new(model);
         let test = |name: &str| {
             let read = self.checks.resources.get(name).map(|one| &one.data_sources);
             let sources = read.into_iter().flat_map(|all| all.keys());
             let mut types = Vec::from_iter(sources.map(String::as_str));
             types.push(name);
-            tests.of_resource(name, &subsets.with(&types))
+            self.of_resource(name, &subsets.with(&types))
         };
         let mut names = Vec::from_iter(model.resources.keys());
-        names.retain(|name| cases.resources.contains_key(*name));
+        names.retain(|name| self.cases.resources.contains_key(*name));
         in_parallel(names, test, finished)
     }
 
@@ -217,8 +207,11 @@ impl<'a> Subsets<'a> {
         let mut settings = with_types(model.clone(), model, &[]);
         settings.objects.clear();
         settings.skipped.clear();
-        settings.extensions.arguments.clear();
-        settings.extensions.schemes.clear();
+        // The mock issues no tokens, but checks the body of a login.
+        settings
+            .extensions
+            .schemes
+            .retain(|_, scheme| scheme.login_body.is_some());
         if let Some(connection) = &mut settings.connection {
             connection.rate_limit = None;
         }
