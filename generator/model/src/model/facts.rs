@@ -202,8 +202,8 @@ facts! {
     KeepsInferred = "mapping.inferred",
     /// The explanation is the effect of a follow-up request, as JSON.
     Switch = "mapping.sets",
-/// Its requests leave out what the plan does not change, and those around its delete must succeed.
-ExactWrites = "writes.exact",
+    /// Its requests leave out what the plan does not change, and those around its delete must succeed.
+    ExactWrites = "writes.exact",
 }
 
 impl Fact {

@@ -281,9 +281,12 @@ impl RestResource {
         };
         for name in kept(&after).iter().map(|attribute| attribute.name) {
             diagnostics.warning(
-        format!("The destroy has not reset `{name}`"),
-        format!("The API accepted the request, but still returns the old value of `{name}`. Reset it outside Terraform."),
-    );
+                format!("The destroy has not reset `{name}`"),
+                format!(
+                    "The API accepted the request, but still returns the old value of `{name}`. Reset it outside \
+                     Terraform."
+                ),
+            );
         }
         Ok(Some(after))
     }

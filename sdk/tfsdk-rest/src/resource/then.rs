@@ -12,7 +12,6 @@ use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::value::{at, declared, member, put};
 use crate::wire::request::{Content, Decision, Phase};
-
 use tfsdk::Value;
 
 impl RestResource {
@@ -219,12 +218,13 @@ impl RestResource {
         let accepted = match reply? {
             Reply::Gone(_) if expects_404 => return Ok(()),
             Reply::Gone(failure) => {
-                return match Box::pin(self.fetch_main(exchange, known)).await? {
-            None => Ok(()),
-            Some(_) => Err(failure.for_maintainer(
-                "if this response means that nothing is left to do, give the request `gone: [404]` in the mapping.",
-            )),
-        };
+                if Box::pin(self.fetch_main(exchange, known)).await?.is_none() {
+                    return Ok(());
+                }
+                return Err(failure.for_maintainer(
+                    "if this response means that nothing is left to do, give the request `gone: [404]` in the \
+                     mapping.",
+                ));
             }
             reply => reply.accepted()?,
         };

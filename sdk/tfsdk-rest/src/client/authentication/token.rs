@@ -452,10 +452,10 @@ impl TokenSource {
                 "The request used {}. Check that the refresh token is still valid. One that the server accepts only \
                  once cannot work: Terraform starts the provider again for the plan and for the apply, and each \
                  start sends the configured token. Use another credential then.", self.origins)),
-Some(_) if self.identity.is_some() => failure.and(&format!(
-"The request used {}. Check that the identity token has not expired, that the server trusts its issuer, \
+            Some(_) if self.identity.is_some() => failure.and(&format!(
+                "The request used {}. Check that the identity token has not expired, that the server trusts its issuer, \
                  subject and audience, and whether the server needs a client ID.", self.origins)),
-Some(_) => failure.and(&format!(
+            Some(_) => failure.and(&format!(
                 "The request used {}. Check that the credentials are correct and still valid.",
                 self.origins
             )),

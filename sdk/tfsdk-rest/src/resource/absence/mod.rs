@@ -319,13 +319,16 @@ impl RestResource {
             _ => {}
         }
         match self.listed(exchange, known).await {
-Listed::Yes => return Err(not_found.advise(
+            Listed::Yes => Err(not_found.advise(
                 "The API's list still has the object, so it stays in the state. Apply again later. If the object is \
                  really gone, remove it with `terraform state rm`.",
-)),
-Listed::Unknown => _ = self.warn_of_web_page(exchange, operation, &missing, diagnostics),
-Listed::No => {} }
-        Ok(())
+            )),
+            Listed::Unknown => {
+                self.warn_of_web_page(exchange, operation, &missing, diagnostics);
+                Ok(())
+            }
+            Listed::No => Ok(()),
+        }
     }
 
     /// Fails if a delete reports an error in a successful response, and the object is still there.

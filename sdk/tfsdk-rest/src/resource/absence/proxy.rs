@@ -89,13 +89,13 @@ impl RestResource {
             return false;
         }
         diagnostics.warning(
-    format!("{} counts as deleted", self.declaration.type_name),
-    format!(
-        "{} returned an HTML page with 404, which may come from a gateway and not from the API, and the object was \
-         removed from the state. If it still exists, import it again.",
-        exchange.describe(request)
-    ),
-);
+            format!("{} counts as deleted", self.declaration.type_name),
+            format!(
+                "{} returned an HTML page with 404, which may come from a gateway and not from the API, and the \
+                 object was removed from the state. If it still exists, import it again.",
+                exchange.describe(request)
+            ),
+        );
         true
     }
 

@@ -2,7 +2,6 @@
 
 use super::steps::{INTERRUPTED, STILL_THERE};
 use crate::client::deletions::Deleted;
-
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
