@@ -1,6 +1,7 @@
 //! The generated lifecycle tests can fail, agree between crate and model, and sweep only test objects.
 
 mod checks;
+mod mix_ups;
 mod real;
 mod runner;
 

@@ -49,7 +49,7 @@ pub(crate) fn model_of(document: String, mapping: Option<String>, name: &str) ->
     model_with(document, mapping, name, |_, _| {})
 }
 
-fn model_with(
+pub(crate) fn model_with(
     document: String,
     mapping: Option<String>,
     name: &str,

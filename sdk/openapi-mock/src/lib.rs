@@ -13,6 +13,7 @@ mod document;
 mod envelope;
 mod etag;
 mod faults;
+mod foreign;
 mod keyed;
 mod locate;
 mod login;

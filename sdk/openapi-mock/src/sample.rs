@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 const DEEPEST: usize = 7;
 const MOST_VALUES: usize = 2000;
 const LONGEST: u64 = 1024;
+/// That of the first object, without a seed.
+pub const FIRST_SERIAL: u64 = 101;
 
 /// The first of `words` that the schema allows.
 pub fn word(schema: &Schema, words: &str) -> Option<Value> {
@@ -239,7 +241,12 @@ fn number(schema: &Schema, wanted: u64) -> Value {
     number += bound("minimum", "exclusiveMinimum", 1.0)
         .filter(|lowest| *lowest > number)
         .unwrap_or(0.0);
-    number = number.min(bound("maximum", "exclusiveMaximum", -1.0).unwrap_or(number));
+    if let Some(highest) = bound("maximum", "exclusiveMaximum", -1.0).filter(|one| *one < number) {
+        // The first object gets the highest number, and later ones count down from it.
+        let lowest = bound("minimum", "exclusiveMinimum", 1.0).unwrap_or(0.0);
+        let later = wanted.saturating_sub(FIRST_SERIAL) as f64;
+        number = highest - later % (highest - lowest + 1.0).floor().max(1.0);
+    }
     if number.fract() == 0.0 {
         json!(number as i64)
     } else {

@@ -1,9 +1,11 @@
 //! The HTTP server and the handle that tests control it with.
 
 use crate::faults::{self, Faults};
+use crate::foreign::{self, Foreign};
 use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
+use crate::sample::FIRST_SERIAL;
 use crate::store::{self, Entry, Store};
 use crate::validate::Lack;
 use crate::{Document, Error, codec, keyed, login, read, stated, write};
@@ -76,7 +78,7 @@ impl Mock {
             .map_err(failed)?;
         let address = listener.local_addr().map_err(failed)?;
         let store = Store {
-            serial: 100 + options.seed % 1000 * 1000,
+            serial: FIRST_SERIAL - 1 + options.seed % 1000 * 1000,
             ..Store::default()
         };
         let server = Arc::new(Mutex::new(Server {
@@ -121,12 +123,26 @@ impl Mock {
 
     /// The stored objects, without envelopes, by their path.
     pub fn objects(&self) -> BTreeMap<String, Value> {
-        lock(&self.server)
-            .store
-            .objects
-            .iter()
+        let store = &lock(&self.server).store;
+        let all = store.objects.iter();
+        all.filter(|(path, _)| !store.foreign.is_at(path))
             .map(|(path, entry)| (path.clone(), entry.value.clone()))
             .collect()
+    }
+
+    /// Makes the next create also store somebody else's object of that type. Requests find it, and [`Self::objects`] omits it.
+    #[doc(hidden)]
+    pub fn add_foreign_object(&self) {
+        lock(&self.server).store.foreign = Foreign::Wanted;
+    }
+
+    /// What a request has done to that object, as a sentence.
+    #[doc(hidden)]
+    pub fn harm(&self) -> Option<String> {
+        match &lock(&self.server).store.foreign {
+            Foreign::Harmed(sentence) => Some(sentence.clone()),
+            _ => None,
+        }
     }
 
     /// Stores an object without validation, as if someone else had written it.
@@ -250,6 +266,7 @@ impl Server {
             status: reply.status,
             violations,
         };
+        foreign::check(&mut self.store, &exchange);
         if let Some(log) = self.options.log {
             log(&exchange);
         }

@@ -55,6 +55,7 @@ pub struct Store {
     /// The entry at a path before the last write, and how many reads still see it.
     pub stale: BTreeMap<String, (Option<Entry>, u64)>,
     pub serial: u64,
+    pub foreign: crate::foreign::Foreign,
 }
 
 pub fn same(a: &str, b: &str) -> bool {

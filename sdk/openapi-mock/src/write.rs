@@ -9,7 +9,7 @@ use crate::schema::{Schema, elements, members};
 use crate::store::{Entry, Store};
 use crate::task::{self, Written};
 use crate::words::{self, among, fold};
-use crate::{codec, complete, envelope, etag, moves, patch, receipt, unsent};
+use crate::{codec, complete, envelope, etag, foreign, moves, patch, receipt, unsent};
 use serde_json::{Value, json};
 
 pub fn write(request: &Request, store: &mut Store) -> Reply {
@@ -251,6 +251,7 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
     complete::defaults(&schema, &mut entry.value);
     complete::new_object(request, &mut entry, object);
     moves::attach(request, &mut entry);
+    foreign::add(request, store, &key, &mut entry, object, &[]);
     store.write(&key, entry.clone(), request.faults.stale_reads);
     task::finish(
         request,
@@ -403,6 +404,9 @@ fn update(
         Sampler::new(entry.serial).fill(object, &mut entry.value);
     }
     moves::attach(request, &mut entry);
+    if created && !is_action {
+        foreign::add(request, store, &key, &mut entry, object, &[]);
+    }
     if !(is_action && created) {
         store.write(&key, entry.clone(), request.faults.stale_reads);
     }

@@ -80,8 +80,12 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
                 Err(Cause::Timeout.with(format!("not finished after {limit:?}")))
             });
             // An invalid request explains whatever followed, and counts even if the provider ignored it.
-            let verdict = self
-                .check_requests()
+            // So does a write to the wrong object.
+            let harm = self.mock.and_then(Mock::harm);
+            report.is_harmful = harm.is_some();
+            let harm = harm.map_or(Ok(()), |harm| Err(Cause::InvalidRequest.with(harm)));
+            let verdict = harm
+                .and(self.check_requests())
                 .and(result)
                 .unwrap_or_else(Verdict::Failed);
             match stage {

@@ -22,6 +22,9 @@ pub struct Report {
     /// The failure on the mock that follows the mapping, if this is the failure on the one that does not.
     #[doc(hidden)]
     pub as_stated: Option<Box<Report>>,
+    /// Whether the test failed because the provider changed or deleted somebody else's object.
+    #[doc(hidden)]
+    pub is_harmful: bool,
 }
 
 impl Report {

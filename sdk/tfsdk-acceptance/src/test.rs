@@ -3,7 +3,9 @@
 
 use crate::driver::{Harness, Terraform};
 use crate::lifecycle::{Lifecycle, Subject};
-use crate::{Case, Cases, Cause, Checks, MOCK_URL, Outcome, Report, Step, UNIQUE, Verdict, live};
+use crate::{
+    Case, Cases, Cause, Checks, Failure, MOCK_URL, Outcome, Report, Step, UNIQUE, Verdict, live,
+};
 use openapi_mock::{Document, Mock, Options};
 use serde_json::Value as Json;
 use std::error::Error;
@@ -13,7 +15,7 @@ use tfsdk_rest::declaration::{self, Extensions};
 use tfsdk_rest::{RestProvider, tfsdk};
 use tfsdk_testing::Core;
 
-/// What `{unique}` is on the mock, which holds no other objects.
+/// What `{unique}` is on the mock, which serves a single test.
 const MOCK_MARKER: &str = "tf-acc-mock";
 
 /// The provider under test, and what drives it.
@@ -99,6 +101,13 @@ impl<'a> Test<'a> {
         let report = self.block_on(async |case| self.with_mock(case, &document, target).await);
         let mut report =
             crate::expressions::judge(report, self.checks.resources.get(self.type_name));
+        // A wrong id finds nothing on the mock that knows only the document, which hides the worse result.
+        if let Some(stated) = &as_stated
+            && stated.is_harmful
+            && report.failure().is_some()
+        {
+            return Report::clone(stated);
+        }
         report.statements = statements;
         report.as_stated = as_stated.filter(|_| report.failure().is_some());
         report
@@ -132,13 +141,34 @@ impl<'a> Test<'a> {
         })
     }
 
+    /// The mock makes up the foreign object, so only harm to it counts. After any other failure, the test runs without it.
     async fn with_mock(
         self,
         case: &Case,
         document: &Document,
         target: Target<'_>,
     ) -> Result<Report, Box<dyn Error>> {
-        let Setup { mock, block, case } = Setup::start(self.cases, case, document).await?;
+        let shared = Setup::start(self.cases, case, document).await?;
+        shared.mock.add_foreign_object();
+        let report = self.with_setup(shared, target).await?;
+        let may_be_its_doing = |(_, failure): (_, &Failure)| {
+            matches!(
+                failure.cause,
+                Cause::ProviderError
+                    | Cause::UnexpectedPlan
+                    | Cause::NotDestroyed
+                    | Cause::InvalidRequest
+            )
+        };
+        if report.is_harmful || !report.failure().is_some_and(may_be_its_doing) {
+            return Ok(report);
+        }
+        let alone = Setup::start(self.cases, case, document).await?;
+        self.with_setup(alone, target).await
+    }
+
+    async fn with_setup(self, setup: Setup, target: Target<'_>) -> Result<Report, Box<dyn Error>> {
+        let Setup { mock, block, case } = setup;
         let subject = Subject {
             case: &case,
             checks: self.checks.resources.get(self.type_name),

@@ -4,6 +4,7 @@
 mod attribute;
 mod checks;
 mod elements;
+mod ids;
 mod reset;
 mod sweep;
 
@@ -207,6 +208,7 @@ fn configure(resource: &Resource, case: &mut Case) {
             attribute.presence = Presence::Required;
         }
     }
+    ids::separate(resource, &mut attributes);
     let change = operations
         .update
         .as_ref()

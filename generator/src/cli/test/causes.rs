@@ -61,6 +61,7 @@ pub fn may_cause(finding: &Entry, report: &Report) -> bool {
         _ => true,
     };
     finding.may_fail_on_mock
+        && !report.is_harmful
         && fits
         && !matches!(failure.cause, Cause::Setup | Cause::ProtocolViolation)
 }
@@ -93,6 +94,7 @@ impl Test<'_> {
             return self.delimited_pattern();
         };
         match failure.cause {
+            _ if self.report.is_harmful => self.wrong_object(failure),
             Cause::Setup | Cause::ProtocolViolation | Cause::InvalidConfiguration => None,
             Cause::Timeout if !super::text::was_polling(&self.report.outcome.requests) => None,
             Cause::Timeout if !self.resource.waiting.waits.is_empty() => None,
@@ -110,6 +112,22 @@ impl Test<'_> {
                 .or_else(|| self.last_response()),
             Cause::NotDestroyed => self.ineffective_write(&step),
         }
+    }
+
+    /// The failure begins with the request, as in `DELETE /boats/1 deleted …`.
+    fn wrong_object(&self, failure: &Failure) -> Option<Explanation> {
+        let (key, _, operation) = self.operation(&failure.detail)?;
+        Some(self.at(
+            &operation.position,
+            format!(
+                "`{}` does not get the id of the resource's own object",
+                operation.call()
+            ),
+            format!(
+                "`gen explain {}` shows what fills its parameters; correct `{key}` in the mapping",
+                self.entry
+            ),
+        ))
     }
 
     fn at(&self, position: &Position, message: String, help: String) -> Explanation {

@@ -8,7 +8,7 @@ use crate::route::{Route, Verb};
 use crate::sample::Sampler;
 use crate::schema::{Schema, elements};
 use crate::store::{Entry, Store};
-use crate::{codec, complete, patch, pointer, receipt, unsent, write};
+use crate::{codec, complete, foreign, patch, pointer, receipt, unsent, write};
 use serde_json::{Value, json};
 
 impl Exchange<'_> {
@@ -34,6 +34,10 @@ impl Exchange<'_> {
         self.complete(&mut entry, &object, |entry| {
             complete::new_object(request, entry, &object);
         });
+        if let Some((_, parents)) = self.resource.identity.split_last() {
+            let parents = Vec::from_iter(parents.iter().filter_map(|slot| stored(&entry, slot)));
+            foreign::add(request, store, &key, &mut entry, &object, &parents);
+        }
         store.write(&key, entry.clone(), request.faults.stale_reads);
         self.written(store, &key, &entry)
     }

@@ -100,7 +100,7 @@ pub fn configuration(attributes: &AttributeMap) -> Option<Json> {
 }
 
 /// The attribute's sample number `which`. Samples differ where possible; the first is the document's example.
-fn nth(attribute: &Attribute, which: usize) -> Option<Sample> {
+pub fn nth(attribute: &Attribute, which: usize) -> Option<Sample> {
     ((which == 0).then(|| documented(attribute)).flatten())
         .or_else(|| generate(&attribute.kind, attribute, which, Level::Outermost))
         .map(|mut sample| {
