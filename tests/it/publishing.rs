@@ -2,6 +2,7 @@
 
 mod additions;
 mod descriptions;
+mod first_pages;
 mod handwritten;
 pub(crate) mod pages;
 mod readability;

@@ -119,7 +119,13 @@ fn reference(root: &str, names: &[&str], scope: Scope<'_>) -> Result<Json, Strin
         return Err(format!("`{type_name}` has no attribute `{name}`"));
     }
     let applied = core.state(&format!("{root}.{label}"));
-    Ok(applied.map_or_else(unknown, |one| one.json()[name].take()))
+    let value = applied.map_or_else(unknown, |one| one.json()[name].take());
+    // The mock omits optional properties that a real server returns.
+    let attribute = block.and_then(|block| block.attributes.get(name));
+    if value.is_null() && attribute.is_some_and(|one| one.computed) {
+        return Ok(unknown());
+    }
+    Ok(value)
 }
 
 pub fn is_known(value: &Json) -> bool {

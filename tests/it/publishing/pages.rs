@@ -30,6 +30,25 @@ fn snippets(page: &str) -> Vec<&str> {
     starts.filter_map(|rest| rest.split("```").next()).collect()
 }
 
+/// The `import` blocks of each resource after its example, as a page would have them.
+fn imports(folder: &Path) -> Vec<String> {
+    let as_page = |resource: &PathBuf| {
+        let names = [
+            "resource.tf",
+            "import-by-string-id.tf",
+            "import-by-identity.tf",
+        ];
+        let files = names.map(|name| std::fs::read_to_string(resource.join(name)));
+        let blocks = files.into_iter().flatten().map(|file| {
+            let (_, text) = file.split_once('\n').expect("the marker");
+            format!("```terraform\n{text}```\n")
+        });
+        blocks.collect()
+    };
+    let resources = entries(&folder.join("examples/resources"));
+    resources.iter().map(as_page).collect()
+}
+
 /// The syntax that Terraform 1.11 and OpenTofu do not have.
 const NEWER_SYNTAX: &[&str] = &["  identity = {", "action \"", "list \""];
 
@@ -101,7 +120,7 @@ fn validate_examples(unsupported: &[&str]) {
         let package = folder.file_name().expect("a name").to_string_lossy();
         let name = package.trim_start_matches("terraform-provider-");
         let workspace = Workspace::with_override(name, &build::program(&package));
-        let pages = texts(&folder.join("docs"));
+        let pages = [texts(&folder.join("docs")), imports(&folder)].concat();
         validate(
             &workspace,
             &pages,
@@ -125,7 +144,7 @@ fn validate_examples(unsupported: &[&str]) {
         for file in kinds.iter().flat_map(|kind| texts(kind)) {
             let (_, text) = file.split_once('\n').expect("the marker");
             assert!(
-                shown.contains(text) || text.starts_with("terraform import"),
+                shown.contains(text) || text.contains("terraform import"),
                 "{text}"
             );
         }

@@ -1,4 +1,4 @@
-//! Computes the "Import" section of a resource's registry page: by command, by `import` block, and by identity.
+//! Computes the "Import" section of a resource's registry page: and the files with its `import` blocks.
 
 use super::attribute::Owner;
 use super::prose::plain;
@@ -25,8 +25,8 @@ pub fn import(owner: &Owner<'_>, resource: &Resource) -> Option<ImportView> {
     Some(import)
 }
 
-/// A comment and a command for the import by the data source's lookups, or else by a name.
-fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<[String; 2]> {
+/// A comment about the import by the data source's lookups, or else by a name.
+fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<String> {
     let read = resource.operations.read.as_ref()?;
     let source = provider
         .data_sources
@@ -69,24 +69,30 @@ fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<[
         .parameters()
         .filter_map(|one| list.path_parameters.get(one.trim_end_matches('+')));
     let id = plain(&(String::from_iter(parents.map(|name| format!("<{name}>/"))) + &terms));
-    Some([
-        "# Or by one or more values that only this object has, also in an import block:".to_owned(),
-        format!("terraform import {type_name}.example \"{id}\""),
-    ])
+    Some(format!(
+        "# Or by one or more values that only this object has: \"{id}\""
+    ))
 }
 
 /// Like [`import`], without the identity's schema.
 pub fn examples(provider: &Provider, type_name: &str, resource: &Resource) -> Option<ImportView> {
     let formats = resource.import_formats().into_iter();
     let ids = Vec::from_iter(formats.map(|id| plain(&id.replace('{', "<").replace('}', ">"))));
+    let (format, others) = ids.split_first()?;
+    let id = resource
+        .import_example()
+        .map_or_else(|| format.clone(), plain);
+    let mut commands = Vec::new();
+    if id != *format && format.matches('<').count() > 1 {
+        commands.push(format!("# The ID is \"{format}\""));
+    }
+    commands.push(format!("terraform import {type_name}.example \"{id}\""));
+    commands.extend(others.iter().map(|other| format!("# Or \"{other}\"")));
+    commands.extend(lookup(provider, type_name, resource));
     Some(ImportView {
-        by_id: block(type_name, ("id", quoted(ids.first()?))),
+        by_id: block(type_name, ("id", quoted(&id))),
         identities: Vec::from_iter(parts(resource).map(|parts| identity(type_name, &parts))),
-        commands: ids
-            .iter()
-            .map(|id| format!("terraform import {type_name}.example \"{id}\""))
-            .chain(lookup(provider, type_name, resource).into_iter().flatten())
-            .collect(),
+        commands,
     })
 }
 

@@ -58,7 +58,11 @@ pub fn resource(docs: &Documentation<'_>, type_name: &str, file: &str) -> PageVi
     let owner = docs.resource_owner(type_name);
     let mut schema = schema::with_blocks(&owner, &all, &resource.state.blocks);
     schema.insert_str(0, BEHAVIOR);
-    let lead = docs.leads.resource(type_name, &docs.usage.parents);
+    let mut lead = docs.leads.resource(type_name, &docs.usage.parents);
+    if schema::always_replaces(&all) {
+        let sentence = format!("Changing any argument replaces the {}.", owner.noun);
+        lead.push(Block::Paragraph(sentence));
+    }
     let mut page = PageView {
         schema,
         imports: Vec::from_iter(import::import(&owner, resource)),

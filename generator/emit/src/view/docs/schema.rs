@@ -51,6 +51,15 @@ pub fn mark_provider_defaults<'a>(
     all
 }
 
+/// Whether there are several arguments, and a change of any replaces the object. The page then says so once.
+pub fn always_replaces(attributes: &ShownAttributes) -> bool {
+    let arguments = attributes
+        .iter()
+        .filter(|(name, (one, shown))| is_argument(one, *shown) && **name != "timeouts");
+    let replaces = Vec::from_iter(arguments.map(|(_, (one, _))| one.replaces));
+    replaces.len() > 1 && !replaces.contains(&false)
+}
+
 /// The Markdown below `## Schema`.
 pub fn text(owner: &Owner<'_>, attributes: &ShownAttributes) -> String {
     with_blocks(owner, attributes, &Blocks::new())
@@ -62,6 +71,7 @@ pub fn with_blocks(owner: &Owner<'_>, attributes: &ShownAttributes, blocks: &Blo
         owner,
         blocks,
         root: attributes,
+        marks_replacement: !always_replaces(attributes),
         text: String::new(),
     };
     writer.object(&Object {
@@ -81,6 +91,7 @@ pub fn brief(owner: &Owner<'_>, name: &str, attribute: &Attribute) -> String {
         owner,
         blocks: &Blocks::new(),
         root: &none,
+        marks_replacement: false,
         text: String::new(),
     };
     writer.item(
@@ -120,6 +131,7 @@ struct Writer<'a> {
     owner: &'a Owner<'a>,
     blocks: &'a Blocks,
     root: &'a ShownAttributes<'a>,
+    marks_replacement: bool,
     text: String,
 }
 
@@ -215,7 +227,7 @@ impl Writer<'_> {
             Some(nesting) => block_kind(text, attribute, *nesting),
             None => kind(text, &attribute.kind),
         }
-        text.extend(marks(attribute, shown, object));
+        text.extend(marks(attribute, shown, object, self.marks_replacement));
         text.push(')');
 
         let has_sibling = |name: &str| object.attributes.contains_key(name);
@@ -265,6 +277,7 @@ fn marks(
     attribute: &Attribute,
     shown: Shown,
     object: &Object<'_>,
+    marks_replacement: bool,
 ) -> impl Iterator<Item = &'static str> + use<> {
     let is_replaced = object.is_replaced;
     // Only at the top level does the provider replace the object to reset a create-only value.
@@ -279,7 +292,7 @@ fn marks(
         (is_argument && attribute.write_only, ", Write-only"),
         (is_kept, ", Computed"),
         (
-            is_argument && attribute.replaces && !is_replaced,
+            marks_replacement && is_argument && attribute.replaces && !is_replaced,
             ", Forces new resource",
         ),
         (!attribute.deprecated.is_empty(), ", Deprecated"),

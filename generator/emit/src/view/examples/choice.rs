@@ -2,16 +2,78 @@
 
 use super::literals;
 use super::sample::{Member, Sample, allowed, documented, members_with};
-use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Sent, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use crate::naming::fold;
 use crate::view::references::is_id;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::is_listed;
 
 /// A request example with more optional values in one object is a catalogue of properties, and selects none of them.
 const MOST_REQUESTED: usize = 8;
 /// An object without required values sets at most so many optional ones.
 const MOST_FILLED: usize = 2;
+/// A resource without required values sets at most so many that define it.
+const MOST_DEFINING: usize = 5;
+/// The names of arguments that say what an object is.
+const DEFINING: &str =
+    "body content domain email event hostname kind message text type url username value";
+
+/// The members to show of a resource. `needed` are those that the example must have beside the usual ones.
+pub fn of_resource(
+    attributes: &AttributeMap,
+    noun: &str,
+    key: Option<&str>,
+    request: &Json,
+    needed: &[&str],
+) -> Vec<Member> {
+    let mut wanted = needed.to_vec();
+    // No response has this key, so the provider can only get it from the configuration.
+    let is_unreturned = |key: &&str| {
+        attributes
+            .get(*key)
+            .is_some_and(|one| one.returned == Returned::Never)
+    };
+    wanted.extend(key.filter(is_unreturned));
+    let is_given = |one: &Attribute| {
+        is_content(one) && one.presence == Presence::Required || has_stated_value(one)
+    };
+    if !attributes.values().any(is_given) && requested(attributes, request).is_empty() {
+        wanted.extend(defining(attributes));
+    }
+    with_wanted(attributes, noun, key, request, wanted)
+}
+
+/// The optional arguments that say what the object is: by their names, or else by the document's examples.
+fn defining(attributes: &AttributeMap) -> Vec<&str> {
+    let has_name = attributes.contains_key("name") || attributes.contains_key("title");
+    let mut optional = independent(attributes);
+    optional.retain(|(name, one)| !one.sensitive && !matches!(*name, "state" | "status"));
+    // The URL of an object with a name is mostly its own, which the server sets.
+    let is_named = |name: &str| is_listed(name, DEFINING) && !(has_name && name == "url");
+    let is_scalar = |one: &Attribute| one.kind == Kind::String;
+    let named = optional
+        .iter()
+        .filter(|(name, one)| is_named(name) && is_scalar(one));
+    let illustrated = optional.iter().filter(|(name, one)| {
+        let is_reference = is_id(name, one) && one.example.is_some();
+        let is_number = matches!(one.kind, Kind::Integer | Kind::Number)
+            && literals::illustration(name, one).is_some()
+            && !is_default(one);
+        !is_named(name) && (is_reference || is_number || has_usable_example(name, one))
+    });
+    let mut all = Vec::from_iter(named.map(|(name, _)| *name));
+    // Where most arguments have an example, the examples select nothing.
+    if illustrated.clone().count() <= MOST_REQUESTED {
+        all.extend(illustrated.map(|(name, _)| *name));
+    }
+    all.truncate(MOST_DEFINING);
+    all
+}
+
+fn is_content(attribute: &Attribute) -> bool {
+    !attribute.is(Fact::FillsParent) && !attribute.is(Fact::PathParameter)
+}
 
 /// The members to show of an object, with their smallest valid values. `key` is the attribute that identifies the new
 /// object, and `request` its part of the document's request example.
@@ -21,8 +83,17 @@ pub fn members(
     key: Option<&str>,
     request: &Json,
 ) -> Vec<Member> {
+    with_wanted(attributes, noun, key, request, Vec::new())
+}
+
+fn with_wanted<'a>(
+    attributes: &'a AttributeMap,
+    noun: &str,
+    key: Option<&str>,
+    request: &Json,
+    further: Vec<&'a str>,
+) -> Vec<Member> {
     let optional = independent(attributes);
-    let is_content = |one: &Attribute| !one.is(Fact::FillsParent) && !one.is(Fact::PathParameter);
     let stated = attributes.iter().filter(|(_, one)| has_stated_value(one));
     let is_pair = attributes.contains_key("key") || attributes.contains_key("name");
     let essential = optional.iter().filter(|(name, one)| {
@@ -47,6 +118,7 @@ pub fn members(
     let mut wanted = Vec::from_iter(stated.map(|(name, _)| name.as_str()));
     wanted.extend(&requested);
     wanted.extend(named.chain(essential).map(|(name, _)| *name));
+    wanted.extend(further);
     let mut members = with_described(attributes, &optional, wanted.clone());
     if !members
         .iter()
@@ -180,7 +252,7 @@ fn rank(name: &str, attribute: &Attribute) -> u8 {
 }
 
 /// The optional arguments that a create sends, and that no rule relates to others.
-fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
+pub fn independent(attributes: &AttributeMap) -> Vec<(&str, &Attribute)> {
     let related = related(attributes);
     let all = attributes.iter().map(|(name, one)| (name.as_str(), one));
     let optional = all.filter(|(name, one)| {

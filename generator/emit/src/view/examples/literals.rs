@@ -1,6 +1,6 @@
 //! Chooses realistic literals for documentation examples: from the mapping, the request example, the property's example,
 //! the default, the format, or the argument's name (`my-pet` for `name`). A value that merely passes the validators is
-//! not used.
+//! left to `stand_in`.
 
 use super::hcl;
 use super::sample::{self, Sample, allowed};
@@ -42,7 +42,8 @@ pub fn with_request(attributes: &Attributes, request: &Json) -> Attributes {
             (Kind::Integer | Kind::Number, _) => Literal::Number(value.to_string()),
             _ => Literal::String(value.to_string()),
         });
-        if sample::documented(attribute).is_none() || !has_content(value) {
+        // Generators write 0 for every number.
+        if sample::documented(attribute).is_none() || !has_content(value) || value == 0 {
             attribute.example = own;
         }
     }
@@ -305,12 +306,18 @@ pub fn is_own_name(name: &str, noun: &str) -> bool {
 
 /// A literal that suits the argument's name.
 fn by_name(name: &str, noun: &str) -> Option<String> {
-    let is_host = ["domain", "hostname"].iter().any(|one| noun.ends_with(one));
+    let is_dns_record = noun.contains("dns") && noun.ends_with("record");
+    let is_host = ["domain", "hostname", "dns_zone"]
+        .iter()
+        .any(|one| noun.ends_with(one));
     let singular = naming::singular(name);
     let literal = match singular.rsplit('_').next().unwrap_or_default() {
+        "type" if is_dns_record => "A",
+        "value" | "content" | "data" if is_dns_record => "192.0.2.1",
         _ if is_own_name(name, noun) && is_host => "example.com",
         _ if is_own_name(name, noun) => return Some(format!("my-{}", noun.replace('_', "-"))),
-        "description" | "comment" | "note" | "summary" => "Managed by Terraform",
+        "description" | "comment" | "note" | "summary" | "message" => "Managed by Terraform",
+        "text" | "bio" => "Managed by Terraform",
         "url" | "uri" | "website" => "https://www.example.com/",
         "email" => "someone@example.com",
         "domain" => "example.com",

@@ -2,13 +2,14 @@
 //!
 //! A value is built from the validators that it must pass, and left out if none is found: an example that
 //! `terraform validate` rejects is worse than none. Test cases use these `sample`s as they are; for pages, `usage` replaces
-//! them by references, literals that suit their names, and variables.
+//! them by references, literals that suit their names, a `stand_in` where none does, and variables for secrets and ids.
 
 mod choice;
 pub mod example;
 pub mod hcl;
 pub mod literals;
 pub mod sample;
+mod stand_in;
 pub mod usage;
 mod variables;
 mod variant;

@@ -1,9 +1,11 @@
 //! Writes the "Example Usage" configuration of each type, with the resources and variables that it refers to.
 
+mod other_types;
+
 use super::example::{self, named};
 use super::sample::{self, Member, Sample};
 use super::variables::Variables;
-use super::{choice, hcl, literals, variant};
+use super::{choice, literals, stand_in, variant};
 use crate::model::{self, Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Validator};
 use crate::naming;
 use crate::view::name::without_prefix;
@@ -16,6 +18,7 @@ use std::sync::OnceLock;
 /// An example declares parents up to this many resources, and other referenced ones up to the next limit.
 const MOST_RESOURCES: usize = 8;
 const MOST_BEFORE_REFERENCE: usize = 4;
+const MOST_OPTIONAL_REFERENCES: usize = 2;
 /// Deeper objects set only their required attributes.
 const DEEPEST_FILLED: usize = 4;
 
@@ -36,7 +39,7 @@ struct Configuration<'a> {
     finished: BTreeMap<String, bool>,
     /// The type that the page is about.
     main: &'a str,
-    /// The addresses of its arguments that are variables only for want of a value.
+    /// The addresses of its arguments for which nothing gives a realistic value.
     lacking: BTreeSet<String>,
 }
 
@@ -90,69 +93,8 @@ impl<'a> Usage<'a> {
 
     fn declared<'s>(&'s self, type_name: &'s str) -> Configuration<'s> {
         let mut configuration = self.start(type_name);
-        configuration.declare(type_name);
+        configuration.declare(type_name, None);
         configuration
-    }
-
-    pub fn data_source(&self, type_name: &str) -> String {
-        if !self.provider.resources.contains_key(type_name)
-            && let Some(text) = self.handwritten(type_name)
-        {
-            return text;
-        }
-        let source = &self.provider.data_sources[type_name];
-        let mut arguments = source.arguments.clone();
-        let by = source.search.iter().flat_map(|search| &search.by);
-        let by = by.min_by_key(|name| !tfsdk_conventions::id::is_name(name));
-        if let Some(argument) = by.and_then(|name| arguments.get_mut(name)) {
-            argument.presence = Presence::Required;
-        }
-        // The object exists already, so only the reader knows what selects it.
-        let mut configuration = self.start(type_name);
-        let parents = self.parents.of(&Subject::of_data_source(type_name, source));
-        let mut members = sample::members(&arguments, 0);
-        for member in &mut members {
-            let owner = parents
-                .get(member.name.as_str())
-                .map_or(type_name, |(parent, _)| parent);
-            let noun = without_prefix(&self.provider.name, owner);
-            let attribute = &arguments[member.name.as_str()];
-            let listed = member.value.as_ref().filter(|_| {
-                sample::allowed(attribute).is_some() || attribute.kind == Kind::Boolean
-            });
-            let literal = listed
-                .and_then(|sample| literals::realistic(&member.name, noun, attribute, sample));
-            member.value = literals::stated(attribute).or(literal).or_else(|| {
-                Some(Sample::Expression(configuration.variables.refer(
-                    &member.name,
-                    noun,
-                    attribute,
-                )))
-            });
-        }
-        configuration.ending_with(named("data", type_name, &example::body(&members)))
-    }
-
-    pub fn ephemeral(&self, type_name: &str) -> String {
-        let one = &self.provider.ephemeral[type_name];
-        let (configuration, body) = self.call(Subject::of_ephemeral(type_name, one));
-        configuration.ending_with(named("ephemeral", type_name, &body))
-    }
-
-    pub fn action(&self, type_name: &str) -> String {
-        let action = &self.provider.actions[type_name];
-        let (configuration, mut body) = self.call(Subject::of_action(type_name, action));
-        if !body.is_empty() {
-            body = hcl::block("config", &body);
-        }
-        configuration.ending_with(named("action", type_name, &body))
-    }
-
-    fn call<'s>(&'s self, subject: Subject<'s>) -> (Configuration<'s>, String) {
-        let mut configuration = self.start(subject.type_name);
-        let members = sample::members(subject.attributes, 0);
-        let members = configuration.arguments(&subject, members, None, &Json::Null);
-        (configuration, example::body(&members))
     }
 
     fn start<'s>(&'s self, main: &'s str) -> Configuration<'s> {
@@ -166,6 +108,24 @@ impl<'a> Usage<'a> {
         }
     }
 
+    /// The first optional arguments that the page links to another resource.
+    fn optional_references<'n>(&self, type_name: &str, all: &'n AttributeMap) -> Vec<&'n str> {
+        let has_sibling = |name: &str| all.contains_key(name);
+        let linked = choice::independent(all).into_iter().filter(|(name, one)| {
+            let site = Site {
+                object: "",
+                name,
+                has_sibling: &has_sibling,
+            };
+            let target = self.references.target(type_name, site, one);
+            target.is_some_and(|(target, _)| target != type_name)
+        });
+        linked
+            .map(|(name, _)| name)
+            .take(MOST_OPTIONAL_REFERENCES)
+            .collect()
+    }
+
     /// The mapping's `examples`.
     fn handwritten(&self, type_name: &str) -> Option<String> {
         let examples = &self.provider.pages.get(type_name)?.examples;
@@ -175,17 +135,12 @@ impl<'a> Usage<'a> {
 }
 
 impl Configuration<'_> {
-    fn ending_with(mut self, block: String) -> String {
-        self.blocks.push(block);
-        self.text()
-    }
-
     fn text(self) -> String {
         Vec::from_iter(self.variables.blocks().chain(self.blocks)).join("\n\n")
     }
 
-    /// Adds a resource, after those that it refers to.
-    fn declare(&mut self, type_name: &str) {
+    /// Adds a resource, after those that it refers to. Another block refers to its attribute `referred`.
+    fn declare(&mut self, type_name: &str, referred: Option<&str>) {
         let resource = &self.usage.provider.resources[type_name];
         let (attributes, request) = &self.with_request(type_name);
         let subject = Subject {
@@ -201,7 +156,17 @@ impl Configuration<'_> {
             !is_parent && !Fact::Association.is_among(&resource.reasons)
         });
         let noun = without_prefix(&self.usage.provider.name, type_name);
-        let members = choice::members(attributes, noun, key.map(String::as_str), request);
+        let is_unset = |name: &&str| {
+            attributes
+                .get(*name)
+                .is_some_and(|one| one.presence == Presence::Optional)
+        };
+        let mut needed = Vec::from_iter(referred.filter(is_unset));
+        if type_name == self.main && request.is_null() {
+            needed.extend(self.usage.optional_references(type_name, attributes));
+        }
+        let members =
+            choice::of_resource(attributes, noun, key.map(String::as_str), request, &needed);
         let members = self.arguments(&subject, members, key.map(String::as_str), request);
         let body = example::resource_body(resource, &members);
         self.blocks.push(named("resource", type_name, &body));
@@ -290,7 +255,7 @@ impl Configuration<'_> {
     /// Refers to the target, and declares it if there are fewer than `most` resources. `None` if full, or on a cycle.
     fn refer(&mut self, (type_name, key): Target<'_>, most: usize) -> Option<String> {
         if !self.finished.contains_key(type_name) && self.finished.len() < most {
-            self.declare(type_name);
+            self.declare(type_name, Some(key));
         }
         (self.finished.get(type_name) == Some(&true)).then(|| format!("{type_name}.example.{key}"))
     }
@@ -406,18 +371,23 @@ impl Configuration<'_> {
         let literal = sample
             .filter(|_| is_open)
             .and_then(|sample| literals::realistic(called, place.noun, attribute, sample));
-        literal.unwrap_or_else(|| {
-            if is_open && place.type_name == self.main && !literals::is_credential(name) {
-                self.lacking.insert(place.address_of(name));
-            }
-            // Objects share the ids that they refer to, but not their own values.
-            let name =
-                match is_open && place.type_name != self.main && !name.starts_with(place.noun) {
-                    true => &format!("{}_{name}", place.noun),
-                    false => name,
-                };
-            Sample::Expression(self.variables.refer(name, place.noun, attribute))
-        })
+        if let Some(literal) = literal {
+            return literal;
+        }
+        let is_publishable = is_open && !literals::is_credential(name);
+        if is_publishable && place.type_name == self.main {
+            self.lacking.insert(place.address_of(name));
+        }
+        let sample = sample.filter(|_| is_publishable);
+        if let Some(literal) = sample.and_then(|one| stand_in::of(name, attribute, one)) {
+            return literal;
+        }
+        // Objects share the ids that they refer to, but not their own values.
+        let name = match is_open && place.type_name != self.main && !name.starts_with(place.noun) {
+            true => &format!("{}_{name}", place.noun),
+            false => name,
+        };
+        Sample::Expression(self.variables.refer(name, place.noun, attribute))
     }
 
     fn reference(
@@ -449,13 +419,13 @@ fn needs_several(attribute: &Attribute) -> bool {
 
 /// Secrets, and the ids and parents that exist before the example does.
 fn is_known_only_to_user(name: &str, attribute: &Attribute, is_own_key: bool) -> bool {
-    let is_illustrated = is_own_key
-        && attribute.kind == Kind::String
-        && literals::is_documented_key(name, attribute);
+    let is_documented =
+        attribute.kind == Kind::String && literals::is_documented_key(name, attribute);
+    let is_chosen = is_own_key && (name == "id" || is_documented);
     let facts = [Fact::FillsParent, Fact::PathParameter, Fact::FillsId];
     let is_in_path = facts.into_iter().any(|fact| attribute.is(fact));
     attribute.sensitive
         || attribute.write_only
-        || references::is_id(name, attribute) && !is_illustrated
+        || references::is_id(name, attribute) && !is_chosen
         || is_in_path && !is_own_key
 }

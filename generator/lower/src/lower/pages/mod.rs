@@ -5,6 +5,7 @@
 mod categories;
 mod descriptions;
 mod example_value;
+mod import_example;
 mod nouns;
 mod references;
 mod request_example;
@@ -30,6 +31,7 @@ pub fn add(api: &Api, provider: &mut Provider) {
         nouns::add(api, &index, provider);
         references::add(api, &index, provider, None);
         request_example::add(api, &index, provider);
+        import_example::add(api, &index, provider);
         descriptions::mark_titles(api, provider);
         descriptions::complete(api, &index, provider);
         add_links(api, provider);

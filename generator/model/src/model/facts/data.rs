@@ -215,6 +215,15 @@ impl Resource {
             .push(Fact::RequestExample.because(arguments.to_string()));
     }
 
+    /// An import ID with the document's example values.
+    pub fn import_example(&self) -> Option<&str> {
+        Some(&find(Fact::ImportExample, &self.reasons)?.because)
+    }
+
+    pub fn set_import_example(&mut self, id: &str) {
+        self.reasons.push(Fact::ImportExample.because(id));
+    }
+
     /// The description of a top-level attribute for the page, if the document says more than the schema does.
     pub fn page_text(&self, attribute: &str) -> Option<&str> {
         let mut reasons = self.reasons.iter().filter(|one| one.is(Fact::PageText));

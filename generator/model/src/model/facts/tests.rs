@@ -146,4 +146,7 @@ fn limits_and_targets_of_a_resource() {
         "page.text: `size`: In `GB`.",
     ));
     assert_eq!(one.page_text("size"), Some("In `GB`."));
+    one.set_import_example("7/a");
+    stored(one.reasons[4].clone(), "page.import: 7/a");
+    assert_eq!(one.import_example(), Some("7/a"));
 }

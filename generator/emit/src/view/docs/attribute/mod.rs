@@ -10,6 +10,7 @@ mod unexplained;
 pub use text::{append, blocks};
 
 use super::Documentation;
+use super::lead::stems;
 use super::markdown::{Block, code};
 use super::prose::line;
 use crate::model::{Attribute, Fact, Operation, Page, Presence};
@@ -17,6 +18,9 @@ use crate::view::references::parents::Target;
 use crate::view::references::{self, Site};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Mutex, PoisonError};
+
+/// A longer description says more than what a filter selects.
+const MOST_FILTER_WORDS: usize = 12;
 
 /// Finished descriptions of the attributes of shared objects, by [`Entry::shared`], name and [`Entry::is_argument`]. A
 /// large API has each such object on dozens of pages.
@@ -100,7 +104,11 @@ impl Owner<'_> {
         let longer = resource
             .filter(|_| is_root && (is_resource || !entry.is_argument))
             .and_then(|one| one.page_text(site.name));
-        let mut blocks = text::blocks(longer.unwrap_or(own_description(attribute)), entry.is_known);
+        let mut written = longer.unwrap_or(own_description(attribute));
+        if (is_resource || !entry.is_argument) && describes_filter(site.name, written) {
+            written = "";
+        }
+        let mut blocks = text::blocks(written, entry.is_known);
         let parent = self.parents.get(site.name).filter(|_| is_root).copied();
         let target = parent.or_else(|| {
             self.docs
@@ -132,6 +140,16 @@ impl Owner<'_> {
         };
         Site { object, ..site }
     }
+}
+
+/// "Filter orders by status", from a schema that a property shares with a parameter of the list.
+fn describes_filter(name: &str, description: &str) -> bool {
+    let words = stems(description);
+    let by = words.iter().position(|word| word == "by");
+    let criterion = by.map_or(&[][..], |by| &words[by..]);
+    words.first().is_some_and(|word| word == "filter")
+        && words.len() <= MOST_FILTER_WORDS
+        && stems(name).iter().all(|word| criterion.contains(word))
 }
 
 /// The words of the document or the mapping about the attribute itself.

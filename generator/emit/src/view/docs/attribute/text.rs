@@ -3,10 +3,14 @@
 
 use crate::naming;
 use crate::view::docs::markdown::{Block, Links, code, parse};
+use std::borrow::Cow;
+
+/// What the conventions of C# put before "whether".
+const FLAG: &str = "a value indicating ";
 
 /// Parses the description. `is_known` recognises the attribute names that it may mention.
 pub fn blocks(description: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Block> {
-    let mut all = parse(description, Links::Resolvable);
+    let mut all = parse(&without_accessor(description), Links::Resolvable);
     all.iter_mut().for_each(|block| adapt(block, is_known));
     // A paragraph before a list or code may lead into it.
     for block in all.iter_mut().rev() {
@@ -17,6 +21,25 @@ pub fn blocks(description: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Block> 
         }
     }
     all
+}
+
+/// Turns "Gets or sets the text.", which describes a property of C#, into "The text."
+fn without_accessor(description: &str) -> Cow<'_, str> {
+    let accessors = ["Gets or sets ", "Gets or Sets ", "Get or set "];
+    let rest = accessors
+        .iter()
+        .find_map(|one| description.strip_prefix(one));
+    let flag = || {
+        description
+            .strip_prefix("Gets ")
+            .filter(|rest| rest.starts_with(FLAG))
+    };
+    let Some(rest) = rest.or_else(flag) else {
+        return description.into();
+    };
+    let mut text = rest.strip_prefix(FLAG).unwrap_or(rest).to_owned();
+    text.get_mut(..1).map(str::make_ascii_uppercase);
+    text.into()
 }
 
 fn adapt(block: &mut Block, is_known: &dyn Fn(&str) -> bool) {

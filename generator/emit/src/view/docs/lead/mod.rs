@@ -1,6 +1,7 @@
 //! Writes the *lead* of a registry page: an opening sentence such as "Manages a frame of a hive.", followed by the
 //! OpenAPI description.
 
+mod filler;
 mod grammar;
 mod vocabulary;
 
@@ -17,7 +18,7 @@ use crate::view::references::parents::Parents;
 use grammar::{indefinite, inflected, with_article};
 use std::collections::BTreeMap;
 use tfsdk_conventions::Template;
-use tfsdk_conventions::{id, is_listed};
+use tfsdk_conventions::id;
 use vocabulary::Vocabulary;
 
 /// Writes the leads of all pages of a provider.
@@ -56,7 +57,7 @@ impl<'a> Leads<'a> {
                 parent,
             );
             format!(
-                "Manages {} {place}.",
+                "Manages {}{place}.",
                 with_article(&words, is_one_of_many(resource))
             )
         });
@@ -88,7 +89,7 @@ impl<'a> Leads<'a> {
         })
     }
 
-    /// Returns the object's noun and its scope: "frame" and "of a hive", or "hive" and "in ACME".
+    /// Returns the object's noun and its scope: "frame" and " of a hive", or "hive" and " in ACME".
     fn noun_and_scope(
         &self,
         name: &str,
@@ -107,8 +108,11 @@ impl<'a> Leads<'a> {
                 .is_some_and(|last| !stems(&words).contains(last))
         };
         let place = match parent.map(|parent| self.noun(parent)).filter(is_new) {
-            Some(parent) => format!("of {}", indefinite(&parent)),
-            None => format!("in {}", self.vocabulary.vendor),
+            Some(parent) => format!(" of {}", indefinite(&parent)),
+            None => match self.vocabulary.product_beside(&words) {
+                Some(product) => format!(" in {product}"),
+                None => String::new(),
+            },
         };
         (words, place)
     }
@@ -147,13 +151,13 @@ impl<'a> Leads<'a> {
                 let scope = self
                     .scope(&source.read, &words)
                     .filter(|_| parent.is_none());
-                format!("Lists the {} {}.", plural(&words), scope.unwrap_or(place))
+                format!("Lists the {}{}.", plural(&words), scope.unwrap_or(place))
             }
             Lookup::One if keys.is_empty() => {
-                format!("Reads {} {place}.", with_article(&words, is_one_of_many))
+                format!("Reads {}{place}.", with_article(&words, is_one_of_many))
             }
             Lookup::One => format!(
-                "Looks up {} {place} by {}.",
+                "Looks up {}{place} by {}.",
                 with_article(&words, true),
                 series(&keys, "or")
             ),
@@ -161,7 +165,7 @@ impl<'a> Leads<'a> {
         with_description(type_name, lead, &source.description, &source.reasons)
     }
 
-    /// "of an account" for `/accounts/{account_id}/members`, where no resource manages accounts.
+    /// " of an account" for `/accounts/{account_id}/members`, where no resource manages accounts.
     fn scope(&self, list: &Operation, words: &str) -> Option<String> {
         let (_, last) = list.path.rsplit_once('{')?;
         let name = list.path_parameters.get(last.split_once('}')?.0)?;
@@ -170,7 +174,7 @@ impl<'a> Leads<'a> {
         let is_collection = naming::fold(&list.path).contains(&naming::fold(&naming::plural(stem)));
         let is_new = !stems(stem).iter().any(|word| stems(words).contains(word));
         (is_key && is_collection && is_new)
-            .then(|| format!("of {}", indefinite(&self.vocabulary.words(stem))))
+            .then(|| format!(" of {}", indefinite(&self.vocabulary.words(stem))))
     }
 
     /// The noun for one object of a resource type.
@@ -262,21 +266,18 @@ fn with_description(
     blocks
 }
 
-/// A type's description, without a title of which the page has every word in `shown` already.
+/// A type's description, without the paragraphs that add nothing to the words in `shown`.
 pub fn introduction(shown: &str, description: &str, reasons: &[Reason]) -> Vec<Block> {
     if Fact::BorrowedDescription.is_among(reasons) {
         return Vec::new();
     }
-    let (mut blocks, known) = (
-        super::attribute::blocks(description, &|_| false),
-        stems(shown),
+    let known = stems(shown);
+    let mut blocks = super::attribute::blocks(description, &|_| false);
+    blocks.retain(
+        |block| !matches!(block, Block::Paragraph(text) if filler::is_filler(text, &known)),
     );
-    let is_known = |word: &String| known.contains(word) || is_listed(word, "a all an get the");
-    if let Some(Block::Paragraph(title)) = blocks.first()
-        && title.is_ascii()
-        && stems(title).iter().all(is_known)
-    {
-        blocks.remove(0);
+    if let Some(Block::Paragraph(first)) = blocks.first_mut() {
+        filler::drop_represents(first);
     }
     blocks
 }

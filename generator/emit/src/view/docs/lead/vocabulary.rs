@@ -1,13 +1,21 @@
 //! Learns how the OpenAPI document capitalises the words of type names (`SSH`, `GitHub`), for registry pages.
 
+use super::grammar::stems;
 use crate::model::Provider;
 use crate::naming;
 use std::collections::{BTreeMap, HashMap, HashSet};
+use tfsdk_conventions::is_listed;
+
+/// The words of a title that name no product.
+const NAMELESS: &str = "admin api app application client core demo developer example external fast fastapi management my \
+    open openapi public rest sample server service swagger test web";
 
 pub struct Vocabulary<'a> {
     /// The words of names that the document does not write in lower case.
     spellings: BTreeMap<&'a str, &'a str>,
     pub vendor: String,
+    /// The vendor with the rest of the product's name, if the title has that: "Redocly Museum".
+    product: String,
 }
 
 impl<'a> Vocabulary<'a> {
@@ -15,6 +23,7 @@ impl<'a> Vocabulary<'a> {
         let mut own = Self {
             spellings: spellings(provider),
             vendor: String::new(),
+            product: String::new(),
         };
         let title = Vec::from_iter(
             provider
@@ -33,7 +42,18 @@ impl<'a> Vocabulary<'a> {
         };
         let words = provider.name.split(['-', '_']).map(in_title);
         own.vendor = Vec::from_iter(words).join(" ");
+        own.product = product(&provider.title, &own.vendor)
+            .unwrap_or(&own.vendor)
+            .to_owned();
         own
+    }
+
+    /// The product in which `noun` is managed. `None` where that says nothing, as in "a widget in Widget".
+    pub fn product_beside(&self, noun: &str) -> Option<&str> {
+        let (noun, product) = (stems(noun), stems(&self.product));
+        let is_repeated = product.last().is_some_and(|word| noun.contains(word));
+        let is_nameless = product.iter().all(|word| is_listed(word, NAMELESS));
+        (!is_repeated && !is_nameless).then_some(&self.product)
     }
 
     /// `SSH keys` for `ssh_keys`. A lone initial capital is kept only at the start: later, it is rarely a proper noun.
@@ -77,6 +97,16 @@ impl<'a> Vocabulary<'a> {
             .or(own)
             .or_else(plural)
     }
+}
+
+/// "Redocly Museum" for the title "Redocly Museum API": the vendor and one more name.
+fn product<'t>(title: &'t str, vendor: &str) -> Option<&'t str> {
+    let product = title.strip_suffix(" API")?;
+    let name = product.strip_prefix(vendor)?.strip_prefix(' ')?;
+    let mut letters = name.chars();
+    let is_name =
+        letters.next()?.is_ascii_uppercase() && letters.all(|one| one.is_ascii_lowercase());
+    (is_name && !is_listed(&name.to_ascii_lowercase(), NAMELESS)).then_some(product)
 }
 
 pub fn capitalised(text: &str) -> String {

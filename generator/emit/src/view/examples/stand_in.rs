@@ -1,0 +1,51 @@
+//! Chooses a valid literal for an argument of which neither the document nor the name suggests a realistic one.
+
+use super::literals;
+use super::sample::{self, Sample};
+use crate::model::{Attribute, Kind};
+use tfsdk_conventions::is_listed;
+
+/// The last words of arguments whose values only a program can make.
+const MATERIAL: &str = "cert certificate csr fingerprint key keys pem signature";
+/// The year of a time that must lie in the future. It is a leap year, so it has every date.
+const FUTURE_YEAR: &str = "2036";
+/// The words in the name of such a time.
+const FUTURE: &str =
+    "deadline due end ends expiration expire expires expiry scheduled start starts until valid";
+
+/// `"example-branch"` for `branch`, or else the smallest valid `sample`. `None` if a made-up value would mislead.
+pub fn of(name: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> {
+    let last = name.rsplit('_').next().unwrap_or_default();
+    let is_opaque = matches!(attribute.kind.innermost(), Kind::Json | Kind::Dynamic);
+    if is_opaque || name != "key" && is_listed(last, MATERIAL) {
+        return None;
+    }
+    let better = match sample {
+        Sample::Number(digits) if literals::is_time(name, digits) => return None,
+        Sample::List(all) if all.is_empty() => return None,
+        Sample::List(all) if all.len() == 1 => {
+            Sample::List(vec![scalar(&crate::naming::singular(name), &all[0])])
+        }
+        one => scalar(name, one),
+    };
+    let passes = sample::passes(&better, &attribute.kind, &attribute.validators);
+    Some(if passes { better } else { sample.clone() })
+}
+
+fn scalar(name: &str, sample: &Sample) -> Sample {
+    match sample {
+        Sample::Text(text) if text == "example" => {
+            Sample::Text(format!("example-{}", name.replace('_', "-")))
+        }
+        Sample::Text(text) if literals::is_time("", text) => Sample::Text(not_expired(name, text)),
+        other => other.clone(),
+    }
+}
+
+/// The date or timestamp, in a later year if a server would refuse a past one.
+fn not_expired(name: &str, time: &str) -> String {
+    match name.split('_').any(|word| is_listed(word, FUTURE)) {
+        true => format!("{FUTURE_YEAR}{}", &time[FUTURE_YEAR.len()..]),
+        false => time.to_owned(),
+    }
+}
