@@ -21,6 +21,7 @@ mod lock_handover;
 mod manual;
 mod mismatches;
 mod opt_in;
+mod overview;
 mod pages;
 mod preview;
 mod project;

@@ -43,6 +43,3 @@ fn lines(entries: &[Entry], is_verbose: bool) -> Vec<String> {
     }
     lines
 }
-
-/// One line that points to the list.
-pub const SUMMARY: &str = "questions are open; `gen review` shows them with their repairs\n";

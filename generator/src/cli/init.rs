@@ -2,6 +2,7 @@
 //! pipeline on the draft after each part, and comments out entries that cause errors.
 
 use super::arguments::{Format, InputArguments};
+use super::overview::{self, Overview, Warnings};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, project, report};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
@@ -180,14 +181,14 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         save(&draft, &path)?;
         next_options = project::remember(input, &path);
     }
-    // The review shows which resources have no delete.
+    // The overview shows which resources have no delete.
     let mut warnings = Sink::default();
     let is_shown =
         |one: &&Diagnostic| one.severity == Severity::Warning && one.code != Code::NoDelete;
     for warning in sink.diagnostics().iter().filter(is_shown) {
         warnings.push(warning.clone());
     }
-    report::diagnostics(&warnings, &analysis.api.sources, input);
+    let mut warnings = Warnings::hold(&warnings, &analysis.api.sources, input);
     print_result(
         arguments,
         &draft,
@@ -196,6 +197,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         &path,
         &next_options,
     );
+    warnings.print_below();
     Ok(report::enforce_strict(
         input,
         draft.not_carried.is_empty(),
@@ -397,13 +399,24 @@ fn print_result(
     let mut questions = findings.entries();
     questions.retain(|entry| !entry.is_candidate);
     questions.extend(of_provider(analysis));
-    report::out(&format!(
-        "{}: {}, {} commented out, {}\nnext: gen review{options}\n\
-         `gen guide` shows how to correct the mapping; yaml-language-server completes it from {SCHEMA_FILE}\n\
-         after the review, `gen test` tries each resource on a mock, and `gen test --live URL` on a real server\n",
-        path.display(),
-        report::count(model.resources.len(), "resource"),
-        report::count(model.candidates.len(), "candidate"),
-        report::count(questions.len(), "question"),
-    ));
+    let questioned = questions.iter().find_map(|one| one.resources.first());
+    let first = questioned.filter(|name| model.resources.contains_key(*name));
+    let next = match first.or(model.resources.keys().next()) {
+        Some(name) => format!("gen review {}{options}", overview::short(model, name)),
+        None => format!("gen review{options}"),
+    };
+    let overview = Overview {
+        headline: format!("Drafted provider {} in {}", model.name, path.display()),
+        model,
+        named: None,
+        questions: &questions,
+        is_reviewed: false,
+        status: format!(
+            "`gen guide` shows how to correct the mapping; editors complete it from {SCHEMA_FILE}\n"
+        ),
+        options,
+        is_verbose: input.verbose,
+        next: Some(next),
+    };
+    report::out(&overview.text());
 }

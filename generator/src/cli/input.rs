@@ -6,6 +6,7 @@ pub use locked::{Described, analyse_locked};
 
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
+use super::overview::Warnings;
 use super::progress::Progress;
 use super::project;
 use super::report;
@@ -26,6 +27,8 @@ pub struct Understood {
     /// What the provider's name was derived from, if the user did not give one.
     pub named: Option<String>,
     pub old: Option<OldProvider>,
+    /// Those that are not printed yet.
+    pub warnings: Warnings,
 }
 
 /// Sees the API with the mapping and the lowered model.
@@ -52,7 +55,8 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
 /// Builds the model, keeping the decisions of `--lock`. Adds the paths that it tried to `read`, for `--watch`. `None`
 /// after errors, which it has printed.
 pub fn understand(input: &InputArguments, read: &mut Vec<PathBuf>) -> Option<Understood> {
-    let understood = run(input, &lock(input), read, |_, _| {}, &mut |_, _, _| {})?;
+    let mut understood = run(input, &lock(input), read, |_, _| {}, &mut |_, _, _| {})?;
+    understood.warnings.print();
     project::mention_differences(input, &understood.model);
     Some(understood)
 }
@@ -63,7 +67,9 @@ pub fn understand_comparing(
     lock: &Lock,
     review: Review<'_>,
 ) -> Option<Understood> {
-    run(input, lock, &mut Vec::new(), |_, _| {}, review)
+    let mut understood = run(input, lock, &mut Vec::new(), |_, _| {}, review)?;
+    understood.warnings.print();
+    Some(understood)
 }
 
 /// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping.
@@ -73,9 +79,12 @@ pub fn understand_with(
     read: &mut Vec<PathBuf>,
     inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
 ) -> Option<Understood> {
-    understand_reviewed(input, lock, read, inspect, &mut |_, _, _| {})
+    let mut understood = understand_reviewed(input, lock, read, inspect, &mut |_, _, _| {})?;
+    understood.warnings.print();
+    Some(understood)
 }
 
+/// Like [`understand_with`], and shows the API and the model to `review`. The caller prints the warnings.
 pub fn understand_reviewed(
     input: &InputArguments,
     lock: &Lock,
@@ -159,9 +168,12 @@ fn run(
     }
     read.extend(sources.paths());
     report::hosts(&sources, input);
-    report::diagnostics(&sink, &sources, input);
-    let model = model.ok().filter(|_| !sink.has_errors())?;
+    let (Ok(model), false) = (model, sink.has_errors()) else {
+        report::diagnostics(&sink, &sources, input);
+        return None;
+    };
     Some(Understood {
+        warnings: Warnings::hold(&sink, &sources, input),
         named: named(&model, &inputs, &sources),
         complete: report::is_complete(&sink, &model),
         model,

@@ -18,6 +18,7 @@ mod input;
 mod install;
 mod manual;
 mod mock;
+mod overview;
 mod preview;
 mod print;
 mod progress;

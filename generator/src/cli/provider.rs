@@ -3,6 +3,7 @@
 use super::arguments::{Format, ProviderArguments};
 use super::crate_lock::CrateLock;
 use super::input::{self, Understood};
+use super::overview::{self, Overview, Warnings};
 use super::progress::Progress;
 use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
@@ -11,13 +12,15 @@ use super::stubs::{self, Stubs};
 use super::{DIFFERS, DONE, WRONG, project, report, sdk, watch};
 use crate::diagnostic::Sink;
 use crate::evolve::{Change, changelog};
-use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
+use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing, Written};
 use crate::mock_resources::Descriptions;
 use crate::model::Provider;
 use crate::openapi::test_document;
 use crate::render::{PageSizes, paths_of_model, render};
+use crate::report::one_line;
 use crate::source::Sources;
 use crate::view::Sdk;
+use gen_review::findings::Entry;
 use std::path::{Path, PathBuf};
 
 pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
@@ -51,7 +54,7 @@ fn generate_once(
 ) -> u8 {
     let lock = crate_lock.lock.clone();
     let (mut document, mut described) = (None, Descriptions::default());
-    let mut findings = gen_review::findings::Tally::default();
+    let (mut findings, mut questions) = (0, Vec::new());
     let mut reviews = Reviews::open(
         &arguments.input,
         arguments.out.as_deref().unwrap_or(Path::new("")),
@@ -69,7 +72,12 @@ fn generate_once(
                     .then(|| test_document(api, files::MARKER));
             },
             &mut |api, mapping, model| {
-                findings = gen_review::findings::tally(api, mapping, model);
+                match arguments.input.format {
+                    Format::Json => {
+                        findings = gen_review::findings::tally(api, mapping, model).findings
+                    }
+                    _ => questions = gen_review::findings::open(api, mapping, model),
+                }
                 reviews.compare(api, model);
                 described = Descriptions::of(mapping, model);
             },
@@ -85,15 +93,20 @@ fn generate_once(
         complete,
         named,
         old,
+        mut warnings,
     }) = understood
     else {
         return WRONG;
     };
-    if let (Some(origin), Format::Text) = (named, arguments.input.format) {
-        report::err(&format!(
-            "the provider is called `{}`, after {origin}; `--name` gives another name\n",
-            model.name
-        ));
+    // The name and the warnings belong to the overview, which only a run that writes the crate prints.
+    if arguments.print || arguments.check || arguments.watch {
+        warnings.print();
+        if let (Some(origin), Format::Text) = (&named, arguments.input.format) {
+            report::err(&format!(
+                "the provider is called `{}`, after {origin}; `--name` gives another name\n",
+                model.name
+            ));
+        }
     }
     let Some(changes) = regenerate::changes(
         lock,
@@ -110,7 +123,7 @@ fn generate_once(
     }
     let folder = match output_folder(arguments, &model) {
         Ok(folder) => folder,
-        Err(problem) => return report::problem(&problem, arguments.input.format),
+        Err(problem) => return fail(&problem, &mut warnings, arguments),
     };
     if old.is_some() {
         super::beside::relative_to(&mut model, &folder);
@@ -133,6 +146,8 @@ fn generate_once(
         let news = News {
             changes: &changes,
             findings,
+            questions: &questions,
+            named: named.as_deref(),
             stale: &stale,
             reviews: reviews.count(&arguments.input, &model, &folder),
         };
@@ -146,7 +161,15 @@ fn generate_once(
         // The process ends; freeing a large model takes time.
         std::mem::forget(model);
     }
-    result.unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
+    let code = result.unwrap_or_else(|problem| fail(&problem, &mut warnings, arguments));
+    warnings.print_below();
+    code
+}
+
+/// An error is the last thing that a run prints.
+fn fail(problem: &Problem, warnings: &mut Warnings, arguments: &ProviderArguments) -> u8 {
+    warnings.print();
+    report::problem(problem, arguments.input.format)
 }
 
 fn output_folder(arguments: &ProviderArguments, model: &Provider) -> Result<PathBuf, Problem> {
@@ -165,7 +188,11 @@ fn output_folder(arguments: &ProviderArguments, model: &Provider) -> Result<Path
 #[derive(Clone, Copy)]
 struct News<'a> {
     changes: &'a [Change],
-    findings: gen_review::findings::Tally,
+    /// How many findings the audit has, for JSON.
+    findings: usize,
+    questions: &'a [Entry],
+    /// What the provider's name was derived from.
+    named: Option<&'a str>,
     stale: &'a Stale,
     reviews: Counts,
 }
@@ -175,42 +202,22 @@ fn output_crate(
     arguments: &ProviderArguments,
     model: &Provider,
     document: Option<String>,
-    News {
-        changes,
-        findings,
-        stale,
-        reviews,
-    }: News<'_>,
+    news: News<'_>,
     changelog: &mut Changelog,
     folder: &Path,
     sdk: &Sdk,
 ) -> Result<u8, Problem> {
-    let format = arguments.input.format;
+    let (format, changes) = (arguments.input.format, news.changes);
+    let (stale, reviews) = (news.stale, news.reviews);
     if arguments.print {
         let mut files = FileSet::default();
         render_all(arguments, folder, model, document, sdk, &mut files)?;
         print(&files, format);
         return Ok(DONE);
     }
-    let mut summary = report::summary(
-        model,
-        if arguments.watch {
-            0
-        } else {
-            report::skipped_limit(arguments.input.verbose)
-        },
-    );
-    if findings.has_questions {
-        summary += super::findings::SUMMARY;
-    }
     let is_noted = !changes.is_empty() || changelog.was_amended();
     let noted = |old: Option<&str>| changelog.amend(old, changes);
     let progress = Progress::start("rendering the crate");
-    if !changes.is_empty() {
-        summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
-    }
-    summary += &reviews.text(Format::Text);
-    summary += &stale.text(Format::Text);
     if arguments.check {
         let mut comparison = Comparison::new(folder)?.or_recorded(paths_of_model)?;
         render_all(arguments, folder, model, document, sdk, &mut comparison)?;
@@ -222,7 +229,9 @@ fn output_crate(
         match format {
             Format::Text | Format::Markdown | Format::Html => {
                 report::out(&files::summary(&differences));
-                report::out(&summary);
+                let limit = report::skipped_limit(arguments.input.verbose);
+                report::out(&report::summary(model, limit));
+                report::out(&news.status());
             }
             Format::Json => report::out(&format!(
                 "{}\n",
@@ -246,20 +255,8 @@ fn output_crate(
 
     match format {
         Format::Text | Format::Markdown | Format::Html => {
-            report::out(&summary);
-            for path in &written.removed {
-                report::out(&format!("removed {}\n", crate::report::one_line(path)));
-            }
-            report::out(&format!(
-                "{}: {} written, {} removed, {} unchanged\n",
-                folder.display(),
-                report::count(written.changed.len(), "file"),
-                written.removed.len(),
-                written.unchanged
-            ));
-            if is_first_run {
-                report::out(&next_steps(model, folder, &stubs));
-            }
+            let next = is_first_run.then(|| next_command(arguments, model, folder, &stubs));
+            print_written(arguments, model, news, folder, &written, next);
         }
         Format::Json => {
             let result = serde_json::json!({
@@ -271,7 +268,7 @@ fn output_crate(
                 "custom": model.custom,
                 "skipped": model.skipped,
                 "changes": changes,
-                "findings": findings.findings,
+                "findings": news.findings,
                 "written": written.changed,
                 "removed": written.removed,
                 "unchanged": written.unchanged,
@@ -282,20 +279,85 @@ fn output_crate(
     Ok(DONE)
 }
 
-fn next_steps(model: &Provider, folder: &Path, stubs: &[String]) -> String {
-    let folder = report::shell_word(folder);
-    let steps = [
-        (folder != ".", &*format!("cd {folder}")),
-        (!stubs.is_empty(), &*format!("$EDITOR {}  # add your code to each stub", stubs.join(" "))),
-        (model.tests, "cargo test                         # test each resource against a mock of the API"),
-        (true, "bash scripts/release.sh try        # build the provider, unoptimised, for `terraform init` on this machine"),
-        (model.docs, "cat examples/provider/provider.tf  # the start of a configuration"),
-    ]
-    .map(|(applies, step)| applies.then(|| format!("  {step}\n")));
-    format!(
-        "\nNext steps:\n{}",
-        String::from_iter(steps.into_iter().flatten())
-    )
+impl News<'_> {
+    /// The lines about the changelog, the review and the live test.
+    fn status(self) -> String {
+        let mut text = String::new();
+        if !self.changes.is_empty() {
+            let tally = regenerate::tally(self.changes);
+            text += &format!("{}: {tally}\n", changelog::FILE);
+        }
+        text + &self.reviews.text(Format::Text) + &self.stale.text(Format::Text)
+    }
+}
+
+fn print_written(
+    arguments: &ProviderArguments,
+    model: &Provider,
+    news: News<'_>,
+    folder: &Path,
+    written: &Written,
+    next: Option<String>,
+) {
+    let removed = written.removed.iter();
+    let mut status = String::from_iter(removed.map(|path| format!("removed {}\n", one_line(path))));
+    status += &format!("{}\n", file_counts(written));
+    status += &news.status();
+    if arguments.watch {
+        return report::out(&(report::summary(model, 0) + &status));
+    }
+    let overview = Overview {
+        headline: format!("Generated provider {} in {}", model.name, folder.display()),
+        model,
+        named: news.named,
+        questions: news.questions,
+        is_reviewed: news.reviews.is_reviewed(),
+        status,
+        options: overview::options(&arguments.input),
+        is_verbose: arguments.input.verbose,
+        next,
+    };
+    report::out(&overview.text());
+}
+
+/// `21 files written, 0 removed, 0 unchanged, and 876 written to the SDK's copy in sdk/`
+fn file_counts(written: &Written) -> String {
+    let is_of_sdk = |path: &&String| Path::new(path).starts_with(Sdk::VENDORED);
+    let of_sdk = written.changed.iter().filter(is_of_sdk).count();
+    let mut text = format!(
+        "{} written, {} removed, {} unchanged",
+        report::count(written.changed.len() - of_sdk, "file"),
+        written.removed.len(),
+        written.unchanged
+    );
+    if of_sdk > 0 {
+        text += &format!("; the SDK's copy in {}/ got {of_sdk}", Sdk::VENDORED);
+    }
+    text
+}
+
+/// The next step for a new crate. It needs no compiler, unless the crate is all that there is.
+fn next_command(
+    arguments: &ProviderArguments,
+    model: &Provider,
+    folder: &Path,
+    stubs: &[String],
+) -> String {
+    if !stubs.is_empty() {
+        let paths = stubs
+            .iter()
+            .map(|stub| report::shell_word(&folder.join(stub)));
+        return format!("$EDITOR {}", Vec::from_iter(paths).join(" "));
+    }
+    if !arguments.input.has_files() {
+        return format!("cd {} && cargo test", report::shell_word(folder));
+    }
+    let options = overview::options(&arguments.input);
+    if model.resources.is_empty() {
+        format!("gen install{options}")
+    } else {
+        format!("gen test{options}")
+    }
 }
 
 /// Renders all files into `destination` and prints warnings. Returns the paths of the stubs that still need code.

@@ -4,6 +4,7 @@
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
 use super::input::Understood;
+use super::overview::Warnings;
 use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::evolve::{self, AFRESH, Change, Lock};
@@ -38,6 +39,7 @@ pub fn replayed(path: &Path, input: &InputArguments, lock: &Lock) -> Option<Unde
         complete,
         named: None,
         old: None,
+        warnings: Warnings::default(),
     })
 }
 

@@ -2,8 +2,9 @@
 
 use super::WRONG;
 use super::arguments::{Format, InputArguments};
+use super::overview::Unused;
 use crate::diagnostic::{Code, Diagnostic};
-use crate::diagnostic::{Severity, Sink, Style, brief, digest, harmless, locate_all, to_json};
+use crate::diagnostic::{Severity, Sink, Style, digest, harmless, locate_all, to_json};
 use crate::files::Problem;
 use crate::mapping::version::{Rule, Version};
 use crate::model::Provider;
@@ -38,6 +39,11 @@ pub fn diagnostics(sink: &Sink, sources: &Sources, input: &InputArguments) {
         }
         return;
     }
+    err(&screenful(all, sources, input));
+}
+
+/// The diagnostics as text: all of them when asked to, else at most a screenful.
+pub fn screenful(all: &[Diagnostic], sources: &Sources, input: &InputArguments) -> String {
     let coloured = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
     let style = if coloured {
         Style::Coloured
@@ -45,11 +51,11 @@ pub fn diagnostics(sink: &Sink, sources: &Sources, input: &InputArguments) {
         Style::Plain
     };
     let most = if input.verbose { usize::MAX } else { LINES };
-    let (text, rest) = digest(all, sources, style, most);
-    err(&text);
+    let (mut text, rest) = digest(all, sources, style, most);
     if !rest.is_empty() {
-        err(&format!("{rest}; `--verbose` prints them\n"));
+        text += &format!("{rest}; `--verbose` prints them\n");
     }
+    text
 }
 
 /// Prints the warnings about lines of the mapping, unless all diagnostics have been printed.
@@ -122,7 +128,7 @@ pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
         one.is_side_effect()
             || is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
     };
-    model.skipped.iter().all(|skipped| skipped.deliberate)
+    model.losses().is_empty()
         && sink
             .diagnostics()
             .iter()
@@ -137,10 +143,8 @@ pub fn count(number: usize, one: &str) -> String {
     }
 }
 
-/// Counts the provider's types, and lists up to `how_many` skipped items.
+/// Counts the provider's types, and lists up to `how_many` unused operations and properties.
 pub fn summary(model: &Provider, how_many: usize) -> String {
-    let lost: Vec<_> = model.skipped.iter().filter(|one| !one.deliberate).collect();
-    let deliberate = model.skipped.len() - lost.len();
     let custom = &model.custom;
     let by_hand = custom.resources.len() + custom.data_sources.len() + custom.functions.len();
     let mut text = format!(
@@ -160,34 +164,18 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
     if by_hand > 0 {
         text += &format!(", {by_hand} written by hand");
     }
-    text += &format!(", {} left out", lost.len());
-    text += &match deliberate {
-        0 => "\n".to_owned(),
-        number => format!(", {number} more on purpose\n"),
-    };
+    let unused = Unused::of(model);
+    if let Some(counts) = unused.counts() {
+        text += &format!("; {counts}");
+    }
+    text += "\n";
     if let Some(old) = &model.extensions.beside {
         text += &format!(
             "  all other types are those of {}; `gen diff` lists them\n",
             plain(&old.executable)
         );
     }
-    for skipped in lost.iter().take(how_many) {
-        text += &format!(
-            "  left out: {}: {}\n",
-            brief(&plain(&skipped.subject)),
-            brief(&plain(&skipped.reason))
-        );
-    }
-    if how_many > 0 && lost.len() > how_many {
-        let more = lost.len() - how_many;
-        text += &format!("  and {more} more: `--verbose` lists all, `model.yaml` keeps them\n");
-    }
-    if how_many > 0 && !lost.is_empty() {
-        text += "  help: the provider works without these. If you need one, name the operation or \
-            property in the mapping, or correct the document with an overlay; `ignore` in the \
-            mapping hides the rest\n";
-    }
-    text
+    text + &unused.list(how_many)
 }
 
 /// How many skipped items [`summary`] should list.

@@ -52,8 +52,8 @@ impl Project {
 #[test]
 fn cargo_resolves_a_moved_crate_to_the_versions_of_its_first_lock() {
     let project = Project::new();
-    assert!(project.generate("", 0).contains("Next steps:\n  cd out\n"));
-    assert!(!project.generate("", 0).contains("Next steps"));
+    assert!(project.generate("", 0).contains("\nNext: gen test "));
+    assert!(!project.generate("", 0).contains("Next: "));
     let first = project.read("out/Cargo.lock");
     assert!(!first.contains("handlebars") && !first.contains("proptest"));
     fs::rename(project.path("out"), project.path("moved")).expect("moved");

@@ -84,7 +84,10 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
     );
     assert_has(
         &project.text("provider --out out --sdk 1 --strict"),
-        &["questions are open"],
+        &[
+            "Decide before release:\n  1. acme_kiln: ",
+            "gen review kiln",
+        ],
     );
     assert_eq!(
         project.json("test")["findings"]["acme_kiln"][0]["id"],
@@ -100,10 +103,17 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
 }
 
 #[test]
-fn a_draft_counts_its_questions_and_leaves_them_to_the_review() {
+fn a_draft_lists_its_questions_and_leaves_them_to_the_review() {
     let project = project(&unawaited());
     // The second is the provider's, which has no credential.
-    assert_has(&project.text("init"), &["2 questions\nnext: gen review"]);
+    assert_has(
+        &project.text("init"),
+        &[
+            "  1. acme_kiln: ",
+            "  2. provider: ",
+            "Next: gen review kiln\n",
+        ],
+    );
     assert!(project.read("mapping.yaml").ends_with("  kiln: /kilns\n"));
     let question = &project.json("coverage")["questions"][0];
     for line in [&question["repair"][0], &question["dismissal"]] {

@@ -9,7 +9,7 @@ use crate::diagnostic::{Code, Sink};
 use crate::lower::why_held_back;
 use crate::model::Candidate;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use types::{Attribute, Type};
 
 #[derive(Debug, Serialize)]
@@ -140,13 +140,16 @@ fn operations(analysis: &Analysis, entities: &[Entity<'_>]) -> Vec<Operation> {
     }
     let skipped = analysis.model.skipped.iter();
     let skipped: BTreeMap<_, _> = skipped.map(|skipped| (&skipped.subject, skipped)).collect();
+    let losses = BTreeSet::from_iter(analysis.model.losses());
     let operations = analysis.api.operations.iter().zip(uses);
     operations
         .map(|(operation, used_by)| {
             let (status, reason, used_by) = match skipped.get(&operation.call()) {
                 None => (Status::Used, String::new(), used_by),
-                Some(why) if why.deliberate => (Status::Ignored, why.reason.clone(), Vec::new()),
-                Some(why) => (Status::Unused, why.reason.clone(), Vec::new()),
+                Some(why) if losses.contains(why) => {
+                    (Status::Unused, why.reason.clone(), Vec::new())
+                }
+                Some(why) => (Status::Ignored, why.reason.clone(), Vec::new()),
             };
             Operation {
                 method: operation.method.as_str(),

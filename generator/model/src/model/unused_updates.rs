@@ -1,9 +1,9 @@
 //! Finds skipped operations that might update or deactivate an object. The provider names them when a plan replaces the
 //! object, or a delete is refused.
 
-use super::{Fact, Provider, Resource, Skipped};
+use super::{Fact, Method, Provider, Resource, Skipped};
 use crate::naming::fold;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// In order of preference.
 const DEACTIVATING: [&str; 6] = [
@@ -16,6 +16,22 @@ const DEACTIVATING: [&str; 6] = [
 ];
 
 impl Provider {
+    /// What is skipped although nobody has asked for that. A `PUT` beside the `PATCH` that updates a resource is no loss.
+    #[doc(hidden)]
+    pub fn losses(&self) -> Vec<&Skipped> {
+        let resources = self.resources.values();
+        let updates = resources.filter_map(|one| one.operations.update.as_ref());
+        let patches = updates.filter(|one| one.method == Method::Patch);
+        let patched = BTreeSet::from_iter(patches.map(|one| shape(&one.path)));
+        let is_spare = |skipped: &Skipped| match skipped.subject.split_once(' ') {
+            Some(("PUT", path)) => patched.contains(&shape(path)),
+            _ => false,
+        };
+        let all = self.skipped.iter();
+        all.filter(|one| !one.deliberate && !is_spare(one))
+            .collect()
+    }
+
     /// By resource type, an operation such as `POST /pets/{id}/deactivate`.
     #[doc(hidden)]
     pub fn deactivations(&self) -> BTreeMap<&str, String> {

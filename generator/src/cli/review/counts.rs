@@ -55,6 +55,11 @@ impl Reviews {
 }
 
 impl Counts {
+    /// Whether there are resources, and all of them are accepted.
+    pub fn is_reviewed(self) -> bool {
+        self.tally.resources > 0 && self.tally.is_complete()
+    }
+
     pub fn text(self, format: Format) -> String {
         let hint = if self.tally.is_complete() {
             ""

@@ -41,9 +41,9 @@ impl Miss {
             }
             Self::Unaddressed(read) => format!("`{}` takes no id that it yields", call(read)),
             Self::Unread(delete) => {
-                format!("no operation reads what `{}` deletes", call(delete))
+                format!("no read was found of what `{}` deletes", call(delete))
             }
-            Self::Alone => "no operation reads or deletes it".to_owned(),
+            Self::Alone => "no read or delete of it was found".to_owned(),
         }
     }
 }

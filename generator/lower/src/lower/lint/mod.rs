@@ -46,7 +46,7 @@ pub fn report(api: &Api, provider: &Provider, lint: Lint, sink: &mut Sink) {
 }
 
 fn unused_operations(api: &Api, provider: &Provider, severity: Severity, sink: &mut Sink) {
-    let open = provider.skipped.iter().filter(|one| !one.deliberate);
+    let open = provider.losses().into_iter();
     let reasons: BTreeMap<_, _> = open.map(|one| (&one.subject, &one.reason)).collect();
     for operation in &api.operations {
         let call = operation.call();

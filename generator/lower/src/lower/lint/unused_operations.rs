@@ -8,10 +8,12 @@ use crate::lower::reference::lookup;
 use crate::lower::reference::operation_index::{self, Call};
 use crate::lower::selection::extent;
 use crate::mapping::version::Rule;
-use crate::model::{Provider, Skipped};
-use crate::openapi::{self, Api, Shape};
+use crate::model::{Operation, Provider, Skipped};
+use crate::openapi::{self, Api, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
+
+const NO_DATA_SOURCE: &str = "no data source reads it; add one under `data_sources`";
 
 /// Earlier decisions about the document's operations, by index.
 #[derive(Clone, Copy)]
@@ -43,6 +45,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
         true => misses(api, provider, is_unused),
         false => BTreeMap::new(),
     };
+    let updates = updates(provider);
     for (index, operation) in api.operations.iter().enumerate() {
         let call = &spelled[index];
         let chosen = before.chosen[index];
@@ -57,9 +60,9 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
         };
         let left_out = (chosen && before.called.contains(call))
             .then_some("the mapping's `generate` excludes the type that would use it");
-        let opt_in = skip_reasons.is_opt_in(Some(index)).then_some(
-            "it reads neither a resource nor a catalogue; an entry under `data_sources` adds it",
-        );
+        let opt_in = skip_reasons
+            .is_opt_in(Some(index))
+            .then_some(NO_DATA_SOURCE);
         let decided = decided.or(left_out).or(opt_in);
         provider.skipped.push(Skipped {
             subject: operation.call(),
@@ -69,7 +72,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
                 (None, Some(because)) => because,
                 (None, None) => match misses.get(&index) {
                     Some(miss) => format!("it may create an object, but {}", miss.describe(api)),
-                    None => unused(api, operation),
+                    None => replaced(&updates, operation).unwrap_or_else(|| unused(api, operation)),
                 },
             },
         });
@@ -93,12 +96,31 @@ fn misses(
     let reads = resources.flat_map(|own| [&own.read, &own.list]).flatten();
     let taken = BTreeSet::from_iter(reads.map(|read| read.path.as_str()));
     let open = api.operations.iter().enumerate().map(|(index, one)| {
-        is_unused(index) || one.method == openapi::Method::Get && !taken.contains(one.path.as_str())
+        is_unused(index) || one.method == Method::Get && !taken.contains(one.path.as_str())
     });
     miss::misses(api, open.collect())
 }
 
-/// Why the operation belongs to no type.
+/// The update of each resource, by its path without the names of parameters.
+fn updates(provider: &Provider) -> BTreeMap<String, String> {
+    let resources = provider.resources.values();
+    let updates = resources.filter_map(|one| one.operations.update.as_ref());
+    let spelled = |one: &Operation| format!("{} {}", one.method.as_str(), one.path);
+    updates
+        .map(|one| (infer::key(&one.path), spelled(one)))
+        .collect()
+}
+
+/// The reason of a `PUT` or `PATCH` at the path of a resource's update.
+fn replaced(updates: &BTreeMap<String, String>, operation: &openapi::Operation) -> Option<String> {
+    if !matches!(operation.method, Method::Put | Method::Patch) {
+        return None;
+    }
+    let update = updates.get(&infer::key(&operation.path))?;
+    (*update != operation.call()).then(|| format!("the resource is updated by `{update}` instead"))
+}
+
+/// Why the operation belongs to no type. A reason states only what the document shows, or what `gen` has not found.
 fn unused(api: &Api, operation: &openapi::Operation) -> String {
     let body = operation.body().and_then(|body| body.schema.as_ref());
     let in_bulk = body.is_some_and(|body| matches!(api.schema(body).shape, Shape::Array(_)));
@@ -110,28 +132,39 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     {
         return format!("it takes {}", unsupported::describe_non_object(&union));
     }
-    let last = infer::fixed_segments(&operation.path)
-        .last()
-        .copied()
-        .unwrap_or_default();
     if let Some(name) = operation.unsupported().filter(|name| name.contains("xml")) {
-        return format!("its body is `{name}`, and XML is not supported");
+        return format!("its request or response is `{name}`, and XML is not supported");
     }
     if let Some(refused) = unsupported::unsendable(operation) {
         return refused;
     }
     let at_item = Template::new(&operation.path).ends_in_parameter();
     match (operation.method, operation.unsupported()) {
-        (openapi::Method::Get, Some(name)) => format!("it returns `{name}`, which is not JSON"),
-        (openapi::Method::Get, None) => {
-            "its response is neither a JSON object nor a list of objects or scalars".to_owned()
+        (Method::Get, Some(name)) => format!("it returns `{name}`, which is not JSON"),
+        (Method::Get, None) => unused_read(api, operation),
+        (Method::Post, _) if operation.responses.iter().any(|one| one.status == "201") => {
+            "it returns 201 Created, but no read of the new object was found; name both under `resources`".to_owned()
         }
-        (openapi::Method::Post, _) if !at_item => {
-            format!("`{last}` creates no object, so it can be an action but not a resource")
+        (Method::Post, _) if !at_item => {
+            "no resource uses this POST; the mapping can make it the create of one, or an action".to_owned()
         }
         (method, _) => format!(
             "no resource uses this {}; the mapping can assign it to one",
             method.as_str()
         ),
+    }
+}
+
+fn unused_read(api: &Api, read: &openapi::Operation) -> String {
+    if let Some(media) = read.whole_answer() {
+        return format!("it returns `{}`, which is not JSON", media.name);
+    }
+    let Some(response) = read.success() else {
+        return "its response has no JSON schema".to_owned();
+    };
+    let schema = infer::flat(api, response);
+    match schema.shape {
+        Shape::Object(_) | Shape::Array(_) | Shape::Union(_) => NO_DATA_SOURCE.to_owned(),
+        _ => format!("it returns {}", unsupported::describe_non_object(&schema)),
     }
 }

@@ -16,6 +16,7 @@ pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
             )
         }
         None => unsendable_create(context, proposal)
+            .or_else(|| unpaired_create(context, proposal))
             .unwrap_or_else(|| "no operation creates it".to_owned()),
     }
 }
@@ -33,6 +34,20 @@ fn unsendable_create(context: Context<'_>, proposal: &Proposal) -> Option<String
     let mut routes = create_routes(api, proposal).into_iter();
     routes
         .find_map(|(method, key)| unsupported::unsendable(&api.operations[calls.at(method, &key)?]))
+}
+
+/// A write where a create conventionally is, which inference has not taken for one.
+fn unpaired_create(context: Context<'_>, proposal: &Proposal) -> Option<String> {
+    let Context { api, calls, .. } = context;
+    let own = infer::key(infer::path(api, proposal));
+    let [(method, collection), _] = create_routes(api, proposal);
+    let post = calls
+        .at(method, &collection)
+        .or_else(|| calls.at(method, &own))?;
+    Some(format!(
+        "`{}` was not recognised as the create of an object that can be read by its id",
+        api.operations[post].call()
+    ))
 }
 
 /// Where a create conventionally is: a POST on the collection, or a PUT on the item.
