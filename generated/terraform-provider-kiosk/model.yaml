@@ -7941,7 +7941,7 @@ objects:
         because: the create request requires it
 skipped:
 - subject: POST /drinks/search
-  reason: '`search` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /sessions
   reason: it is used for authentication
   deliberate: true

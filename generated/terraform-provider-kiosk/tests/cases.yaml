@@ -114,7 +114,7 @@ resources:
     create:
       board_id: example
       percent: 1
-      what: example
+      what: example-2
     update:
       percent: 2
     import: '{board_id}/{what}'
@@ -151,7 +151,7 @@ resources:
       /boards/example: {}
     create:
       board_id: example
-      language: example
+      language: example-2
       value: example
     update:
       value: example-2

@@ -33,7 +33,7 @@ resources:
   prefect_work_queue:
     create:
       description: example
-      name: example
+      name: example-2
       work_pool_name: example
     update:
       description: example-2

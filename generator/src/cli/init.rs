@@ -392,7 +392,7 @@ fn print_result(
     if input.beside.is_some() {
         return report::out(&format!(
             "{}: every type of the old provider stays with it\n\
-             next: set `provider.registry` and `provider.beside.arguments`, then run gen diff{options}\n",
+             Next: set `provider.registry` and `provider.beside.arguments`, then run gen diff{options}\n",
             path.display(),
         ));
     }

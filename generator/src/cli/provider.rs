@@ -302,7 +302,10 @@ fn print_written(
     let removed = written.removed.iter();
     let mut status = String::from_iter(removed.map(|path| format!("removed {}\n", one_line(path))));
     status += &format!("{}\n", file_counts(written));
-    status += &news.status();
+    // The decisions of a new crate lead to the review.
+    if next.is_none() || news.reviews.has_record {
+        status += &news.status();
+    }
     if arguments.watch {
         return report::out(&(report::summary(model, 0) + &status));
     }

@@ -115,12 +115,39 @@ impl Examples<'_> {
                 .iter()
                 .for_each(|(path, object)| mock.put(path, object.clone()));
         }
+        for block in blocks {
+            for (name, value) in self.provider_defaults(block) {
+                values.entry(name).or_insert(value);
+            }
+        }
         values.retain(|name, _| !self.model.extensions.arguments.contains_key(name));
         serde_json::from_str(
             &Json::from(values)
                 .to_string()
                 .replace(MOCK_URL, &mock.url()),
         )
+    }
+
+    /// An example omits the arguments that the provider block supplies. They get the values of the lifecycle test.
+    fn provider_defaults(&self, block: &Block) -> Vec<(String, Json)> {
+        let name = type_of(block);
+        let (Some(resource), Some(case)) = (
+            self.model.resources.get(name),
+            self.cases.resources.get(name),
+        ) else {
+            return Vec::new();
+        };
+        let defaults = resource.from_provider.iter().filter(|(_, source)| {
+            self.model.parameters.contains_key(*source) && self.model.extensions.offers(source)
+        });
+        let values = defaults.filter_map(|(argument, source)| {
+            let text = match case.create.get(argument)? {
+                Json::String(text) => text.replace(UNIQUE, "example"),
+                other => other.to_string(),
+            };
+            Some((source.clone(), text.into()))
+        });
+        values.collect()
     }
 
     /// Returns the example's verdict if this block lowers it.

@@ -109,4 +109,4 @@ skipped:
 - subject: DELETE /member/unregister
   reason: no resource uses this DELETE; the mapping can assign it to one
 - subject: POST /member/register
-  reason: it may create an object, but no operation reads what `DELETE /member/unregister` deletes
+  reason: it may create an object, but no read was found of what `DELETE /member/unregister` deletes

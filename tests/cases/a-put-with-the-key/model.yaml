@@ -120,4 +120,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: PUT /shelves/{code}
-  reason: it may create an object, but no operation reads or deletes it
+  reason: the resource is updated by `PATCH /shelves/{code}` instead

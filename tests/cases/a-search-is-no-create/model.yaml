@@ -130,4 +130,4 @@ data_sources:
       because: its description is the title of an operation
 skipped:
 - subject: POST /widgets
-  reason: '`widgets` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

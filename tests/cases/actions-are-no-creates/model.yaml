@@ -343,13 +343,13 @@ skipped:
 - subject: DELETE /settlements/{id}
   reason: '`settlement` cannot be a resource: confidence is low, because `POST /settlements` is described as an action ("pay"), not a create; `settlement: /settlements` under `resources` confirms it'
 - subject: GET /payrolls/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /petitions/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /settlements/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /payrolls
   reason: '`payroll` cannot be a resource: confidence is low, because `POST /payrolls` is described as an action ("submit"), not a create; `payroll: /payrolls` under `resources` confirms it'

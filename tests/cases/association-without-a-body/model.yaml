@@ -163,7 +163,7 @@ skipped:
 - subject: DELETE /beds/{bed_id}/stars/{guest_id}
   reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
 - subject: GET /beds/{bed_id}/stars/{guest_id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: PUT /beds/{bed_id}/stars/{guest_id}
   reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'

@@ -643,26 +643,26 @@ skipped:
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: GET /beds/count
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /beds/{id}/visitors
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /events
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /forecasts
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /me
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /me/badges
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /reports/dry/beds
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /tips/{topic}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true

@@ -710,10 +710,10 @@ skipped:
 - subject: DELETE /tapes/{sid}
   reason: '`tape` cannot be a resource: confidence is low, because the create `POST /tapes/{sid}` is described as an update, so it makes no object, and a destroy would delete one that Terraform did not make; `tape: /tapes` under `resources` confirms it'
 - subject: GET /coatings/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /shops/{shop_id}/tills/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /coatings
   reason: '`coating` cannot be a resource: confidence is low, because `/coatings/{id}` is a second path to the objects of `/glazes/{id}`; `coating: /coatings` under `resources` confirms it'

@@ -139,4 +139,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /beds/{name}
-  reason: no resource uses this POST; the mapping can assign it to one
+  reason: it returns 201 Created, but no read of the new object was found; name both under `resources`

@@ -135,7 +135,7 @@ skipped:
   reason: the mapping ignores it
   deliberate: true
 - subject: GET /reports
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /v1/{lampId}/tokens
   reason: the mapping ignores it

@@ -748,7 +748,7 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /engines/{id}/start
-  reason: '`start` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: yard_cart
   reason: '`engine` is left out: it is a copy of another object; `engine: {ignore: false}` keeps it'
   deliberate: true

@@ -218,5 +218,5 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: GET /beds
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true

@@ -250,37 +250,37 @@ skipped:
 - subject: /users/{id}
   reason: 'no resource: confidence is low, because `POST /groups/{groupId}/users` links an object that exists already, which a destroy would delete; `user: /users` under `resources` confirms it'
 - subject: DELETE /boards/{id}
-  reason: '`board` cannot be a resource: no operation creates it'
+  reason: '`board` cannot be a resource: `POST /boards` was not recognised as the create of an object that can be read by its id'
 - subject: DELETE /epics/{id}
   reason: '`epic` cannot be a resource: confidence is low, because `POST /epics` is described as an action ("archive"), not a create; `epic: /epics` under `resources` confirms it'
 - subject: DELETE /fields/{id}
-  reason: '`field` cannot be a resource: no operation creates it'
+  reason: '`field` cannot be a resource: `POST /fields` was not recognised as the create of an object that can be read by its id'
 - subject: DELETE /labels/{id}
-  reason: '`label` cannot be a resource: no operation creates it'
+  reason: '`label` cannot be a resource: `POST /labels` was not recognised as the create of an object that can be read by its id'
 - subject: DELETE /users/{id}
   reason: '`user` cannot be a resource: confidence is low, because `POST /groups/{groupId}/users` links an object that exists already, which a destroy would delete; `user: /users` under `resources` confirms it'
 - subject: GET /boards/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /epics/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /fields/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /labels/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: GET /users/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /boards
-  reason: '`boards` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /epics
   reason: '`epic` cannot be a resource: confidence is low, because `POST /epics` is described as an action ("archive"), not a create; `epic: /epics` under `resources` confirms it'
 - subject: POST /fields
-  reason: '`fields` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /groups/{groupId}/users
   reason: '`user` cannot be a resource: confidence is low, because `POST /groups/{groupId}/users` links an object that exists already, which a destroy would delete; `user: /users` under `resources` confirms it'
 - subject: POST /labels
-  reason: '`labels` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

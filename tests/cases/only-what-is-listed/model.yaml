@@ -105,7 +105,7 @@ skipped:
   reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: POST /lamps/{lampId}/blink
-  reason: '`blink` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
   deliberate: true
 - subject: POST /shelves
   reason: the mapping's `generate` excludes the type that would use it

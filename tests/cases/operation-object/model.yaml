@@ -129,5 +129,5 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: GET /actions/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true

@@ -469,5 +469,5 @@ data_sources:
       because: '`element` is `49c10b7e`'
 skipped:
 - subject: GET /jobs/{job}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true

@@ -173,9 +173,9 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: DELETE /beds/{bedId}/proxy/{path}
-  reason: '`proxy` cannot be a resource: no operation creates it'
+  reason: '`proxy` cannot be a resource: `POST /beds/{bedId}/proxy/{path}` was not recognised as the create of an object that can be read by its id'
 - subject: GET /beds/{bedId}/proxy/{path}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /beds/{bedId}/proxy/{path}
   reason: no resource uses this POST; the mapping can assign it to one

@@ -173,6 +173,6 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: POST /beds/{bedId}/water
-  reason: '`water` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /metrics
-  reason: '`metrics` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

@@ -197,7 +197,7 @@ skipped:
 - subject: DELETE /jobs/{id}
   reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
 - subject: GET /jobs/{id}
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: POST /jobs
   reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'

@@ -123,4 +123,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /gardens/{gardenId}/limits:reset
-  reason: '`limits:reset` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

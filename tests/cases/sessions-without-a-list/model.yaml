@@ -96,8 +96,8 @@ ephemeral:
       because: a POST returns a secret that expires or can be revoked
 skipped:
 - subject: POST /credentials
-  reason: '`credentials` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /lamps/{lampId}/rotate-token
-  reason: '`rotate-token` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action
 - subject: POST /tickets
-  reason: '`tickets` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

@@ -261,4 +261,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /boats/{name}/keel
-  reason: '`keel` creates no object, so it can be an action but not a resource'
+  reason: no resource uses this POST; the mapping can make it the create of one, or an action

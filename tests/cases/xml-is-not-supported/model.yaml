@@ -74,6 +74,6 @@ skipped:
 - subject: GET /ponds/{pondId}
   reason: its GET returns `text/xml`, and XML is not supported
 - subject: POST /beds
-  reason: its body is `application/xml`, and XML is not supported
+  reason: its request or response is `application/xml`, and XML is not supported
 - subject: POST /ponds
   reason: '`pond` cannot be a resource: its GET returns `text/xml`, and XML is not supported'

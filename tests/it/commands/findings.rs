@@ -110,7 +110,7 @@ fn a_draft_lists_its_questions_and_leaves_them_to_the_review() {
         &project.text("init"),
         &[
             "  1. acme_kiln: ",
-            "  2. provider: ",
+            "  2. The provider sends no credential",
             "Next: gen review kiln\n",
         ],
     );

@@ -111,11 +111,14 @@ fn a_provider_without_resources_says_why_and_is_not_sent_to_their_test() {
 #[test]
 fn repeated_warnings_are_one_and_follow_the_result() {
     let mut document = with_paths(&["/orders"]);
-    for noun in ["bins", "cans", "jars", "tubs"] {
-        document["paths"][format!("/{noun}")] = document["paths"]["/orders"].clone();
-        let mut item = document["paths"]["/orders/{id}"].clone();
-        item.as_object_mut().expect("an item").remove("delete");
-        document["paths"][format!("/{noun}/{{id}}")] = item;
+    for (name, kind) in [
+        ("a", "float"),
+        ("b", "text"),
+        ("c", "bool"),
+        ("d", "datetime"),
+    ] {
+        document["components"]["schemas"]["Crate"]["properties"][name] =
+            json!({"type": format!("{kind}32")});
     }
     let project = Project::new(&document.to_string());
     let both = |words: &str| {
@@ -129,16 +132,12 @@ fn repeated_warnings_are_one_and_follow_the_result() {
         assert!(status.expect("gen runs").success());
         project.read("both")
     };
-    project.write(
-        "mapping.yaml",
-        "resources: {bin: /bins, can: /cans, jar: /jars, tub: /tubs}",
-    );
     let text = both("provider --out out --sdk 1");
     let (_, below) = text.split_once("\nNext: ").expect(&text);
-    assert_eq!(below.matches("warning[G306]").count(), 1, "{text}");
-    assert_has(below, &["3 more like it, about can, jar, tub"]);
+    assert_eq!(below.matches("warning[G105]").count(), 1, "{text}");
+    assert_has(below, &["3 more like it, about text32, bool32, datetime32"]);
     let verbose = both("provider --out out --verbose");
-    assert_eq!(verbose.matches("warning[G306]").count(), 4, "{verbose}");
+    assert_eq!(verbose.matches("warning[G105]").count(), 4, "{verbose}");
 }
 
 fn response_type(operation: &Json) -> &Json {

@@ -46,7 +46,7 @@ pub(super) fn run(project: &Project, folder: &str, words: &str, code: i32) -> Pr
 
 fn drafted() -> Project {
     let project = Project::new(DOCUMENT);
-    assert_has(&project.text("init"), &["next: gen review\n"]);
+    assert_has(&project.text("init"), &["Next: gen review bed\n"]);
     project
 }
 
@@ -89,7 +89,7 @@ fn the_crate_is_found_and_regenerated_from_inside() {
     );
     assert_has(
         &run(&project, "", "provider", 0).out,
-        &["copy: 0 files written"],
+        &["in copy\n", "  0 files written"],
     );
 }
 
@@ -116,7 +116,7 @@ fn a_second_draft_leaves_the_project_alone() {
     let second = project.text("init --name other --mapping other/mapping.yaml");
     assert_has(
         &second,
-        &["next: gen review --spec openapi.yaml --mapping other/mapping.yaml\n"],
+        &["Next: gen review bed --spec openapi.yaml --mapping other/mapping.yaml\n"],
     );
     assert_has(&run(&project, "other", "model", 0).out, &["other_tray"]);
     run(&project, "infra", "init --force", 0);

@@ -65,12 +65,21 @@ fn the_opening_quotes_the_document_of_the_tour() {
 }
 
 #[test]
-fn the_first_command_writes_a_crate_that_git_and_the_workspace_ignore() {
+fn the_first_command_prints_its_sample_and_writes_a_crate_that_git_and_the_workspace_ignore() {
     let checkout = Project::new(DOCUMENT);
     checkout.write("Cargo.toml", include_str!("../../../Cargo.toml"));
     let line = opening("console").lines().next().expect("a command");
-    let options = line.strip_prefix("cargo gen provider --spec specs/prefect/openapi.yaml ");
-    checkout.text(&format!("provider {}", options.expect(line)));
+    let folder = checkout.0.path().join("specs/prefect");
+    std::fs::create_dir_all(&folder).expect("a folder");
+    checkout.write("specs/prefect/openapi.yaml", DOCUMENT);
+    let words = line.strip_prefix("cargo gen ").expect(line);
+    let (_, below) = README.split_once(line).expect(line);
+    let sample = below
+        .split("```")
+        .nth(2)
+        .and_then(|block| block.strip_prefix("text\n"));
+    let output = super::project::run(&checkout, "", words, 0).out;
+    assert_matches(sample.expect("its output"), &output);
     let manifest = checkout.read("target/terraform-provider-prefect/Cargo.toml");
     super::assert_has(&manifest, &["\n[workspace]\n"]);
     assert!(

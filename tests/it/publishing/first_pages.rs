@@ -87,6 +87,16 @@ fn a_page_has_one_import_with_the_id_of_the_document() {
     );
 }
 
+#[test]
+fn gen_test_accepts_examples_that_leave_arguments_to_the_provider_block() {
+    let project = Project::new(include_str!("../../cases/given-once-for-all/openapi.yaml"));
+    project.write(
+        "mapping.yaml",
+        include_str!("../../cases/given-once-for-all/mapping.yaml"),
+    );
+    assert_has(&project.text("test --name acme"), &[" 0 wrong\n"]);
+}
+
 /// The mock returns no `slug` of a pet, and no response has the `id` of a collar.
 #[test]
 fn gen_test_accepts_the_examples() {

@@ -72,7 +72,7 @@ fn question(overview: &Overview<'_>, entry: &Entry) -> Decision {
     let message = brief(entry.message.trim_end_matches('.'));
     let end = if message.ends_with('?') { "" } else { "." };
     let text = match &names[..] {
-        [] => format!("provider: {message}{end}"),
+        [] => format!("{}{end}", capitalised(message)),
         [only] => format!("{only}: {message}{end}"),
         [first, others @ ..] => {
             let others = first_of(others, MOST_NAMES);
@@ -83,6 +83,11 @@ fn question(overview: &Overview<'_>, entry: &Entry) -> Decision {
         text,
         help: review(overview, names.first().copied()),
     }
+}
+
+fn capitalised(mut text: String) -> String {
+    text.get_mut(..1).map(str::make_ascii_uppercase);
+    text
 }
 
 /// The gaps in the table of resources, in words. A resource with a question about its gap is not named twice.

@@ -118,7 +118,12 @@ fn indented(lines: Vec<String>) -> String {
 }
 
 fn endpoint(model: &Provider) -> String {
-    let (default, variable) = (&model.endpoint.default, &model.endpoint.environment);
+    let (mut default, variable) = (model.endpoint.default.clone(), &model.endpoint.environment);
+    for (name, one) in &model.variables {
+        if let Some(value) = &one.default {
+            default = default.replace(&format!("{{{name}}}"), value);
+        }
+    }
     match default.split_once("://") {
         None => format!("no default; users set `endpoint` or {variable}"),
         // A URL may have a password before its host, or a key in its query.

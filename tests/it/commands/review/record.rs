@@ -257,6 +257,8 @@ fn other_commands_count_the_reviews_and_keep_their_exit_codes() {
         "version: 5\nresources: {van: {import: \"vans/{id}\"}}\n",
     );
     let generate = "provider --out crate --sdk 1.0.0";
+    // A new crate has decisions instead.
+    assert_has(&project.text(generate), &["Decide before release:"]);
     assert_has(
         &project.text(generate),
         &["review: 0 of 2 resources reviewed, 0 changed"],

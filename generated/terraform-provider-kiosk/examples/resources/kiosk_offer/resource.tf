@@ -3,11 +3,7 @@ variable "board_id" {
   type = string
 }
 
-variable "what" {
-  type = string
-}
-
 resource "kiosk_offer" "example" {
   board_id = var.board_id
-  what     = var.what
+  what     = "example-what"
 }

@@ -3,16 +3,8 @@ variable "board_id" {
   type = string
 }
 
-variable "language" {
-  type = string
-}
-
-variable "slogan_value" {
-  type = string
-}
-
 resource "kiosk_slogan" "example" {
   board_id = var.board_id
-  language = var.language
-  value    = var.slogan_value
+  language = "example-language"
+  value    = "example-value"
 }

@@ -3,12 +3,8 @@ variable "server_id" {
   type = string
 }
 
-variable "zone_name" {
-  type = string
-}
-
 resource "powerdns_zone" "example" {
   kind      = "Native"
-  name      = var.zone_name
+  name      = "example."
   server_id = var.server_id
 }

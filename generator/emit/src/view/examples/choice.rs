@@ -35,10 +35,12 @@ pub fn of_resource(
             .is_some_and(|one| one.returned == Returned::Never)
     };
     wanted.extend(key.filter(is_unreturned));
-    let is_given = |one: &Attribute| {
-        is_content(one) && one.presence == Presence::Required || has_stated_value(one)
+    let is_given = |(name, one): (&String, &Attribute)| {
+        let is_required =
+            one.presence == Presence::Required && is_content(one) && !is_id(name, one);
+        is_required || has_stated_value(one)
     };
-    if !attributes.values().any(is_given) && requested(attributes, request).is_empty() {
+    if !attributes.iter().any(is_given) && requested(attributes, request).is_empty() {
         wanted.extend(defining(attributes));
     }
     with_wanted(attributes, noun, key, request, wanted)
@@ -56,7 +58,7 @@ fn defining(attributes: &AttributeMap) -> Vec<&str> {
         .iter()
         .filter(|(name, one)| is_named(name) && is_scalar(one));
     let illustrated = optional.iter().filter(|(name, one)| {
-        let is_reference = is_id(name, one) && one.example.is_some();
+        let is_reference = name.ends_with("_id") && one.example.is_some();
         let is_number = matches!(one.kind, Kind::Integer | Kind::Number)
             && literals::illustration(name, one).is_some()
             && !is_default(one);
@@ -122,7 +124,7 @@ fn with_wanted<'a>(
     let mut members = with_described(attributes, &optional, wanted.clone());
     if !members
         .iter()
-        .any(|one| is_content(&attributes[one.name.as_str()]))
+        .any(|one| one.name != "id" && is_content(&attributes[one.name.as_str()]))
     {
         let mut best = optional.clone();
         best.sort_by_key(|(name, one)| rank(name, one));

@@ -38,6 +38,7 @@ fn scalar(name: &str, sample: &Sample) -> Sample {
             Sample::Text(format!("example-{}", name.replace('_', "-")))
         }
         Sample::Text(text) if literals::is_time("", text) => Sample::Text(not_expired(name, text)),
+        Sample::Number(digits) if digits == "0" => Sample::Number("1".to_owned()),
         other => other.clone(),
     }
 }

@@ -108,9 +108,10 @@ impl<'a> Usage<'a> {
         }
     }
 
-    /// The first optional arguments that the page links to another resource.
+    /// The first optional arguments that the page links to another resource, one for each of those.
     fn optional_references<'n>(&self, type_name: &str, all: &'n AttributeMap) -> Vec<&'n str> {
         let has_sibling = |name: &str| all.contains_key(name);
+        let mut targets = BTreeSet::from([type_name]);
         let linked = choice::independent(all).into_iter().filter(|(name, one)| {
             let site = Site {
                 object: "",
@@ -118,7 +119,7 @@ impl<'a> Usage<'a> {
                 has_sibling: &has_sibling,
             };
             let target = self.references.target(type_name, site, one);
-            target.is_some_and(|(target, _)| target != type_name)
+            target.is_some_and(|(target, _)| targets.insert(target))
         });
         linked
             .map(|(name, _)| name)

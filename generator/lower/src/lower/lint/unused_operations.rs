@@ -67,14 +67,11 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
         provider.skipped.push(Skipped {
             subject: operation.call(),
             deliberate: decided.is_some() || extent::takes_only_listed(mapping),
-            reason: match (decided, skip_reasons.reason(index)) {
-                (Some(decided), _) => decided.to_owned(),
-                (None, Some(because)) => because,
-                (None, None) => match misses.get(&index) {
-                    Some(miss) => format!("it may create an object, but {}", miss.describe(api)),
-                    None => replaced(&updates, operation).unwrap_or_else(|| unused(api, operation)),
-                },
-            },
+            reason: (decided.map(str::to_owned))
+                .or_else(|| replaced(&updates, operation))
+                .or_else(|| skip_reasons.reason(index))
+                .or_else(|| misses.get(&index).map(|miss| missed(api, miss)))
+                .unwrap_or_else(|| unused(api, operation)),
         });
     }
     provider
@@ -99,6 +96,10 @@ fn misses(
         is_unused(index) || one.method == Method::Get && !taken.contains(one.path.as_str())
     });
     miss::misses(api, open.collect())
+}
+
+fn missed(api: &Api, miss: &Miss) -> String {
+    format!("it may create an object, but {}", miss.describe(api))
 }
 
 /// The update of each resource, by its path without the names of parameters.

@@ -19,7 +19,7 @@ const GROUPS: &str = "api controller endpoint operation route";
 /// Whether `text` is one short sentence that the page can do without. `known` are the stems of the page's first sentence.
 pub fn is_filler(text: &str, known: &[String]) -> bool {
     let sentence = text.trim_end_matches('.');
-    let words = stems(sentence);
+    let words = stems(&sentence.replace("APIs", "API"));
     let is_title = text.is_ascii()
         && !sentence.contains(['.', ':', ';', '(', '[', '`', '*'])
         && words.len() <= MOST_WORDS;
