@@ -235,6 +235,9 @@ fn pages_state_the_default_that_the_server_applies() {
     project.text("provider --out out --sdk 1");
     assert_has(
         &project.read("out/docs/resources/cow.md"),
-        &["`legs` (Number, Forces new resource) Defaults to `4`."],
+        &[
+            "Changing any argument replaces the cow.",
+            "`legs` (Number) Defaults to `4`.",
+        ],
     );
 }

@@ -189,6 +189,11 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         warnings.push(warning.clone());
     }
     let mut warnings = Warnings::hold(&warnings, &analysis.api.sources, input);
+    // Another tool's configuration may name the provider.
+    let named = match arguments.from {
+        Some(_) => None,
+        None => input::named(&analysis.model, &inputs, &sources),
+    };
     print_result(
         arguments,
         &draft,
@@ -196,6 +201,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         &findings,
         &path,
         &next_options,
+        named.as_ref(),
     );
     warnings.print_below();
     Ok(report::enforce_strict(
@@ -348,6 +354,7 @@ fn print_result(
     findings: &Findings,
     path: &Path,
     next_options: &[String],
+    named: Option<&input::Named>,
 ) {
     let (input, model) = (&arguments.input, &analysis.model);
     if input.format == Format::Json {
@@ -408,7 +415,7 @@ fn print_result(
     let overview = Overview {
         headline: format!("Drafted provider {} in {}", model.name, path.display()),
         model,
-        named: None,
+        named,
         questions: &questions,
         is_reviewed: false,
         status: format!(

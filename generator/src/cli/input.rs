@@ -13,6 +13,7 @@ use super::report;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped};
 use crate::evolve::Lock;
 use crate::files::Problem;
+use crate::lower::NameOrigin;
 use crate::model::Provider;
 use crate::report::Analysis;
 use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
@@ -25,7 +26,7 @@ pub struct Understood {
     /// Whether nothing is left out and nothing was warned of.
     pub complete: bool,
     /// What the provider's name was derived from, if the user did not give one.
-    pub named: Option<String>,
+    pub named: Option<Named>,
     pub old: Option<OldProvider>,
     /// Those that are not printed yet.
     pub warnings: Warnings,
@@ -34,7 +35,16 @@ pub struct Understood {
 /// Sees the API with the mapping and the lowered model.
 type Review<'a> = &'a mut dyn FnMut(&crate::openapi::Api, &mapping::Mapping, &Provider);
 
-fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
+/// What a provider is named after.
+pub struct Named {
+    /// As in "the title `Acme API`".
+    pub origin: String,
+    /// Whether the document names no product, so that the user should choose a name.
+    pub is_fallback: bool,
+}
+
+/// `None` if the user or the lock has named the provider.
+pub fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<Named> {
     let is_named_in_mapping = inputs.mapping.is_some_and(|number| {
         let file = sources.file(number);
         let provider = file.tree.get("provider");
@@ -44,11 +54,14 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
         return None;
     }
     let short = |text: &str| view::plain(text).chars().take(60).collect::<String>();
-    let is_from_title = naming::provider(&model.title) == model.name
-        || naming::provider(&inputs.fallback_name) != model.name;
-    Some(match is_from_title {
-        true => format!("the title `{}`", short(&model.title)),
-        false => format!("the file's name `{}`", short(&inputs.fallback_name)),
+    let origin = NameOrigin::of(model, &inputs.fallback_name);
+    Some(Named {
+        origin: match origin {
+            NameOrigin::File => format!("the file's name `{}`", short(&inputs.fallback_name)),
+            NameOrigin::Host => "the vendor's host".to_owned(),
+            _ => format!("the title `{}`", short(&model.title)),
+        },
+        is_fallback: origin.is_fallback(),
     })
 }
 

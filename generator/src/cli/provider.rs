@@ -2,7 +2,7 @@
 
 use super::arguments::{Format, ProviderArguments};
 use super::crate_lock::CrateLock;
-use super::input::{self, Understood};
+use super::input::{self, Named, Understood};
 use super::overview::{self, Overview, Warnings};
 use super::progress::Progress;
 use super::proofs::Stale;
@@ -101,7 +101,7 @@ fn generate_once(
     // The name and the warnings belong to the overview, which only a run that writes the crate prints.
     if arguments.print || arguments.check || arguments.watch {
         warnings.print();
-        if let (Some(origin), Format::Text) = (&named, arguments.input.format) {
+        if let (Some(Named { origin, .. }), Format::Text) = (&named, arguments.input.format) {
             report::err(&format!(
                 "the provider is called `{}`, after {origin}; `--name` gives another name\n",
                 model.name
@@ -147,7 +147,7 @@ fn generate_once(
             changes: &changes,
             findings,
             questions: &questions,
-            named: named.as_deref(),
+            named: named.as_ref(),
             stale: &stale,
             reviews: reviews.count(&arguments.input, &model, &folder),
         };
@@ -192,7 +192,7 @@ struct News<'a> {
     findings: usize,
     questions: &'a [Entry],
     /// What the provider's name was derived from.
-    named: Option<&'a str>,
+    named: Option<&'a Named>,
     stale: &'a Stale,
     reviews: Counts,
 }

@@ -63,14 +63,6 @@ resources:
       waits:
       - after:
         - create
-        sign:
-          path: /actions/{action.id}
-        field: action.status
-        done:
-        - success
-        fail:
-        - error
-      - after:
         - delete
         sign:
           path: /actions/{action.id}
@@ -95,10 +87,8 @@ resources:
       because: '`POST /wells/{wellId}.delete` scores 5: POST on an action path of the item (5)'
     - rule: name.noun
       because: '`well` is the last noun of its path'
-    - rule: wait.operation
-      because: '`POST /wells.create` returns `action`, whose state `GET /actions/{id}` reads'
-    - rule: wait.operation
-      because: '`POST /wells/{wellId}.delete` returns `action`, whose state `GET /actions/{id}` reads'
+    - rule: wait.task
+      because: '`POST /wells.create` returns a task'
     - rule: update.none
       because: no operation is used to update it
     - rule: create.unwrap

@@ -66,6 +66,20 @@ fn both_commands_name_the_types_the_decisions_and_one_next_command() {
 }
 
 #[test]
+fn a_name_that_is_only_a_fallback_is_the_first_decision() {
+    let mut document = with_paths(&["/crates"]);
+    document["info"]["title"] = json!("FastAPI");
+    document["servers"] = json!([]);
+    for command in ["provider --out out --sdk 1", "init"] {
+        let text = Project::new(&document.to_string()).text(command);
+        assert_has(
+            &text,
+            &["  1. The document names no product", "`--name NAME`"],
+        );
+    }
+}
+
+#[test]
 fn the_copy_of_the_sdk_is_counted_apart() {
     let project = project(&["/crates"]);
     let text = project.text("provider --out out --sdk vendored");

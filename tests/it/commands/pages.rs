@@ -39,7 +39,7 @@ fn pages_keep_the_warnings_of_the_vendor() {
     }
     assert_has(
         &page("version: 4", "kafka_topic"),
-        &["topic of a cluster. ## Example"],
+        &["topic of a cluster. Changing any argument replaces the kafka topic. ## Example"],
     );
 }
 
@@ -107,7 +107,7 @@ fn a_parent_has_the_variant_of_its_child_and_a_request_with_fillers_is_ignored()
         &page("version: 4", "kafka_topic"),
         &[
             r#"{ engine = "kafka" name = "backend" }"#,
-            "{ cluster_id = acme_cluster.example.id retention = var.retention }",
+            "{ cluster_id = acme_cluster.example.id retention = \"example-retention\" }",
         ],
     );
 }

@@ -46,7 +46,7 @@ pub(super) fn run(project: &Project, folder: &str, words: &str, code: i32) -> Pr
 
 fn drafted() -> Project {
     let project = Project::new(DOCUMENT);
-    assert_has(&project.text("init"), &["Next: gen review bed\n"]);
+    assert_has(&project.text("init"), &["Next: gen review tray\n"]);
     project
 }
 
@@ -116,7 +116,7 @@ fn a_second_draft_leaves_the_project_alone() {
     let second = project.text("init --name other --mapping other/mapping.yaml");
     assert_has(
         &second,
-        &["Next: gen review bed --spec openapi.yaml --mapping other/mapping.yaml\n"],
+        &["Next: gen review tray --spec openapi.yaml --mapping other/mapping.yaml\n"],
     );
     assert_has(&run(&project, "other", "model", 0).out, &["other_tray"]);
     run(&project, "infra", "init --force", 0);

@@ -84,7 +84,7 @@ fn a_reference_is_described_by_its_target_and_not_by_the_text_of_that_schema() {
 }
 
 #[test]
-fn an_example_refers_to_no_namesake_and_invents_no_value() {
+fn an_example_refers_to_no_namesake_and_invents_no_id() {
     let page = page("", "resources/plot");
     assert_has(
         &page,
@@ -93,8 +93,8 @@ fn an_example_refers_to_no_namesake_and_invents_no_value() {
             "watering_schema_id = var.watering_schema_id",
             "client_id          = var.client_id",
             "opens_at           = var.opens_at",
-            "plot               = var.plot",
-            "rows               = var.rows",
+            "plot               = \"example-plot\"",
+            "rows               = 1",
             "state              = \"sown\"",
             "- `plot` (String)\n- `rows` (Number)\n",
         ],
@@ -112,7 +112,7 @@ fn a_collection_beside_the_owner_is_evidence_unless_another_may_be_meant() {
     );
     assert_has(
         &page("", "resources/soil_samplegroup"),
-        &["Manages a soil sample group in Green."],
+        &["Manages a soil sample group in Green Nursery."],
     );
 }
 
@@ -120,11 +120,13 @@ fn a_collection_beside_the_owner_is_evidence_unless_another_may_be_meant() {
 fn an_introduction_has_the_whole_description() {
     assert_has(
         &page("", "resources/site"),
-        &["\n\nManages a site in Green.\n\nAn array of Sites.\n\n##"],
+        &["\n\nManages a site in Green Nursery.\n\nAn array of Sites.\n\n##"],
     );
     assert_has(
         &page("", "resources/plot"),
-        &["\n\nManages a plot in Green.\n\nPlot details. A plot is rented for one season.\n\n##"],
+        &[
+            "\n\nManages a plot in Green Nursery.\n\nPlot details. A plot is rented for one season.\n\n##",
+        ],
     );
 }
 

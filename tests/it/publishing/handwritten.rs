@@ -111,7 +111,7 @@ fn a_stub_is_reported_until_it_has_code() {
     assert_has(&repository.shell(GENERATE, 0), &[note]);
     repository.shell(&format!("rm Cargo.toml {STUB}"), 0);
     let first = repository.shell(GENERATE, 0);
-    assert_has(&first, &[note, &format!("Next steps:\n  $EDITOR {STUB}")]);
+    assert_has(&first, &[note, &format!("Next: $EDITOR ./{STUB}")]);
     repository.write(STUB, &stub.replace("let _ = attempt;", "sign(attempt)?;"));
     assert!(!repository.shell(GENERATE, 0).contains("stub"));
 }

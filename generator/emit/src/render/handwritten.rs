@@ -91,6 +91,10 @@ impl<'a> Inclusion<'a> {
     /// Puts the hand-written examples and text into a generated page.
     pub fn page(&mut self, path: &str, mut page: String) -> Result<String, Problem> {
         for (example, own) in self.replaced.iter().filter(|(one, _)| one.page == path) {
+            if example.text.starts_with("import {") {
+                page = addition::add_import_block(&page, own);
+                continue;
+            }
             page = addition::replace_example(&page, &example.text, own)
                 .ok_or_else(|| Problem::bug(&format!("`{path}` lacks `{}`", example.path)))?;
         }

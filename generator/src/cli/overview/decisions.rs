@@ -18,7 +18,8 @@ struct Decision {
 
 /// A numbered list; empty if nothing is open.
 pub fn text(overview: &Overview<'_>) -> String {
-    let mut all = questions(overview);
+    let mut all = Vec::from_iter(name(overview));
+    all.extend(questions(overview));
     if !overview.is_reviewed {
         all.extend(limits(overview));
         all.extend(candidates(overview));
@@ -46,6 +47,18 @@ fn review(overview: &Overview<'_>, type_name: Option<&str>) -> String {
         ),
         None => format!("gen review{}", overview.options),
     }
+}
+
+/// First, because every type has the name, and the lock keeps it.
+fn name(overview: &Overview<'_>) -> Option<Decision> {
+    let named = overview.named.filter(|named| named.is_fallback)?;
+    Some(Decision {
+        text: format!(
+            "The document names no product, so the provider is called `{}`, after {}.",
+            overview.model.name, named.origin
+        ),
+        help: "Pass `--name NAME`, or set `provider.name` in the mapping.".to_owned(),
+    })
 }
 
 fn questions(overview: &Overview<'_>) -> Vec<Decision> {

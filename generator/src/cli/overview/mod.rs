@@ -10,6 +10,7 @@ pub use unused::Unused;
 pub use warnings::Warnings;
 
 use super::arguments::InputArguments;
+use super::input::Named;
 use super::report;
 use crate::diagnostic::harmless;
 use crate::model::Provider;
@@ -20,7 +21,7 @@ pub struct Overview<'a> {
     pub headline: String,
     pub model: &'a Provider,
     /// What the provider's name was derived from, if the user did not give one.
-    pub named: Option<&'a str>,
+    pub named: Option<&'a Named>,
     /// Those of the review.
     pub questions: &'a [Entry],
     /// Whether a reviewer has accepted what each resource does.
@@ -52,7 +53,12 @@ impl Overview<'_> {
     /// What the provider block needs.
     fn settings(&self) -> Vec<String> {
         let mut rows = Vec::new();
-        if let Some(origin) = self.named {
+        // A fallback is among the decisions.
+        if let Some(Named {
+            origin,
+            is_fallback: false,
+        }) = self.named
+        {
             rows.push(("Name", format!("after {origin}; `--name` gives another")));
         }
         rows.push(("Endpoint", endpoint(self.model)));

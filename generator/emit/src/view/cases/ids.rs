@@ -49,19 +49,26 @@ fn another(attribute: &Attribute, taken: &[String]) -> Option<(String, Literal)>
     }
 }
 
-/// The example with another last character of the same class. It may obey a schema of its path parameter that the model
+/// The next numbers, or the example with another last character of its class. It may obey a schema of its path parameter that the model
 /// does not have, such as that of an integer or a UUID.
 fn similar(example: &str, attribute: &Attribute) -> Vec<Sample> {
-    let endings = match example.chars().last() {
-        Some('0'..='9') => "23456789",
-        Some('a'..='z') => "abcdef",
-        Some('A'..='Z') => "ABCDEF",
-        _ => return Vec::new(),
+    let all: Vec<String> = match (example.parse::<u64>(), example.chars().last()) {
+        // Upwards, because the example may be the parameter's minimum.
+        (Ok(number), _) => (1..=MOST_TRIES as u64)
+            .map(|step| number.saturating_add(step).to_string())
+            .collect(),
+        (_, Some('0'..='9')) => with_endings(example, "23456789"),
+        (_, Some('a'..='z')) => with_endings(example, "abcdef"),
+        (_, Some('A'..='Z')) => with_endings(example, "ABCDEF"),
+        _ => Vec::new(),
     };
-    let start = &example[..example.len() - 1];
-    let all = endings
-        .chars()
-        .map(|end| Sample::Text(format!("{start}{end}")));
+    let all = all.into_iter().map(Sample::Text);
     all.filter(|one| sample::passes(one, &attribute.kind, &attribute.validators))
         .collect()
+}
+
+/// `example` ends in an ASCII character.
+fn with_endings(example: &str, endings: &str) -> Vec<String> {
+    let start = &example[..example.len() - 1];
+    endings.chars().map(|end| format!("{start}{end}")).collect()
 }

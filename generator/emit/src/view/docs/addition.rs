@@ -65,6 +65,15 @@ pub fn replace_example(page: &str, generated: &str, own: &str) -> Option<String>
     })
 }
 
+/// Adds a hand-written `import` block to the page, which shows no generated one.
+pub(crate) fn add_import_block(page: &str, own: &str) -> String {
+    let fence = fence::around(own);
+    merge(
+        page,
+        &format!("## Import\n\n{fence}terraform\n{own}\n{fence}\n"),
+    )
+}
+
 #[cfg(test)]
 mod tests {
     #[test]

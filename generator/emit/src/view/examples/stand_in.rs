@@ -3,6 +3,7 @@
 use super::literals;
 use super::sample::{self, Sample};
 use crate::model::{Attribute, Kind};
+use crate::view::references;
 use tfsdk_conventions::is_listed;
 
 /// The last words of arguments whose values only a program can make.
@@ -20,6 +21,7 @@ pub fn of(name: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> 
     if is_opaque || name != "key" && is_listed(last, MATERIAL) {
         return None;
     }
+    let sample = &without_placeholder(attribute, sample)?;
     let better = match sample {
         Sample::Number(digits) if literals::is_time(name, digits) => return None,
         Sample::List(all) if all.is_empty() => return None,
@@ -30,6 +32,22 @@ pub fn of(name: &str, attribute: &Attribute, sample: &Sample) -> Option<Sample> 
     };
     let passes = sample::passes(&better, &attribute.kind, &attribute.validators);
     Some(if passes { better } else { sample.clone() })
+}
+
+/// The document's example is not realistic, so it is a placeholder such as `"string"`. A time is of use nonetheless, and
+/// so is a key that was fitted to its path parameter.
+fn without_placeholder(attribute: &Attribute, sample: &Sample) -> Option<Sample> {
+    let is_time = sample
+        .single()
+        .is_some_and(|text| literals::is_time("", &text));
+    if attribute.example.is_none() || is_time || references::is_in_path(attribute) {
+        return Some(sample.clone());
+    }
+    let undocumented = Attribute {
+        example: None,
+        ..attribute.clone()
+    };
+    sample::nth(&undocumented, 0)
 }
 
 fn scalar(name: &str, sample: &Sample) -> Sample {
