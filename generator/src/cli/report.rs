@@ -126,6 +126,7 @@ pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
     let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
     let is_tolerated = |one: &Diagnostic| {
         one.is_side_effect()
+            || crate::lower::is_mock_warning(one)
             || is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
     };
     model.losses().is_empty()

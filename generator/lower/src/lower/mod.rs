@@ -82,9 +82,9 @@ pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
-#[doc(hidden)]
-pub use self::provider::name_origin::NameOrigin;
 pub(crate) use self::provider::{credential_parameters, optional_scopes};
+#[doc(hidden)]
+pub use self::provider::{name_origin::NameOrigin, server_choice::is_mock_warning};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;

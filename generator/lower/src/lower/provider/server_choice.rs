@@ -8,6 +8,8 @@ use crate::openapi::{Api, Dialect, Server};
 use crate::source::{Position, Tree};
 use tfsdk_conventions::is_listed;
 
+const ENDPOINT: &str = "provider.endpoint";
+
 /// What a server is for; the best default first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Purpose {
@@ -49,7 +51,13 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     if let Some((position, _)) = declaration(api, &server) {
         warning = warning.at_value(&position.child("url"), "the first server");
     }
+    warning.subjects = vec![ENDPOINT.to_owned()];
     sink.push(warning);
+}
+
+/// Whether it is the warning of [`report`]. The mapping was valid in earlier releases, so it fails no command.
+pub fn is_mock_warning(diagnostic: &Diagnostic) -> bool {
+    diagnostic.code == Code::Malformed && diagnostic.subjects == [ENDPOINT]
 }
 
 pub fn purpose(api: &Api, server: &Server) -> Purpose {
