@@ -290,6 +290,6 @@ skipped:
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: GET /boats/{boatId}
-  reason: its response is neither a JSON object nor a list of objects or scalars
+  reason: no data source reads it; add one under `data_sources`
 - subject: PUT /boats/{boatId}
   reason: no resource uses this PUT; the mapping can assign it to one

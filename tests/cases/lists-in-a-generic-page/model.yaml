@@ -329,5 +329,5 @@ skipped:
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: GET /notices
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true

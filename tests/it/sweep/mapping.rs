@@ -198,7 +198,7 @@ pub fn mapping(draw: &Draw) -> Json {
         .fields
         .iter()
         .any(|field| field.has_configured_version());
-    if draw.fields.len() % 2 == 0 && !has_version {
+    if draw.fields.len().is_multiple_of(2) && !has_version {
         widget["exact_writes"] = json!(true);
     }
     let mut mapping = json!({"version": 4, "resources": {"widget": widget},

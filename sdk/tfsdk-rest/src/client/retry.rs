@@ -155,6 +155,19 @@ mod tests {
 
     const PAUSE: Duration = Duration::from_millis(5);
 
+    /// A `GET`, or else a `POST`.
+    fn request(repeatable: bool) -> Request {
+        Request {
+            method: if repeatable {
+                Method::Get
+            } else {
+                Method::Post
+            },
+            repeatable,
+            ..crate::client::tests::look("/x")
+        }
+    }
+
     fn answered(status: u16, retry_after: Option<&str>) -> Result<Response, SendError> {
         Ok(Response {
             status,
@@ -167,7 +180,14 @@ mod tests {
     fn only_repeatable_requests_are_repeated() {
         let failed = answered(503, None);
         for repeatable in [true, false] {
-            let waits = next(RetryPolicy::default(), repeatable, &failed, 0, PAUSE).is_some();
+            let waits = next(
+                RetryPolicy::default(),
+                &request(repeatable),
+                &failed,
+                0,
+                PAUSE,
+            )
+            .is_some();
             assert_eq!(waits, repeatable);
         }
     }
@@ -177,7 +197,7 @@ mod tests {
         let wait = |status, asked| {
             next(
                 RetryPolicy::default(),
-                false,
+                &request(false),
                 &answered(status, asked),
                 0,
                 PAUSE,
@@ -198,13 +218,14 @@ mod tests {
             (429, true),
             (502, true),
             (504, true),
-            (500, false),
+            (500, true),
+            (501, false),
             (404, false),
             (200, false),
         ] {
             let waits = next(
                 RetryPolicy::default(),
-                true,
+                &request(true),
                 &answered(status, None),
                 0,
                 PAUSE,
@@ -214,11 +235,14 @@ mod tests {
         }
         let broken = Err(SendError::transient(Failure::new("")));
         assert_eq!(
-            next(RetryPolicy::default(), true, &broken, 2, PAUSE),
+            next(RetryPolicy::default(), &request(true), &broken, 2, PAUSE),
             Some(Next::After(PAUSE))
         );
-        assert_eq!(next(RetryPolicy::default(), true, &broken, 3, PAUSE), None);
-        let post = |result: &_| next(RetryPolicy::default(), false, result, 0, PAUSE);
+        assert_eq!(
+            next(RetryPolicy::default(), &request(true), &broken, 3, PAUSE),
+            None
+        );
+        let post = |result: &_| next(RetryPolicy::default(), &request(false), result, 0, PAUSE);
         assert_eq!(post(&broken), None);
         let unsent = Err(SendError {
             unsent: true,
@@ -231,7 +255,7 @@ mod tests {
         );
         let hopeless = Err(SendError::permanent(Failure::new("")));
         assert_eq!(
-            next(RetryPolicy::default(), true, &hopeless, 0, PAUSE),
+            next(RetryPolicy::default(), &request(true), &hopeless, 0, PAUSE),
             None
         );
     }
@@ -241,7 +265,7 @@ mod tests {
         let wait = |text| {
             next(
                 RetryPolicy::default(),
-                true,
+                &request(true),
                 &answered(429, Some(text)),
                 0,
                 PAUSE,
@@ -263,7 +287,14 @@ mod tests {
         for (reset, expected) in [(30, 30), (3_600, 0)] {
             let mut limited = answered(429, None).unwrap();
             limited.headers.insert("ratelimit-reset", reset.into());
-            let next = next(RetryPolicy::default(), false, &Ok(limited), 0, PAUSE).unwrap();
+            let next = next(
+                RetryPolicy::default(),
+                &request(false),
+                &Ok(limited),
+                0,
+                PAUSE,
+            )
+            .unwrap();
             assert_eq!(
                 next.within(None, &Limits::default()).unwrap().as_secs(),
                 expected

@@ -7,6 +7,7 @@ use crate::mock::{self, Mock, answer};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::io::Write;
+use std::sync::atomic::Ordering;
 use tfsdk::Value;
 
 /// A client that signs in with the query `key=k & k`.
@@ -35,7 +36,7 @@ fn client_of(address: &str) -> Client {
     })
 }
 
-fn look(path: &str) -> Request {
+pub(super) fn look(path: &str) -> Request {
     Request {
         operation: None,
         keyed: Default::default(),
