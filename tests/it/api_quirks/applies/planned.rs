@@ -53,7 +53,7 @@ async fn a_server_that_demands_every_listed_property_gets_them() {
 }
 
 #[tokio::test]
-async fn a_shared_object_lacks_the_argument_that_another_writer_has_changed() {
+async fn a_shared_object_keeps_the_argument_that_another_writer_has_changed() {
     let properties = json!({"options": {"note": "string", "mode": "string"}});
     let document = document("patch", properties.clone(), properties);
     let respond = |server: &mut Server, request: &Request| {
@@ -81,6 +81,37 @@ async fn a_shared_object_lacks_the_argument_that_another_writer_has_changed() {
         bench.widget()["options"],
         json!({"note": "two", "mode": "off"})
     );
+}
+
+#[tokio::test]
+async fn a_server_that_replaces_a_shared_object_keeps_the_value_of_another_writer() {
+    let properties = json!({"options": {"note": "string", "mode": "string"}});
+    let document = document("patch", properties.clone(), properties);
+    let entry = "attributes: {note: {from: /options/note, to: /options/note}, mode: {from: /options/mode, to: /options/mode}}";
+    let mut bench = bench(&document, (5, entry), Server::respond).await;
+    let config = |note| json!({"name": "a", "note": note, "mode": "on"});
+    bench.converges(&config("one")).await;
+    let switch_off = |server: &mut Server| server.widget["options"]["mode"] = json!("off");
+    bench.apply_after(&config("two"), switch_off).await.unwrap();
+    assert_eq!(
+        bench.widget()["options"],
+        json!({"note": "two", "mode": "off"})
+    );
+}
+
+#[tokio::test]
+async fn the_plan_warns_of_an_unsent_secret_in_a_shared_object() {
+    let written = json!({"smtp": {"host": "string", "password": "string"}});
+    let document = document("patch", written, json!({"smtp": {"host": "string"}}));
+    let entry = "attributes: {host: {from: /smtp/host, to: /smtp/host}, \
+        password: {from: /smtp/password, to: /smtp/password, write_only: true, version: password_version}}";
+    let mut bench = bench(&document, (6, entry), Server::respond).await;
+    let config =
+        |name, host| json!({"name": name, "host": host, "password": "pw", "password_version": 1});
+    bench.converges(&config("a", "one")).await;
+    assert_eq!(text_of(&bench.plan(&config("b", "one")).await.warnings), "");
+    let warnings = text_of(&bench.plan(&config("a", "two")).await.warnings);
+    assert_has(&warnings, "replaces the object that has `password`");
 }
 
 #[tokio::test]

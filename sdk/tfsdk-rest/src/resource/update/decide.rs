@@ -146,7 +146,7 @@ impl RestResource {
             decision: mut completed,
             mut adaptations,
         } = self.with_servers_values(write, &memory);
-        completed.spare(self.to_spare(write.with(&completed)));
+        self.spare_unchanged(write, &mut completed);
         let plan = completed.content().plan;
         let removal = self.removal(update, &memory, content.prior);
         let mut first = completed.clearing(removal.first(plan));

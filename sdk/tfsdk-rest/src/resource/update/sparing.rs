@@ -4,7 +4,7 @@
 //! | --- | --- | --- |
 //! | A `PATCH` that lists its attributes | The unchanged arguments | Yes |
 //! | A `PATCH` template | The unchanged arguments that someone else has changed | Yes |
-//! | An object of a `PATCH` that several arguments share | The same. The server may replace the object, so the others stay | No |
+//! | An object of a `PATCH` that several arguments share | Nothing, because the server may replace the object. It has the value that someone else has set | No |
 //! | A JSON Patch | The unchanged entries and members | Yes |
 //! | A follow-up request for a nested member | Everything, if only its siblings change | Yes |
 
@@ -16,8 +16,20 @@ use std::sync::Arc;
 use tfsdk_conventions::placeholder;
 
 impl RestResource {
-    /// The unchanged top-level attributes that the body of `write` leaves out.
-    pub(super) fn to_spare(&self, write: Write<'_>) -> Vec<&'static str> {
+    /// Keeps the body of `write` from overwriting the attributes that the plan does not change.
+    pub(super) fn spare_unchanged(&self, write: Write<'_>, decision: &mut Decision) {
+        let names = self.to_spare(write.with(decision));
+        if names.is_empty() || kind(write.operation) != Body::Changed {
+            return decision.spare(names);
+        }
+        let before = self.before_writes(write.exchange);
+        for name in names {
+            decision.hold(name, member(&before.state, name));
+        }
+    }
+
+    /// The unchanged top-level attributes for which the body of `write` lacks the planned value.
+    fn to_spare(&self, write: Write<'_>) -> Vec<&'static str> {
         let (operation, decision) = (write.operation, write.decision);
         let is_stated = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
         let is_rewritten = write

@@ -128,6 +128,12 @@ impl Decision {
     ) -> Vec<String> {
         let (replaced, mut found) = (self.replaced_by(operation), Vec::new());
         let is_merged = |outer: &&Attribute| !matches!(outer.kind, Kind::List(_) | Kind::Set(_));
+        let repeated = self.repeated_by(operation);
+        let shares_object = |top: &Attribute| {
+            self.spares_secrets
+                && repeated.contains(&top.name)
+                && !operation.always.contains(&top.name)
+        };
         self.walk(&mut |attribute, chain, step| {
             let is_replaced = (replaces_all
                 || replaced.iter().any(|one| one.name == chain[0].name))
@@ -135,7 +141,9 @@ impl Decision {
             let outer = &chain[..chain.len() - 1];
             let is_kept = match view {
                 View::Whole => false,
-                View::Top => outer.iter().all(|one| one.inline) && !replaces_all,
+                View::Top => {
+                    outer.iter().all(|one| one.inline) && !replaces_all && !shares_object(chain[0])
+                }
                 View::Merge => outer.iter().all(is_merged),
             };
             let is_unread = is_empty(step.wanted) && is_empty(step.prior)
