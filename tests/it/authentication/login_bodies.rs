@@ -64,6 +64,15 @@ async fn a_template_takes_arguments_and_variables_and_omits_what_is_unset() {
 }
 
 #[tokio::test]
+async fn a_template_has_an_empty_string_of_the_provider_block() {
+    let provider = "arguments: {site: {sensitive: false}}, auth: {login: {call: POST /token, body: \
+        {name: '{username}', password: '{password}', site: {url: '{site}'}}}}";
+    let block = json!({"username": "me", "password": "pw", "site": ""});
+    let sent = token_request(6, provider, json!({}), block).await.json();
+    assert_eq!(sent["site"], json!({"url": ""}));
+}
+
+#[tokio::test]
 async fn the_fields_of_a_grant_take_variables() {
     let provider = "auth: {oauth: {flow: client_credentials, token_url: /token, fields: {audience: 'api.{region}', other: '{x}'}}}";
     let block = json!({"client_id": "me", "client_secret": "pw", "region": "us"});

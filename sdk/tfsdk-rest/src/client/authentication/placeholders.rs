@@ -1,11 +1,12 @@
 //! Fills the values of the provider block into a token request: into the fields and scopes of a grant, and into the body
 //! template of a login.
 
-use super::given;
+use super::given::{self, Given};
 use super::parameters::hook_parameters;
 use crate::client::servers::Servers;
 use crate::declaration::{Extensions, Grant};
 use crate::failure::Failure;
+use crate::value::member;
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::Template;
@@ -41,10 +42,10 @@ impl Placeholders {
         }
         for argument in hook_parameters(extensions).filter(|argument| is_named(argument.source.0)) {
             let given = given::find(&argument, servers.config, servers.environment)?;
-            values.insert(
-                argument.source.0,
-                given.map(|given| given.text().to_owned()),
-            );
+            // A login may require an empty string, as for a default site.
+            let in_block = || member(servers.config, argument.source.0).as_str();
+            let value = given.as_ref().map(Given::text).or_else(in_block);
+            values.insert(argument.source.0, value.map(str::to_owned));
         }
         Ok(Self(values))
     }
