@@ -167,7 +167,12 @@ impl RestResource {
         accepted: &Accepted,
         known: &Value,
     ) -> Result<(), WaitFailure> {
-        let underway = self.underway(step, exchange, accepted, known);
+        let mut underway = self.underway(step, exchange, accepted, known);
+        if step == Step::Create && !underway.has_operations() {
+            // The create itself may return no task, so that only the waits of an update know it.
+            underway.operations =
+                (self.underway(Step::Update, exchange, accepted, known)).operations;
+        }
         self.await_started(exchange, underway, known).await
     }
 

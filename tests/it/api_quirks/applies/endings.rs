@@ -36,6 +36,44 @@ async fn a_failed_request_before_the_delete_stops_it() {
     }
 }
 
+/// A widget whose backup, and no other write, returns the id of a task. That task fails.
+async fn with_a_failing_backup(when: &str) -> Bench {
+    let mut document = document("patch", json!({}), json!({}));
+    add(&mut document, "post", "backup", Json::Null);
+    document["paths"]["/widgets/{id}/backup"]["post"]["responses"] =
+        json!({"202": body(&json!({"task_id": "string"}))});
+    let mut task = body(&json!({"id": "string", "status": "string"}));
+    task["content"]["application/json"]["schema"]["properties"]["status"]["enum"] =
+        json!(["running", "succeeded", "failed"]);
+    document["paths"]["/tasks/{task_id}"] =
+        json!({"parameters": parameters(&["task_id"]), "get": {"responses": {"200": task}}});
+    let respond = |server: &mut Server, request: &Request| match request.path() {
+        "/widgets/1/backup" => Response::new(202, json!({"task_id": "t"})),
+        "/tasks/t" => Response::new(200, json!({"id": "t", "status": "failed"})),
+        _ => server.respond(request),
+    };
+    let entry = format!("then: [{{when: {when}, call: 'POST /widgets/{{id}}/backup'}}]");
+    bench(&document, (6, &entry), respond).await
+}
+
+#[tokio::test]
+async fn a_failed_task_before_the_delete_stops_it() {
+    let mut bench = with_a_failing_backup("before_delete").await;
+    bench.converges(&json!({"name": "a"})).await;
+    assert_has(&bench.destroy().await.unwrap_err(), "failed");
+    assert!(!bench.widget().is_null());
+}
+
+#[tokio::test]
+async fn a_failed_task_of_a_follow_up_fails_the_create() {
+    let mut bench = with_a_failing_backup("create").await;
+    assert_has(
+        &bench.apply(&json!({"name": "a"})).await.unwrap_err(),
+        "failed",
+    );
+    assert_eq!(bench.bodies("GET /tasks/t").len(), 1);
+}
+
 #[tokio::test]
 async fn a_failed_delete_names_the_request_before_it() {
     let document = document(

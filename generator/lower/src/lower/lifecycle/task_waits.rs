@@ -7,6 +7,7 @@ use crate::infer::long_running::tasks;
 use crate::infer::{self, long_running, receipt};
 use crate::lower::operation::tasks::{names_parent, started_by};
 use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Fact, LifeStep, Reason, Sign, Wait};
 use crate::openapi::{Api, Method, Operation, Schema};
 
@@ -27,7 +28,11 @@ pub fn decide(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         }
     }
     for (step, call) in further_writes(facts) {
-        for wait in of_api(facts, step, call) {
+        let mut found = of_api(facts, step, call);
+        if found.is_empty() && facts.context.mapping.follows(Rule::Tasks) {
+            found.extend(by_name(facts, step, call).map(|(wait, _)| wait));
+        }
+        for wait in found {
             add(wait, (step, call), &mut waits, reasons);
         }
     }
@@ -136,8 +141,10 @@ fn add(
     waits: &mut Vec<Wait>,
     reasons: &mut Vec<Reason>,
 ) {
+    if (waits.iter()).any(|known| known.sign == wait.sign && known.after.contains(&step)) {
+        return;
+    }
     match waits.iter_mut().find(|known| known.sign == wait.sign) {
-        Some(known) if known.after.contains(&step) => {}
         Some(known) => {
             known.after.push(step);
             known.after.sort();
