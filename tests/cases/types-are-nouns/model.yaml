@@ -761,7 +761,7 @@ skipped:
 - subject: DELETE /accounts/{id}/hero
   reason: '`account_hero` cannot be a resource: confidence is low, because `PUT /accounts/{id}/hero` links objects by their URLs; `account_hero: /accounts/{id}/hero` under `resources` confirms it'
 - subject: GET /accounts/{id}/hero
-  reason: it reads neither a resource nor a catalogue; an entry under `data_sources` adds it
+  reason: no data source reads it; add one under `data_sources`
   deliberate: true
 - subject: PUT /accounts/{id}/hero
   reason: '`account_hero` cannot be a resource: confidence is low, because `PUT /accounts/{id}/hero` links objects by their URLs; `account_hero: /accounts/{id}/hero` under `resources` confirms it'

@@ -208,7 +208,7 @@ fn used_words(api: &Api) -> HashSet<String> {
     texts.iter().flat_map(|text| lexicon::split(text)).collect()
 }
 
-/// `pets_by_tags` for `/pets/findByTags`. A bare `/pets/search` is `pets`, or is named after its first parameter.
+/// `pets_by_tags` for `/pets/findByTags`. A bare `/pets/search` is `pets`, or is named after its key.
 fn of_search(api: &Api, proposals: &[Proposal], at: usize, search: &Search) -> Option<String> {
     if !search.criteria.is_empty() {
         return Some(format!(
@@ -226,9 +226,11 @@ fn of_search(api: &Api, proposals: &[Proposal], at: usize, search: &Search) -> O
     }
     let operation = &api.operations[proposal.read.or(proposal.list)?];
     let in_query = operation.parameters_in(Location::Query);
-    let required = in_query
-        .filter(|one| one.required)
-        .map(|one| one.name.clone());
+    // Neither `q` nor the first of `lat` and `lng` says what is searched for.
+    let required = match Vec::from_iter(in_query.filter(|one| one.required))[..] {
+        [only] if only.name.len() > 1 => Some(only.name.clone()),
+        _ => None,
+    };
     let own = parameters(&operation.path)
         .into_iter()
         .skip(search.collection.matches("{}").count());

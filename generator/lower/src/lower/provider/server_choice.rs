@@ -17,6 +17,8 @@ pub enum Purpose {
     Unstated,
     /// On the user's own machine.
     Local,
+    /// A name below `.local`, which any machine on the user's network can claim.
+    Placeholder,
     /// Staging, a sandbox or a demo.
     Testing,
     Mock,
@@ -75,6 +77,8 @@ fn purpose_of(url: &str, description: &str) -> Purpose {
         || is_hosted_mock(url);
     if is_local(url) {
         Purpose::Local
+    } else if labels.last().is_some_and(|label| label == "local") {
+        Purpose::Placeholder
     } else if has(&words[..words.len().min(1)], vendors::PRODUCTION_WORDS) {
         Purpose::Production
     } else if is_mock {
@@ -142,7 +146,7 @@ fn declaration(api: &Api, server: &Server) -> Option<(Position, String)> {
 
 #[cfg(test)]
 mod tests {
-    use super::Purpose::{Local, Mock, Production, Testing, Unstated};
+    use super::Purpose::{Local, Mock, Placeholder, Production, Testing, Unstated};
     use super::purpose_of;
 
     #[test]
@@ -160,6 +164,7 @@ mod tests {
             ("https://docs.acme.test/_mock/openapi", "", Mock),
             ("http://localhost:4010", "Mock", Local),
             ("http://[::1]:8080", "Development", Local),
+            ("http://acme.local/v1", "Production", Placeholder),
             ("", "", Unstated),
         ] {
             assert_eq!(purpose_of(url, description), wanted, "{url} {description}");
