@@ -283,12 +283,10 @@ fn wait_for(subject: &Subject<'_>, status: &Status<'_>, busy: &[&str]) -> Option
     for wait in &subject.resource.waiting.waits {
         match &wait.sign {
             Sign::Gone => others.push(Value::object([("after", Value::list(["delete"]))])),
-            Sign::Attribute(address) if address == status.address => {
-                if !wait.message.is_empty() {
-                    own.push(("message", wait.message.as_str().into()));
-                }
+            Sign::Attribute(address) if address != status.address => return None,
+            Sign::Attribute(_) if !wait.message.is_empty() => {
+                own.push(("message", wait.message.as_str().into()));
             }
-            Sign::Attribute(_) => return None,
             _ => {}
         }
     }
