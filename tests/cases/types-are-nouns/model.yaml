@@ -512,6 +512,55 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
+  town_dogs_by_filter:
+    lookup:
+      many: dogs
+    arguments:
+      q:
+        wire: q
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /dogs/search
+      query:
+        q:
+          attribute: q
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
   town_dogs_by_tags:
     lookup:
       many: dogs
@@ -756,6 +805,9 @@ skipped:
 - subject: /accounts/{id}/hero
   reason: 'no resource: confidence is low, because `PUT /accounts/{id}/hero` links objects by their URLs; `account_hero: /accounts/{id}/hero` under `resources` confirms it'
 - subject: /dogs/findByTags
+  reason: 'only a plural data source: no operation creates it'
+  deliberate: true
+- subject: /dogs/search
   reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: DELETE /accounts/{id}/hero
