@@ -255,7 +255,8 @@ impl Former<'_> {
             .or(kept.delete.filter(|_| !self.lacks_delete()));
         kept.list = (kept.list).or_else(|| self.step(Topic::LIST, list.as_ref(), None));
         // The read of a list that is written as a whole lists no objects.
-        if kept.list == kept.read && list.is_none() {
+        let is_locked_read = inferred.is_some_and(|one| one.read != kept.read);
+        if is_locked_read && kept.list == kept.read && list.is_none() {
             kept.list = None;
         }
         let blank = Proposal::default();
