@@ -121,6 +121,7 @@ fn of_types(
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
         let subject = Subject::new(&audit, type_name, resource, checks::DEEPEST);
         let findings = subject.iter().flat_map(checks::findings);
+        let findings = findings.filter(|one| question::is_asked(model, one));
         let mut own =
             Vec::from_iter(findings.map(|one| Question::of_finding(model, type_name, one)));
         doubts::add(model, type_name, resource, &mut own);

@@ -54,6 +54,12 @@ pub struct Question {
     pub provider_line: Option<String>,
 }
 
+/// Where `exact_writes` is the default, a resource lacks it only because the mapping has decided so.
+pub fn is_asked(model: &Provider, finding: &Finding) -> bool {
+    let version = Version::of_recorded(model.mapping_version);
+    finding.kind != Kind::UpdateInexact || !version.follows(Rule::ConfirmedWrites)
+}
+
 impl Question {
     pub fn new(model: &Provider, type_name: &str, id: String, topic: Topic, text: String) -> Self {
         let name = type_name.strip_prefix(&format!("{}_", model.name));

@@ -163,14 +163,6 @@ faults:
     repair: 'rules: [{match: "kiln:zone", replace: true}]'
     properties: {zone: {type: string, description: The zone. It cannot be changed.}}
   - properties: {zone: {type: string, description: It cannot be changed while the kiln is hot.}}
-  - id: update.inexact
-    repair: "resources: {kiln: {exact_writes: true}}"
-    mapping: {resources: {kiln: {then: [{when: before_delete, call: "POST /kilns/{id}/backup"}]}}}
-    patch:
-      paths:
-        /kilns/{id}/backup:
-          parameters: [{name: id, in: path, required: true, schema: *text}]
-          post: {responses: {"204": {description: Done}}}
   - id: update.unused/shelves
     repair: 'resources: {kiln: {members: {shelves: {key: label, id: id, add: "POST /kilns/{id}/shelves", update: "PATCH /kilns/{id}/shelves/{shelf}", remove: "DELETE /kilns/{id}/shelves/{shelf}"}}}}'
     properties:

@@ -177,3 +177,29 @@ fn a_candidate_is_a_question_and_is_not_offered_if_it_would_lose_its_objects() {
     let listed = ask(&document, &format!("{threshold}\n{}", entries[0].repair[0])).0;
     assert_eq!(ids(&listed.entries()), [""; 0]);
 }
+
+#[test]
+fn exact_writes_are_offered_before_version_6_and_fail_no_command() {
+    let document = kilns(
+        "{paths: {'/kilns/{id}/backup': {parameters: [{name: id, in: path, required: true, schema: {type: string}}], \
+         post: {responses: {'204': {description: Done}}}}}}",
+    );
+    let mapping = |version: u8, more: &str| {
+        let then = "then: [{when: before_delete, call: 'POST /kilns/{id}/backup'}]";
+        format!("{{version: {version}, resources: {{kiln: {{{then}{more}}}}}}}")
+    };
+    let (findings, codes) = ask(&document, &mapping(5, ""));
+    let entries = findings.entries();
+    assert_eq!(ids(&entries), ["update.inexact"]);
+    assert_eq!(
+        entries[0].repair,
+        ["resources: {kiln: {exact_writes: true}}"]
+    );
+    assert_eq!(codes, []);
+    for answer in [&entries[0].repair[0], &entries[0].dismissal] {
+        let answered = patched(&line(&mapping(5, "")), &line(answer));
+        assert_settled(&document, &answered.to_string());
+    }
+    assert_settled(&document, &mapping(6, ""));
+    assert_settled(&document, &mapping(6, ", exact_writes: false"));
+}

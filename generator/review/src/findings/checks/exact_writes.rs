@@ -1,17 +1,12 @@
-//! Would a mapping before version 6 gain from `exact_writes`?
+//! Would the resource gain from `exact_writes`?
 
 use crate::audit::subject::Subject;
 use crate::audit::{Finding, Kind, Repair};
-use crate::mapping::version::{Rule, Version};
 use crate::model::Fact;
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
-    let (resource, version) = (
-        subject.resource,
-        Version::of_recorded(subject.audit.provider.mapping_version),
-    );
-    // From that version on, only the mapping turns it off.
-    if version.follows(Rule::ConfirmedWrites) || Fact::ExactWrites.is_among(&resource.reasons) {
+    let resource = subject.resource;
+    if Fact::ExactWrites.is_among(&resource.reasons) {
         return Vec::new();
     }
     let position = &subject.create.documented.position;
