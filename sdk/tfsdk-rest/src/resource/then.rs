@@ -96,7 +96,7 @@ impl RestResource {
         self.undo(&pending[1..], content.prior, &mut after);
         let is_main = exchange.is_main(write.operation);
         let step = if is_main { Step::Update } else { step };
-        let underway = self.underway(step, exchange, &accepted, write.arguments);
+        let underway = self.started_by_follow_up(step, exchange, &accepted, write.arguments);
         let known = self.with_keys_of(&after, write.arguments);
         match self.await_started(exchange, underway.clone(), &known).await {
             Ok(()) => Ok(()),
@@ -167,13 +167,24 @@ impl RestResource {
         accepted: &Accepted,
         known: &Value,
     ) -> Result<(), WaitFailure> {
+        let underway = self.started_by_follow_up(step, exchange, accepted, known);
+        self.await_started(exchange, underway, known).await
+    }
+
+    fn started_by_follow_up(
+        &self,
+        step: Step,
+        exchange: &Exchange<'_>,
+        accepted: &Accepted,
+        known: &Value,
+    ) -> Underway {
         let mut underway = self.underway(step, exchange, accepted, known);
         if step == Step::Create && !underway.has_operations() {
             // The create itself may return no task, so that only the waits of an update know it.
             underway.operations =
                 (self.underway(Step::Update, exchange, accepted, known)).operations;
         }
-        self.await_started(exchange, underway, known).await
+        underway
     }
 
     async fn await_started(
@@ -227,7 +238,7 @@ impl RestResource {
                     return Ok(());
                 }
                 return Err(failure.for_maintainer(
-                    "if this response means that nothing is left to do, give the request `gone: [404]` in the \
+                    "if this response means that nothing is left to do, add 404 to the request's `gone` in the \
                      mapping.",
                 ));
             }

@@ -19,13 +19,13 @@ impl RestResource {
     /// Keeps the body of `write` from overwriting the attributes that the plan does not change.
     pub(super) fn spare_unchanged(&self, write: Write<'_>, decision: &mut Decision) {
         let names = self.to_spare(write.with(decision));
-        if names.is_empty() || kind(write.operation) != Body::Changed {
-            return decision.spare(names);
+        if !names.is_empty() && kind(write.operation) == Body::Changed {
+            let before = self.before_writes(write.exchange);
+            for name in &names {
+                decision.hold(name, member(&before.state, name));
+            }
         }
-        let before = self.before_writes(write.exchange);
-        for name in names {
-            decision.hold(name, member(&before.state, name));
-        }
+        decision.spare(names);
     }
 
     /// The unchanged top-level attributes for which the body of `write` lacks the planned value.

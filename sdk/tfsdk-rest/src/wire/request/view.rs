@@ -113,7 +113,7 @@ impl Decision {
             let objects = Vec::from_iter(self.changes().filter_map(around));
             let all = self.attributes.iter().filter(|_| !objects.is_empty());
             let along = all.filter(|one| around(one).is_some_and(|own| objects.contains(&own)));
-            names.extend(along.filter(|one| !self.is_spared(one)).map(|one| one.name));
+            names.extend(along.map(|one| one.name));
         }
         names
     }
@@ -130,7 +130,7 @@ impl Decision {
         let is_merged = |outer: &&Attribute| !matches!(outer.kind, Kind::List(_) | Kind::Set(_));
         let repeated = self.repeated_by(operation);
         let shares_object = |top: &Attribute| {
-            self.spares_secrets
+            (self.content().unchanged.iter()).any(|(secret, _)| *secret == top.name)
                 && repeated.contains(&top.name)
                 && !operation.always.contains(&top.name)
         };
