@@ -49,7 +49,7 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     }
     let message = "the default `endpoint` is a mock server, which gets the credentials of users who set no other";
     let mut warning = Diagnostic::warning(Code::Malformed, message)
-        .help("set the production URL in the mapping: `provider: {endpoint: …}`");
+        .help("set `provider.endpoint` in the mapping to the production URL");
     if let Some((position, _)) = declaration(api, &server) {
         warning = warning.at_value(&position.child("url"), "the first server");
     }

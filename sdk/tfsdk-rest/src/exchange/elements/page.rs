@@ -83,8 +83,8 @@ impl Elements<'_> {
             return Err(failure);
         }
         Err(failure.for_maintainer(
-            "if this response means that the list is empty, add it to the resource's `gone`, as in \
-             `gone: [404, {status: 200, body: {result: empty}}]`.",
+            "if this response means that the list is empty, add its status and body to the resource's `gone` in \
+             the mapping.",
         ))
     }
 
