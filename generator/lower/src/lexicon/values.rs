@@ -119,3 +119,6 @@ pub const SYNONYMS: [[&str; 2]; 3] = [
 
 /// Prefixes that a flag may have in one body and lack in another.
 pub const FLAG_PREFIXES: [&str; 3] = ["is_", "has_", "enable_"];
+
+/// The values that frameworks accept for a boolean.
+pub const BOOLEAN_SPELLINGS: &str = "0 1 f false n no off on t true y yes";

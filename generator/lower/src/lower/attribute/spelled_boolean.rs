@@ -1,12 +1,11 @@
 //! Reads a property as a boolean if its `enum` has `true` and `false`, and otherwise only strings that spell them, such
 //! as `"yes"` and `"0"`.
 
+use crate::lexicon::values::BOOLEAN_SPELLINGS;
 use crate::lower::field::{Field, Occurrence};
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
-
-const SPELLINGS: &str = "0 1 f false n no off on t true y yes";
 
 /// The field with such schemas replaced; `None` if it has none.
 pub fn corrected(api: &Api, field: &Field) -> Option<Field> {
@@ -27,7 +26,7 @@ pub fn corrected(api: &Api, field: &Field) -> Option<Field> {
 fn is_boolean(schema: &Schema) -> bool {
     let is_spelling = |value: &Tree| {
         let text = value.to_json().trim_matches('"').to_lowercase();
-        is_listed(&text, SPELLINGS)
+        is_listed(&text, BOOLEAN_SPELLINGS)
     };
     let has = |value| schema.values.contains(&Tree::Boolean(value));
     matches!(schema.shape, Shape::Scalar(_))
