@@ -35,7 +35,7 @@ Removing an argument does not clear it:
   /resources/hosting_site/attributes/api_key/clear: "empty"
   /resources/hosting_site/attributes/api_key/presence: "optional"
 A field has an endpoint of its own:
-  /resources/hosting_site/operations/then/0/call/path: "/sites/{id}/tier"
+  /resources/hosting_site/operations/then/0/call/path: "/sites/{id}/subscribe"
   /resources/hosting_site/attributes/tier/presence: "optional_computed"
 Members are added and removed one at a time:
   /resources/hosting_site/attributes/editors/wire: "/editors/*/login"

@@ -34,9 +34,9 @@ paths:
     delete:
       tags: [sites]
       responses: {"204": {description: Deleted.}}
-  /sites/{id}/tier:
+  /sites/{id}/subscribe:
     parameters: [{$ref: "#/components/parameters/Id"}]
-    put:
+    post:
       tags: [sites]
       requestBody:
         content:

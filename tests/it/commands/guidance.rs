@@ -89,14 +89,14 @@ fn the_requests_of_a_sample_follow_the_mapping() {
     let project = Project::new(DOCUMENT);
     project.write(
         "mapping.yaml",
-        "resources: {site: {then: [{call: 'PUT /sites/{id}/tier', body: [tier]}], attributes: {owner_id: {from: owner.id}}}}",
+        "resources: {site: {then: [{call: 'POST /sites/{id}/subscribe', body: [tier]}], attributes: {owner_id: {from: owner.id}}}}",
     );
     assert_has(
         &project.text("explain site --requests"),
         &[
             "POST /sites\n",
             "\"ownerId\":\"OWNER_ID\"",
-            "PUT /sites/ID/tier\n  {\"tier\":\"NEW_TIER\"}",
+            "POST /sites/ID/subscribe\n  {\"tier\":\"NEW_TIER\"}",
             "read: owner.id",
         ],
     );

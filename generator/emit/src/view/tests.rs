@@ -261,7 +261,10 @@ fn templates_keep_their_contract_and_use_every_field() {
     let templates = texts_below(&project().join("templates/provider"));
     assert!(!templates.contains("{{#if"), "see templates/README.md");
     assert!(!templates.contains("{{else"), "see templates/README.md");
-    let printed = include_str!("../render.rs");
+    let printed = concat!(
+        include_str!("../render.rs"),
+        include_str!("docs/example_files.rs")
+    );
     for line in include_str!("mod.rs").lines() {
         let field = line
             .strip_prefix("    pub ")
