@@ -153,11 +153,31 @@ pub fn bind(call: &mut Operation, locked: &[&Operation]) {
     }
     let own = locked.iter().filter(|one| is_same_call(one, call));
     let known = Vec::from_iter(own.chain(locked).flat_map(|one| bindings(one)));
-    for (start, parameter, _) in bindings(&call.clone()) {
-        if let Some((.., attribute)) = known.iter().find(|(other, ..)| *other == start) {
+    for (start, parameter, inferred) in bindings(&call.clone()) {
+        if let Some((.., attribute)) = known.iter().find(|(other, ..)| *other == start)
+            && !is_mixed_up(&known, (&start, &parameter), [attribute, inferred])
+        {
             call.path_parameters.insert(parameter, (*attribute).clone());
         }
     }
+}
+
+/// Whether the lock fills a parameter with the key of another object, and inference with that of its own. Beside
+/// `/piers/{pier_id}/boats/{id}`, releases up to 0.1.6 could delete `/boats/{pier_id}`.
+fn is_mixed_up(
+    known: &[(String, String, &String)],
+    (start, parameter): (&str, &str),
+    [locked, inferred]: [&String; 2],
+) -> bool {
+    let collection = |start: &str| start.rsplit('/').nth(1).map(str::to_owned);
+    let is_same_collection = |other: &str| collection(other) == collection(start);
+    let is_foreign = known
+        .iter()
+        .any(|(other, _, attribute)| *attribute == locked && !is_same_collection(other));
+    let is_own = known.iter().any(|(other, name, attribute)| {
+        *attribute == inferred && (is_same_collection(other) || name == parameter)
+    });
+    locked != inferred && is_foreign && is_own
 }
 
 /// For each path parameter: the path up to it, its name and its attribute.
