@@ -120,12 +120,25 @@ async fn a_404_of_the_api_is_evidence() {
     ];
     for (name, resource, server) in apis {
         let response = refreshed(resource, server, PrivateState::new()).await;
+        let warning = match name {
+            // A gateway may lack only the route of a nested object.
+            "no list" | "deleted parent" => {
+                "kiosk_drink counts as deleted: GET /stands/n/drinks/7 returned an HTML page with 404, which may come \
+                 from a gateway and not from the API, and the object was removed from the state. If it still exists, \
+                 import it again."
+            }
+            _ => "",
+        };
         assert_eq!(
             (text(&response.diagnostics), response.state),
-            (String::new(), None),
+            (warning.to_owned(), None),
             "{name}"
         );
-        assert_eq!(destroyed(resource, server).await, "", "{name}");
+        assert_eq!(
+            destroyed(resource, server).await,
+            warning.replace("GET", "DELETE"),
+            "{name}"
+        );
     }
 }
 
