@@ -17,7 +17,7 @@ const MAPPING: &str = "resources:
   boat: {at: '/piers/{pierId}/boats', delete: 'DELETE /boats/{boatId}'}";
 const BOAT: &str = "marina_boat";
 
-/// Tests the boat with a delete whose `{boatId}` gets `attribute`, on a mock that is told the same.
+/// Tests the boat with a delete whose `{boatId}` gets `attribute`, on a mock with the same binding.
 fn with_delete_by(attribute: &str) -> Outcome {
     let mut mapping = Mapping::default();
     let mut model = crate::golden::model_with(
