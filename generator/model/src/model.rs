@@ -401,6 +401,14 @@ pub enum Presence {
     Constant,
 }
 
+impl Presence {
+    /// Whether a configuration can set the attribute: it is required or optional.
+    #[doc(hidden)]
+    pub fn is_argument(self) -> bool {
+        !matches!(self, Presence::Computed | Presence::Constant)
+    }
+}
+
 /// What is known of a computed value before apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -1,7 +1,7 @@
 //! Writes a drawn value as a configuration. Uses only what a provider's pages show: names and types.
 
 use super::values::{Members, OptionalTags, Value, Variant};
-use generator::model::{AttributeMap, Kind, Presence};
+use generator::model::{AttributeMap, Kind};
 use serde_json::{Value as Json, json};
 
 /// Fails if the provider has no argument for a part of the value.
@@ -57,7 +57,7 @@ fn level(
 
 fn argument<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Kind> {
     let attribute = attributes.get(name)?;
-    let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+    let is_argument = attribute.presence.is_argument();
     is_argument.then_some(&attribute.kind)
 }
 

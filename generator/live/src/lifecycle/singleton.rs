@@ -4,7 +4,6 @@ use super::{Instance, Lifecycle};
 use crate::body;
 use crate::plan::import_id;
 use crate::server::Object;
-use gen_model::model::Presence;
 
 impl Lifecycle<'_> {
     /// Imports the singleton, and saves its state in `self.original`. One that lies below a test object needs no
@@ -54,7 +53,7 @@ impl Lifecycle<'_> {
             .resource
             .attributes
             .iter()
-            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
+            .filter(|(_, one)| one.presence.is_argument())
             .map(|(name, _)| name)
             .collect();
         let now = self.state();

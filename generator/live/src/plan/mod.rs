@@ -415,7 +415,7 @@ fn is_in_create_path(resource: &Resource, path: &str) -> bool {
 }
 
 pub fn is_argument(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    attribute.presence.is_argument()
 }
 
 /// The arguments by path, also those inside single objects.

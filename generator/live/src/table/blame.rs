@@ -2,7 +2,7 @@
 
 use crate::body::{self, normalised};
 use crate::plan::TestPlan;
-use gen_model::model::{Attribute, Presence};
+use gen_model::model::Attribute;
 use serde_json::Value as Json;
 
 /// The top-level arguments whose request property an error body names.
@@ -29,10 +29,8 @@ pub fn named_arguments<'r>(
         !name.is_empty() && (count(&words) > count(&keys) || words.iter().any(is_compound))
     };
     let all = test_plan.resource.attributes.iter();
-    all.filter(|(_, one)| {
-        !matches!(one.presence, Presence::Computed | Presence::Constant) && is_named(one)
-    })
-    .collect()
+    all.filter(|(_, one)| one.presence.is_argument() && is_named(one))
+        .collect()
 }
 
 /// Keys such as `message`, `type` and `url`, which belong to the error itself. A key with a list of texts names a property.

@@ -35,7 +35,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
         attribute.equality,
         Equality::KeyedBy(_) | Equality::MatchedBy(_)
     );
-    let is_fixed = matches!(attribute.presence, Presence::Computed | Presence::Constant);
+    let is_fixed = !attribute.presence.is_argument();
     let always = attribute.presence == Presence::Required || attribute.default.is_some();
     let why = match change {
         _ if is_fixed || attribute.write_only => {

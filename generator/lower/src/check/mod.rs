@@ -37,7 +37,7 @@ pub use findings::Origins;
 
 use crate::diagnostic::Sink;
 use crate::model::{Argument, Fact, Operation};
-use crate::model::{AttributeMap, DataSource, Kind, Lookup, Presence, Provider, Resource, Sent};
+use crate::model::{AttributeMap, DataSource, Kind, Lookup, Provider, Resource, Sent};
 use crate::naming;
 use crate::source::Tree;
 use findings::Findings;
@@ -187,7 +187,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     if operations.update.is_none() {
         for (attribute_name, attribute) in &resource.attributes {
-            let configured = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+            let configured = attribute.presence.is_argument();
             let in_body = attribute.sent != Sent::Never && !attribute.is(Fact::CreateOption);
             if configured && in_body && !attribute.replaces && !attribute.write_only {
                 let what = "the resource has no update operation, so a change must replace it";

@@ -5,7 +5,7 @@ use super::writes::is_within;
 use super::{About, Decided, Managed};
 use crate::row::{Label, Row};
 use crate::spelling::first_words;
-use gen_model::model::{Attribute, OnDestroy, Presence, Returned};
+use gen_model::model::{Attribute, OnDestroy, Returned};
 
 const MOST_NAMES: usize = 20;
 
@@ -89,7 +89,7 @@ fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
 }
 
 fn is_argument(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Constant | Presence::Computed)
+    attribute.presence.is_argument()
 }
 
 fn may_replace(attribute: &Attribute) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{Overview, first_of, short, types};
 use crate::diagnostic::brief;
-use crate::model::{Fact, OnDestroy, Presence, Resource};
+use crate::model::{Fact, OnDestroy, Resource};
 use crate::naming;
 use crate::report::one_line;
 use gen_review::findings::Entry;
@@ -150,7 +150,7 @@ fn is_always_replaced(resource: &Resource) -> bool {
     let mut arguments = resource
         .attributes
         .iter()
-        .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant));
+        .filter(|(_, one)| one.presence.is_argument());
     !types::is_updated(resource) && arguments.any(|(name, _)| !resource.import.contains(name))
 }
 

@@ -169,7 +169,7 @@ impl Profile {
     fn add_attributes(&mut self, attributes: &AttributeMap, depth: usize) {
         for (name, attribute) in attributes.iter().filter(|(name, _)| *name != "id") {
             self.attributes.insert(words::key(name));
-            if !matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+            if attribute.presence.is_argument() {
                 self.arguments.insert(words::key(name));
             }
             if let Some(inner) = attribute.kind.object().filter(|_| depth > 1) {

@@ -22,8 +22,7 @@ pub fn attribute_case(resource: &Resource, base: &Case, path: &str) -> Option<Ca
     let root = path.split('.').next()?;
     let is_argument = |address| {
         let attribute = resource.attributes.find(address);
-        attribute
-            .is_some_and(|one| !matches!(one.presence, Presence::Computed | Presence::Constant))
+        attribute.is_some_and(|one| one.presence.is_argument())
     };
     if !is_argument(root) || !is_argument(path) {
         return None;
@@ -72,7 +71,7 @@ fn focused_case(mut resource: Resource, path: &str, generated: &Case, base: &Cas
 fn paths(attributes: &AttributeMap, depth: usize) -> Vec<String> {
     let mut all = Vec::new();
     for (name, attribute) in attributes {
-        if depth == 0 || matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+        if depth == 0 || !attribute.presence.is_argument() {
             continue;
         }
         let inner = attribute

@@ -76,7 +76,7 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
 pub fn never_read(resource: &Resource) -> Vec<String> {
     fn collect(attributes: &AttributeMap, prefix: &str, found: &mut Vec<String>) {
         for (name, one) in attributes {
-            let is_argument = !matches!(one.presence, Presence::Computed | Presence::Constant);
+            let is_argument = one.presence.is_argument();
             if !is_argument || one.sent == Sent::Never || one.write_only {
                 continue;
             }

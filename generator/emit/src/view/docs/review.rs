@@ -3,7 +3,7 @@
 use super::Documentation;
 use super::attribute::own_description;
 use super::lead::introduction;
-use crate::model::{Attribute, AttributeMap, Fact, Presence, Provider};
+use crate::model::{Attribute, AttributeMap, Fact, Provider};
 use crate::view::references::{has_reference_shape, is_in_path};
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
@@ -89,7 +89,7 @@ pub fn review_pages(
 
 fn arguments(attributes: &AttributeMap) -> impl Iterator<Item = (&String, &Attribute)> {
     let all = attributes.iter().filter(|(_, one)| !is_in_path(one));
-    all.filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
+    all.filter(|(_, one)| one.presence.is_argument())
 }
 
 fn uses(provider: &Provider) -> Uses<'_> {

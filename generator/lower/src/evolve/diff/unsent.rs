@@ -5,7 +5,7 @@
 use super::{ChangeLog, Rule};
 use crate::compare::equivalence;
 use crate::evolve::pairs;
-use crate::model::{Attribute, AttributeMap, Operation, Presence, Resource, Sent, When};
+use crate::model::{Attribute, AttributeMap, Operation, Resource, Sent, When};
 use std::collections::BTreeSet;
 
 pub(super) fn compare(old: &Resource, new: &Resource, log: &mut ChangeLog) {
@@ -43,7 +43,7 @@ fn members([old, new]: [&AttributeMap; 2], outer: &[Delivery<'_>; 2], log: &mut 
 }
 
 fn is_argument(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    attribute.presence.is_argument()
 }
 
 /// Records the loss in place of the entries that describe its causes as compatible.

@@ -3,7 +3,7 @@
 use super::presence;
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Validator};
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
@@ -66,7 +66,7 @@ fn set_discriminator_examples(api: &Api, variant: &Schema, attributes: &mut Attr
         if let Some(property) = variant.property(&attribute.wire)
             && let [Tree::String(only)] = api.schema(&property.schema).values.as_slice()
             && attribute.kind == Kind::String
-            && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+            && attribute.presence.is_argument()
         {
             attribute.example = Some(Literal::String(only.to_string()));
         }

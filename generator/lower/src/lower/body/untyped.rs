@@ -3,7 +3,7 @@
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{compatibility, secrets};
-use crate::model::{AttributeMap, Fact, Presence, Returned};
+use crate::model::{AttributeMap, Fact, Returned};
 use crate::openapi::{Api, Object, Property, Schema, Shape};
 use std::rc::Rc;
 
@@ -51,9 +51,7 @@ pub(super) fn as_returned(api: &Api, sent: &Property) -> Property {
 /// Records that responses may lack each argument that an update can set again.
 pub fn mark(attributes: &mut AttributeMap) {
     let arguments = attributes.values_mut().filter(|one| {
-        !matches!(one.presence, Presence::Computed | Presence::Constant)
-            && one.returned == Returned::Always
-            && !one.replaces
+        one.presence.is_argument() && one.returned == Returned::Always && !one.replaces
     });
     for attribute in arguments {
         let because = "the read's response is not described, so it may or may not have it";

@@ -8,7 +8,7 @@ use crate::lower::decided;
 use crate::lower::operation::shared_parameters::request_steps;
 use crate::mapping::ParameterPlace;
 use crate::mapping::version::Rule;
-use crate::model::{AttributeMap, Presence, Sent, Told};
+use crate::model::{AttributeMap, Sent, Told};
 use crate::naming::{self, fold};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
@@ -44,7 +44,7 @@ pub fn argument(
             id_evidence::mapped_location(paths) == Some(&Told::Answer(format!("/{}", one.wire)));
         scalar(attributes, other)
             && matches!(one.sent, Sent::Always | Sent::OnCreate)
-            && !matches!(one.presence, Presence::Computed | Presence::Constant)
+            && one.presence.is_argument()
             && fold(&request_steps(one).concat()) == fold(name)
             && (!by_server || is_returned_id)
     })?;

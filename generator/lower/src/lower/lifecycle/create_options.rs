@@ -71,7 +71,7 @@ fn is_option(attribute: &Attribute) -> bool {
         attribute.sensitive || attribute.write_only || is_likely
     };
     attribute.returned == Returned::Never
-        && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+        && attribute.presence.is_argument()
         && !is_secret(attribute)
         && !attribute.kind.contains(is_secret)
 }

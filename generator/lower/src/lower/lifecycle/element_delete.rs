@@ -51,7 +51,7 @@ fn key(attributes: &AttributeMap) -> Option<String> {
     let candidates = attributes.iter().filter(|(_, one)| {
         is_in_body(one)
             && matches!(one.kind, Kind::String | Kind::Integer)
-            && !matches!(one.presence, Presence::Computed | Presence::Constant)
+            && one.presence.is_argument()
             && one.returned == Returned::Always
     });
     let names = Vec::from_iter(candidates.map(|(name, _)| name));
@@ -93,7 +93,7 @@ fn search_by(key: &str, resource: &mut Resource) {
         for attribute in resource.attributes.values_mut() {
             attribute.replaces |= attribute.sent != Sent::Never
                 && !attribute.write_only
-                && !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+                && attribute.presence.is_argument();
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::lower::identity::aliases;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::{path_alignment, stated_path};
 use crate::mapping::{OperationMapping, ResourceMapping, ThenMapping};
-use crate::model::{self, AttributeMap, Operations, Presence, Resource, Then, mentioned};
+use crate::model::{self, AttributeMap, Operations, Resource, Then, mentioned};
 use crate::naming::fold;
 use crate::openapi::Operation;
 use std::collections::{BTreeMap, BTreeSet};
@@ -117,8 +117,7 @@ impl FollowUps<'_> {
         });
         let values = names.filter(|name| {
             let is_argument = attributes.find(name).is_some_and(|attribute| {
-                attribute.is_readable()
-                    && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+                attribute.is_readable() && attribute.presence.is_argument()
             });
             is_argument && !is_key(name) && !locating.contains(name)
         });

@@ -134,10 +134,7 @@ fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Op
 /// The arguments that are never read back, if they are the majority. Secrets do not count.
 fn mostly_unread(resource: &Resource) -> Option<Vec<&str>> {
     let arguments = resource.attributes.iter().filter(|(_, one)| {
-        !matches!(one.presence, Presence::Computed | Presence::Constant)
-            && one.sent != Sent::Never
-            && !one.sensitive
-            && !one.write_only
+        one.presence.is_argument() && one.sent != Sent::Never && !one.sensitive && !one.write_only
     });
     let (unread, read): (Vec<_>, Vec<_>) =
         arguments.partition(|(_, one)| one.returned == Returned::Never);

@@ -275,7 +275,7 @@ impl Lint<'_> {
                     .any(|input| input.split('.').next() == Some(name))
             };
             let unsent = attributes.iter().filter(|(name, one)| {
-                let is_argument = !matches!(one.presence, Presence::Computed | Presence::Constant);
+                let is_argument = one.presence.is_argument();
                 is_argument
                     && [Sent::Always, sent].contains(&one.sent)
                     && !(step == "update" && one.replaces)

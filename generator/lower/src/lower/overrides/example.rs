@@ -2,7 +2,7 @@
 
 use crate::lower::schema::values::literal;
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Kind, Literal, Presence};
+use crate::model::{Attribute, Kind, Literal};
 use crate::source::Tree;
 
 /// The entry's example as a value of the attribute.
@@ -19,7 +19,7 @@ pub fn stated(
     if attribute.sensitive {
         return Err("it is sensitive, and examples are published");
     }
-    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+    if !attribute.presence.is_argument() {
         return Err("it is not an argument");
     }
     if attribute.kind.object().is_some() {

@@ -159,7 +159,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
 
 /// Makes an attribute and all its members computed.
 pub fn make_computed(attribute: &mut Attribute) {
-    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+    if !attribute.presence.is_argument() {
         return;
     }
     attribute.presence = Presence::Computed;

@@ -269,7 +269,7 @@ impl<'a> Entry<'a> {
 }
 
 fn is_argument(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    attribute.presence.is_argument()
 }
 
 fn wanted(argument: Argument) -> String {

@@ -150,7 +150,7 @@ fn takes_default(attribute: &Attribute, place: ParameterPlace) -> bool {
     matches!(
         attribute.kind,
         Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
-    ) && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    ) && attribute.presence.is_argument()
         && !attribute.write_only
         && !attribute.sensitive
 }

@@ -235,6 +235,5 @@ pub fn check(subject: Subject<'_>, create: &Operation, resource: &Resource) -> R
 
 fn is_settable(attribute: &Attribute) -> bool {
     let members = attribute.kind.object().filter(|all| !all.is_empty());
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
-        && members.is_none_or(|all| all.values().any(is_settable))
+    attribute.presence.is_argument() && members.is_none_or(|all| all.values().any(is_settable))
 }

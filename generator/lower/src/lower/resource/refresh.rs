@@ -5,7 +5,7 @@ use crate::infer::json_pointer::{names, normalize, schema_at};
 use crate::lower::context::Subject;
 use crate::lower::reference::operation_index::spelled;
 use crate::mapping::{Extent, Mapping, Refresh, ResourceMapping};
-use crate::model::{Attribute, Fact, Kind, Operation, Presence, Resource};
+use crate::model::{Attribute, Fact, Kind, Operation, Resource};
 use crate::openapi::Api;
 use crate::source::Position;
 use tfsdk_conventions::suggestion::Suggestion;
@@ -83,7 +83,7 @@ fn unlisted(
     attribute: &Attribute,
     [read, listed]: [&Position; 2],
 ) -> Option<String> {
-    let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+    let is_argument = attribute.presence.is_argument();
     if !is_argument
         || !attribute.is_readable()
         || read == listed

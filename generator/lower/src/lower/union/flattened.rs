@@ -79,7 +79,7 @@ impl ByValue {
         let name = name.clone();
         let all: BTreeSet<&String> = self.values.iter().collect();
         for attribute in attributes.values_mut() {
-            let configured = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+            let configured = attribute.presence.is_argument();
             if !configured {
                 continue;
             }

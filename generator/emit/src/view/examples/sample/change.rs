@@ -152,7 +152,7 @@ fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
 }
 
 fn can_change(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    attribute.presence.is_argument()
         && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
         && !attribute.replaces
         && attribute.replaces_when.is_empty()

@@ -197,7 +197,7 @@ impl<'a> Chosen<'a> {
 }
 
 fn is_settable(attribute: &Attribute) -> bool {
-    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+    attribute.presence.is_argument()
 }
 
 /// The model lacks the limits of each type of such a value, so its sample is only a guess.

@@ -16,10 +16,8 @@ pub struct Score {
 impl Score {
     pub fn of(resource: &Resource, structure: &Structure) -> Self {
         let count = |test: &dyn Fn(&Attribute) -> bool| {
-            let is_argument = |one: &&Attribute| {
-                !matches!(one.presence, Presence::Computed | Presence::Constant)
-                    && one.sent != Sent::OnUpdate
-            };
+            let is_argument =
+                |one: &&Attribute| one.presence.is_argument() && one.sent != Sent::OnUpdate;
             resource
                 .attributes
                 .values()

@@ -139,7 +139,7 @@ fn add_sent_values(
     for address in then.carried() {
         let is_value = resource.attributes.get(address).is_some_and(|attribute| {
             attribute.is_readable()
-                && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+                && attribute.presence.is_argument()
                 && matches!(attribute.sent, Sent::OnCreate | Sent::Never)
         });
         let is_key = resource.import.iter().any(|key| key == address);

@@ -9,7 +9,7 @@ use crate::lower::lifecycle::soft_delete;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Placed, ResourceMapping};
-use crate::model::{Attribute, Fact, Kind, Presence, Resource, Sent, Switched, Then};
+use crate::model::{Attribute, Fact, Kind, Resource, Sent, Switched, Then};
 use crate::openapi::{Api, Schema};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
@@ -106,9 +106,7 @@ impl<'a> Statement<'a> {
         if then.when.is_of_deletion() {
             return None;
         }
-        if attribute.write_only
-            || matches!(attribute.presence, Presence::Computed | Presence::Constant)
-        {
+        if attribute.write_only || !attribute.presence.is_argument() {
             return Some((
                 format!("`sets` needs `{address}` as an argument in the state"),
                 "remove its `computed`, `hide` or `write_only`, or remove `sets`".to_owned(),

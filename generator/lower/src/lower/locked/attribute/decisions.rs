@@ -73,7 +73,7 @@ pub fn still_read_only(locked: &Attribute, inferred: &Attribute) -> Option<Attri
             }
         }
     }
-    let is_argument = !matches!(inferred.presence, Presence::Computed | Presence::Constant);
+    let is_argument = inferred.presence.is_argument();
     let cannot_be_optional = inferred.replaces
         || inferred.sent == Sent::Never
         || inferred.kind.contains(constrains_config);
@@ -189,7 +189,7 @@ impl Pair<'_> {
         if !stated.replacement {
             self.keep_replacement(&mut merged);
         }
-        if !stated.limits && !matches!(locked.presence, Presence::Computed | Presence::Constant) {
+        if !stated.limits && locked.presence.is_argument() {
             limits::keep(&locked.validators, &mut merged.validators);
         }
         merged

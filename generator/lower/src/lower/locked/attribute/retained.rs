@@ -93,8 +93,7 @@ pub fn with_mapping(
     stated: Stated,
 ) -> Option<Attribute> {
     let before = Stated::of(&kept, &kept);
-    let is_argument =
-        |one: &Attribute| !matches!(one.presence, Presence::Computed | Presence::Constant);
+    let is_argument = |one: &Attribute| one.presence.is_argument();
     let has_presence =
         is_argument(&kept) == is_argument(inferred) && kept.default == inferred.default;
     if stated.limits && !before.limits

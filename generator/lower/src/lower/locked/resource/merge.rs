@@ -303,7 +303,7 @@ fn settle(resource: &mut Resource) {
     let mut carried = then::updated(&resource.operations.then);
     carried.extend(then::switched(resource));
     for (name, attribute) in attributes.iter() {
-        let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+        let is_argument = attribute.presence.is_argument();
         let is_fixed =
             attribute.sent != Sent::Never && !attribute.write_only && !carried.contains(name);
         if is_argument && is_fixed && !attribute.replaces && !attribute.is_mapped() {

@@ -5,7 +5,7 @@ use crate::infer::evidence::fields;
 use crate::infer::evidence::values::Values;
 use crate::lower::operation::{keys, parameter, placed_values};
 use crate::mapping::version::Rule;
-use crate::model::{self, Argument, AttributeMap, Body, IfMatch, Presence, Resource, Sent};
+use crate::model::{self, Argument, AttributeMap, Body, IfMatch, Resource, Sent};
 use crate::openapi::{Location, Operation};
 
 impl Addressing<'_> {
@@ -89,9 +89,7 @@ fn values_in_query(
             .iter()
             .filter(|(_, one)| [Sent::Always, step].contains(&one.sent));
         let found = sent.find(|(_, one)| one.request_property() == parameter.name);
-        let Some((name, attribute)) = found
-            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
-        else {
+        let Some((name, attribute)) = found.filter(|(_, one)| one.presence.is_argument()) else {
             continue;
         };
         let argument = parameter::argument(parameter, name, &attribute.kind);

@@ -137,7 +137,7 @@ fn keep_as_created(attribute: &mut Attribute, child: &str) {
 fn create_only(attributes: &AttributeMap, around: Around) -> Vec<String> {
     let mut all = Vec::new();
     for (name, attribute) in attributes {
-        let is_argument = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
+        let is_argument = attribute.presence.is_argument();
         let is_decided = decided::on_attribute(attribute, Aspect::Reading);
         if !is_argument || is_decided || attribute.returned == Returned::Never {
             continue;
