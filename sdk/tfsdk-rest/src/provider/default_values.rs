@@ -1,7 +1,7 @@
 //! The arguments that add entries to the collections of all resources, such as `default_labels`.
 
 use crate::declaration::{Extensions, Provider};
-use crate::resource::default_values::Entries;
+use crate::resource::wrappers::default_values::Entries;
 use crate::value::declared;
 use std::borrow::Cow;
 use std::collections::BTreeMap;

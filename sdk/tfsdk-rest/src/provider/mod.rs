@@ -17,9 +17,9 @@ use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
 use crate::failure::Failure;
-use crate::resource::default_values::WithDefaultsType;
-use crate::resource::layout::LaidOutType;
-use crate::resource::{RestResourceType, listing};
+use crate::resource::wrappers::default_values::WithDefaultsType;
+use crate::resource::wrappers::layout::LaidOutType;
+use crate::resource::{RestResourceType, list_resource};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -356,7 +356,7 @@ impl Provider for RestProvider {
     }
 
     fn list_resource_types(&self) -> Vec<Box<dyn ListResourceType<Client>>> {
-        listing::types(self.declaration.resources, &self.extensions)
+        list_resource::types(self.declaration.resources, &self.extensions)
     }
 
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Client>>> {

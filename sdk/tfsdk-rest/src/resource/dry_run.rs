@@ -4,8 +4,11 @@
 //! In the sample, a string is its attribute's name in upper case, or one of its allowed values. Requests that depend on
 //! a response, such as polls, retries and further pages, are left out.
 
-use super::RestResource;
-use super::update::members::Edit;
+use super::members::{self, Edit};
+use super::options::Options;
+use super::update::decide;
+use super::write::{self, follow_ups};
+use super::{RestResource, delete, switches};
 use crate::client::observe::{HttpRequest, described};
 use crate::declaration::Extensions;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, Resource, When};
@@ -13,6 +16,7 @@ use crate::exchange::further_reads;
 use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::sample::{self, Version};
 use crate::value::{elements, member, put};
+use crate::wire;
 use crate::wire::request::{Content, Decision, Others, Source, encoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -68,7 +72,7 @@ pub fn of_extended_resource(
     extensions: &Extensions,
 ) -> Vec<SampleRequest> {
     let resource = RestResource {
-        options: super::Options::of(declaration.type_name, extensions),
+        options: Options::of(declaration.type_name, extensions),
         ..RestResource::new(declaration, None)
     };
     let mut run = Run {
@@ -133,8 +137,9 @@ impl Run<'_> {
                     (Edit::Remove, Purpose::Remove(attribute.name)),
                 ] {
                     let arguments = edit.arguments(&state, attribute, element);
-                    let operation = self.resource.member_request(attribute, edit);
-                    let decision = self.resource.decision(created);
+                    let operation =
+                        members::member_request(self.resource.declaration, attribute, edit);
+                    let decision = write::decision(self.resource.declaration, created);
                     let decision = decision.of_element(&state, attribute, element);
                     self.push(purpose, operation, &arguments, Some(decision.content()));
                 }
@@ -144,7 +149,7 @@ impl Run<'_> {
 
     /// The requests for one object of `attribute`, if it has its own.
     fn objects(&mut self, attribute: &'static Attribute) {
-        let Some(list) = self.resource.object_list(attribute) else {
+        let Some(list) = members::list::object_list(self.resource.declaration, attribute) else {
             return;
         };
         let (name, members) = (attribute.name, list.members());
@@ -154,7 +159,7 @@ impl Run<'_> {
         });
         let whole = list.whole(&created, &created);
         let change = Decision::of(members, Content::update(&planned, &planned, &created));
-        let parent = self.resource.decision(Content::unchanged(&self.state));
+        let parent = write::decision(self.resource.declaration, Content::unchanged(&self.state));
         for (purpose, request, decision) in [
             (Purpose::Add(name), Some(&list.add), whole.clone()),
             (Purpose::Change(name), list.update.as_ref(), change),
@@ -185,12 +190,12 @@ impl Run<'_> {
 
     fn update(&mut self) {
         let (declaration, prior) = (self.resource.declaration, self.state.clone());
-        let identity = self.resource.identity();
+        let identity = wire::identity(self.resource.declaration);
         let plan = sample::object(declaration.attributes, Version::Changed, &|one| {
             !identity.contains(&one.name)
         });
         let content = Content::update(&plan, &plan, &prior);
-        let arguments = self.resource.update_arguments(content);
+        let arguments = decide::update_arguments(self.resource.declaration, content);
         let update = declaration.binding.update.as_ref();
         self.push(Purpose::Update, update, &arguments, Some(content));
         self.then(When::Update, &arguments, content);
@@ -207,7 +212,7 @@ impl Run<'_> {
                 self.then(When::Delete, &state, unchanged);
             }
             OnDestroy::Reset(values) => {
-                let plan = self.resource.with_values(&state, values);
+                let plan = delete::with_values(self.resource.declaration, &state, values);
                 let content = Some(Content::update(&plan, &plan, &state));
                 self.push(Purpose::Delete, binding.update.as_ref(), &state, content);
             }
@@ -216,8 +221,8 @@ impl Run<'_> {
     }
 
     fn then(&mut self, when: When, arguments: &Value, content: Content<'_>) {
-        for then in self.resource.requests_around(when) {
-            let switched = self.resource.sample_of_switch(then, arguments);
+        for then in follow_ups::requests_around(self.resource.declaration, when) {
+            let switched = switches::sample_of_switch(self.resource, then, arguments);
             let (arguments, content) = match &switched {
                 Some(values) => (values, Content::update(values, values, content.prior)),
                 None => (arguments, content),
@@ -237,7 +242,7 @@ impl Run<'_> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) {
-        let decision = content.map(|content| self.resource.decision(content));
+        let decision = content.map(|content| write::decision(self.resource.declaration, content));
         self.push_decided(purpose, operation, arguments, decision.as_ref());
     }
 

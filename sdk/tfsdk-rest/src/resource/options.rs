@@ -3,7 +3,7 @@
 use crate::declaration::{Extensions, Operation, Switch};
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Options {
+pub(crate) struct Options {
     pub unused_updates: Option<&'static str>,
     pub refreshes_from_list: bool,
     pub keeps_omitted: bool,
@@ -16,7 +16,7 @@ pub(super) struct Options {
 }
 
 impl Options {
-    pub(super) fn of(type_name: &str, extensions: &Extensions) -> Self {
+    pub(crate) fn of(type_name: &str, extensions: &Extensions) -> Self {
         Self {
             unused_updates: extensions.unused_updates_of(type_name),
             refreshes_from_list: extensions.refreshed_from_list.contains(&type_name),

@@ -4,8 +4,8 @@
 use crate::declaration::{Hooks, Lookup, Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Exchange, Reply};
 use crate::hooks::Known;
-use crate::resource::RestResource;
-use crate::resource::in_list::Listed;
+use crate::resource::lookup::in_list::{self, Listed};
+use crate::resource::{RestResource, waiting};
 use crate::value::nothing;
 use crate::wire::request::{Request, path};
 use crate::wire::response::{is_deleted, parse_quietly, unwrap};
@@ -19,69 +19,71 @@ struct Parent {
     resource: Option<&'static Resource>,
 }
 
-impl RestResource {
-    /// Reads the parents from the nearest up, skipping those that return 403. If the first other one is gone, returns
-    /// its request as text, such as `GET /projects/7`.
-    pub(super) async fn gone_parent(
-        &self,
-        exchange: &Exchange<'_>,
-        known: &Value,
-    ) -> Option<String> {
-        let binding = self.declaration.binding;
-        let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
-        let item = exchange.request(operation, known, None).ok()?;
-        let (template, filled) = (segments(operation.path), segments(&item.path));
-        // A parameter with slashes moves the segments after it.
-        (template.len() == filled.len()).then_some(())?;
-        for length in (1..template.len()).rev() {
-            let Some(parent) = parent_at(exchange, operation, &template[..length]) else {
-                continue;
-            };
-            let has_slash = parent.read.path.ends_with('/');
-            let slash = if has_slash { "/" } else { "" };
-            let probe = Request {
-                path: format!("/{}{slash}", filled[..length].join("/")),
-                query: item.query.clone(),
-                headers: item.headers.clone(),
-                gone: parent.read.gone,
-                ..Request::get(parent.read)
-            };
-            let is_gone = match exchange.send(&probe).await.ok()? {
-                Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => {
-                    continue;
-                }
-                Reply::Refused(..) => false,
-                Reply::Gone(_) => {
-                    (exchange.take_not_found())
-                        .is_none_or(|missing| exchange.is_like_an_api(&missing))
-                        && !self.is_parent_listed(exchange, parent, &probe).await
-                }
-                Reply::Accepted(accepted) => {
-                    let json = parse_quietly(&accepted.response.body)?;
-                    is_deleted(parent.soft_delete?, unwrap(&json, parent.read.unwraps)?)
-                }
-            };
-            return is_gone.then(|| exchange.describe(&probe));
-        }
-        None
-    }
-
-    async fn is_parent_listed(
-        &self,
-        exchange: &Exchange<'_>,
-        parent: Parent,
-        probe: &Request,
-    ) -> bool {
-        let Some(declaration) = parent.resource else {
-            return false;
+/// Reads the parents from the nearest up, skipping those that return 403. If the first other one is gone, returns
+/// its request as text, such as `GET /projects/7`.
+pub(super) async fn gone_parent(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Option<String> {
+    let binding = resource.declaration.binding;
+    let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
+    let item = exchange.request(operation, known, None).ok()?;
+    let (template, filled) = (segments(operation.path), segments(&item.path));
+    // A parameter with slashes moves the segments after it.
+    (template.len() == filled.len()).then_some(())?;
+    for length in (1..template.len()).rev() {
+        let Some(parent) = parent_at(exchange, operation, &template[..length]) else {
+            continue;
         };
-        let resource = Self::new(declaration, self.client.clone());
-        let mut known = nothing(declaration.attributes);
-        resource.take_ids_from_results(exchange, &mut known, &[probe.path.as_str().into()]);
-        let prior = Known::nothing().prior(&known);
-        let exchange = resource.exchange(exchange.client, exchange.context, prior);
-        resource.listed(&exchange, &known).await == Listed::Yes
+        let has_slash = parent.read.path.ends_with('/');
+        let slash = if has_slash { "/" } else { "" };
+        let probe = Request {
+            path: format!("/{}{slash}", filled[..length].join("/")),
+            query: item.query.clone(),
+            headers: item.headers.clone(),
+            gone: parent.read.gone,
+            ..Request::get(parent.read)
+        };
+        let is_gone = match exchange.send(&probe).await.ok()? {
+            Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => {
+                continue;
+            }
+            Reply::Refused(..) => false,
+            Reply::Gone(_) => {
+                (exchange.take_not_found()).is_none_or(|missing| exchange.is_like_an_api(&missing))
+                    && !is_parent_listed(resource, exchange, parent, &probe).await
+            }
+            Reply::Accepted(accepted) => {
+                let json = parse_quietly(&accepted.response.body)?;
+                is_deleted(parent.soft_delete?, unwrap(&json, parent.read.unwraps)?)
+            }
+        };
+        return is_gone.then(|| exchange.describe(&probe));
     }
+    None
+}
+
+async fn is_parent_listed(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    parent: Parent,
+    probe: &Request,
+) -> bool {
+    let Some(declaration) = parent.resource else {
+        return false;
+    };
+    let resource = &RestResource::new(declaration, resource.client.clone());
+    let mut known = nothing(declaration.attributes);
+    waiting::take_ids_from_results(
+        resource.declaration,
+        exchange,
+        &mut known,
+        &[probe.path.as_str().into()],
+    );
+    let prior = Known::nothing().prior(&known);
+    let exchange = resource.exchange(exchange.client, exchange.context, prior);
+    in_list::listed(resource.declaration, &exchange, &known).await == Listed::Yes
 }
 
 /// The declared read of one object at `template`. Skips those with a hook that may change the request.

@@ -2,10 +2,10 @@
 //!
 //! The shared result only shows that an id is absent. An object whose id resembles a listed one walks the list itself.
 
+use crate::declaration::Resource;
 use crate::exchange::Exchange;
 use crate::exchange::origin::Wording;
-use crate::resource::RestResource;
-use crate::resource::in_list::{Listed, Seen};
+use crate::resource::lookup::in_list::{self, Listed, Seen};
 use crate::wire::request::argument;
 use std::collections::{HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -19,7 +19,7 @@ use tokio::sync::{Mutex as AsyncMutex, MutexGuard as AsyncMutexGuard};
 struct Walks(Mutex<HashMap<u64, Arc<SharedWalk>>>);
 
 #[derive(Default)]
-pub(super) struct SharedWalk {
+pub(crate) struct SharedWalk {
     /// Held during the first walk, so that other reads wait for it.
     progress: AsyncMutex<Progress>,
     /// The last not-found response for an unlisted object that was verified to come from the API.
@@ -40,7 +40,7 @@ enum Progress {
 impl SharedWalk {
     /// Locks the last 404 known to come from the API, if `id` is not listed. Other reads wait while the caller checks
     /// one.
-    pub(super) async fn proof_for(
+    pub(crate) async fn proof_for(
         &self,
         id: &Value,
     ) -> Option<AsyncMutexGuard<'_, Option<Wording>>> {
@@ -55,56 +55,68 @@ impl SharedWalk {
     }
 }
 
-impl RestResource {
-    /// The shared walk of the list that would contain `known`. It is valid until the next create, update or delete.
-    pub(super) fn shared_walk(&self, exchange: &Exchange<'_>, known: &Value) -> Arc<SharedWalk> {
-        let request = |list| exchange.request(list, &self.without_filters(list, known), None);
-        let Some(Ok(request)) = self.collection().map(request) else {
-            return Arc::default();
-        };
-        let mut digest = DefaultHasher::new();
-        (self.declaration.type_name, &request.path, &request.query).hash(&mut digest);
-        (&request.headers, &request.body).hash(&mut digest);
-        let walks = exchange.client.until_change.get::<Walks>();
-        let mut all = walks.0.lock().unwrap_or_else(PoisonError::into_inner);
-        all.entry(digest.finish()).or_default().clone()
-    }
+/// The shared walk of the list that would contain `known`. It is valid until the next create, update or delete.
+pub(super) fn shared_walk(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Arc<SharedWalk> {
+    let request = |list| {
+        exchange.request(
+            list,
+            &in_list::without_filters(declaration, list, known),
+            None,
+        )
+    };
+    let Some(Ok(request)) = in_list::collection(declaration).map(request) else {
+        return Arc::default();
+    };
+    let mut digest = DefaultHasher::new();
+    (declaration.type_name, &request.path, &request.query).hash(&mut digest);
+    (&request.headers, &request.body).hash(&mut digest);
+    let walks = exchange.client.until_change.get::<Walks>();
+    let mut all = walks.0.lock().unwrap_or_else(PoisonError::into_inner);
+    all.entry(digest.finish()).or_default().clone()
+}
 
-    /// Whether the list has the object, using the `shared` walk if that can decide it. Sets `found` to its element.
-    pub(super) async fn listed_in(
-        &self,
-        shared: &SharedWalk,
-        exchange: &Exchange<'_>,
-        known: &Value,
-        found: &mut Option<Json>,
-    ) -> Listed {
-        let Some((_, id)) = self.listed_id(known) else {
-            return Listed::Unknown;
-        };
-        let mut progress = tokio::select! {
-            progress = shared.progress.lock() => progress,
-            () = exchange.context.cancelled() => return Listed::Unknown,
-        };
-        match &*progress {
-            Progress::Walked(ids, seen) if !ids.contains(&digest(id)) => match seen {
-                Seen::AllElements if !ids.contains(&None) => Listed::No,
-                _ => Listed::Unknown,
-            },
-            Progress::Walked(..) | Progress::Failed => {
-                drop(progress);
-                self.walk_list(exchange, known, found, |_| {}).await.0
-            }
-            Progress::NotWalked => {
-                let mut ids = HashSet::new();
-                let walk = self.walk_list(exchange, known, found, |id| _ = ids.insert(digest(id)));
-                let (listed, seen) = walk.await;
-                *progress = match (listed, seen) {
-                    (Listed::Yes, _) => Progress::NotWalked,
-                    (_, Seen::Part) => Progress::Failed,
-                    _ => Progress::Walked(ids, seen),
-                };
-                listed
-            }
+/// Whether the list has the object, using the `shared` walk if that can decide it. Sets `found` to its element.
+pub(super) async fn listed_in(
+    declaration: &'static Resource,
+    shared: &SharedWalk,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    found: &mut Option<Json>,
+) -> Listed {
+    let Some((_, id)) = in_list::listed_id(declaration, known) else {
+        return Listed::Unknown;
+    };
+    let mut progress = tokio::select! {
+        progress = shared.progress.lock() => progress,
+        () = exchange.context.cancelled() => return Listed::Unknown,
+    };
+    match &*progress {
+        Progress::Walked(ids, seen) if !ids.contains(&digest(id)) => match seen {
+            Seen::AllElements if !ids.contains(&None) => Listed::No,
+            _ => Listed::Unknown,
+        },
+        Progress::Walked(..) | Progress::Failed => {
+            drop(progress);
+            in_list::walk_list(declaration, exchange, known, found, |_| {})
+                .await
+                .0
+        }
+        Progress::NotWalked => {
+            let mut ids = HashSet::new();
+            let walk = in_list::walk_list(declaration, exchange, known, found, |id| {
+                _ = ids.insert(digest(id))
+            });
+            let (listed, seen) = walk.await;
+            *progress = match (listed, seen) {
+                (Listed::Yes, _) => Progress::NotWalked,
+                (_, Seen::Part) => Progress::Failed,
+                _ => Progress::Walked(ids, seen),
+            };
+            listed
         }
     }
 }

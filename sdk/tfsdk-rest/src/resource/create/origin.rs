@@ -1,15 +1,15 @@
 //! Detects a create that returned an existing object, as a get-or-create operation does. The signs are a creation time
 //! before the request, and values that differ from the configured ones.
 
-use super::Creation;
-use super::conflict::Before;
+use super::conflict::{self, Before};
 use super::identify::NewObject;
+use super::{Creation, observations};
 use crate::convergence::settles_after_create;
-use crate::declaration::{Attribute, Form, Kind, When};
+use crate::declaration::{Attribute, Form, Kind, Resource, When};
 use crate::failure::{Failure, Observation};
-use crate::resource::RestResource;
-use crate::resource::evidence::Likeness;
-use crate::resource::settle::Enforced;
+use crate::resource::identity::evidence::Likeness;
+use crate::resource::state::settle::Enforced;
+use crate::resource::{delete, identity, import};
 use crate::value::time::{creation_time, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::request::{Phase, carries};
@@ -49,7 +49,7 @@ impl Signs {
 }
 
 /// The warning that a create may have returned an existing object.
-pub(super) struct OriginWarning {
+pub(crate) struct OriginWarning {
     summary: String,
     detail: String,
     /// The differing values that caused the warning; `None` if the object is also too old.
@@ -58,7 +58,7 @@ pub(super) struct OriginWarning {
 
 impl OriginWarning {
     /// Warns, unless an update could not change the differing values either: then the server chose them, not a user.
-    pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
+    pub(crate) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
         let is_explained = |all: Vec<Enforced>| all.iter().all(|value| enforced.contains(value));
         if !self.values.is_some_and(is_explained) {
             diagnostics.warning(self.summary, self.detail);
@@ -68,7 +68,7 @@ impl OriginWarning {
 
 impl Creation<'_> {
     /// Whether `object` was created before the request, by the server's clock if the response has a `Date`.
-    pub(super) fn is_older(&self, object: &Value) -> bool {
+    pub(crate) fn is_older(&self, object: &Value) -> bool {
         creation_time(object).is_some_and(|created| {
             let now = rate_limit::server_time(&self.accepted.response.headers);
             created.is_before(now, self.sent.elapsed() + MARGIN)
@@ -109,95 +109,94 @@ impl Creation<'_> {
     }
 }
 
-impl RestResource {
-    /// Returns a warning if the object is too old or has other values. Fails if it certainly existed before.
-    pub(super) fn check_origin(
-        &self,
-        creation: &Creation<'_>,
-        object: &NewObject,
-        response: &mut CreateResponse,
-    ) -> Result<Option<OriginWarning>, Failure> {
-        let may_exist = creation.before != Before::Vacant
-            && self.needs_free_id()
-            && !object.underway.has_operations();
-        let last = object.read.as_ref().or(object.returned.as_ref());
-        let (true, Some(found)) = (may_exist, last) else {
-            return Ok(None);
-        };
-        let signs = self.signs_of_existing(creation, &found.value);
-        let Some(description) = signs.describe() else {
-            return Ok(None);
-        };
-        let ids = self.shown_ids(creation.exchange, &object.state);
-        let call = &creation.accepted.call;
-        let mut failure = Failure::new(format!(
-            "{call} returned an object{ids} that {description}."
-        ));
-        // With 201, a server that has refused a value is the likelier cause.
-        if signs.is_older || creation.accepted.response.status != 201 {
-            let observation = self.lookup(creation).map(Observation::MayHaveExisted);
-            failure = failure.suggest(self.declaration.type_name, observation);
-        }
-        if signs.is_proven {
-            response.created(Value::Null);
-            return Err(failure.advise(&format!(
-                "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",
-                self.import_hint(creation.exchange, std::slice::from_ref(&object.state))
-            )));
-        }
-        let failure = failure.advise(&format!(
-            "It may have existed before. Terraform now manages it: it gets the configured values, and {}. If it belongs \
-             to someone else, run `terraform state rm`.",
-            self.describe_destroy()
-        ));
-        let names = signs.differing.iter().map(|attribute| attribute.name);
-        let values = names.map(|name| (name, member(&found.value, name).clone()));
-        Ok(Some(OriginWarning {
-            summary: format!("{} may not be new", self.declaration.type_name),
-            detail: failure.to_string(),
-            values: (!signs.is_older).then(|| values.collect()),
-        }))
+/// Returns a warning if the object is too old or has other values. Fails if it certainly existed before.
+pub(super) fn check_origin(
+    creation: &Creation<'_>,
+    object: &NewObject,
+    response: &mut CreateResponse,
+) -> Result<Option<OriginWarning>, Failure> {
+    let declaration = creation.resource.declaration;
+    let may_exist = creation.before != Before::Vacant
+        && conflict::needs_free_id(declaration)
+        && !object.underway.has_operations();
+    let last = object.read.as_ref().or(object.returned.as_ref());
+    let (true, Some(found)) = (may_exist, last) else {
+        return Ok(None);
+    };
+    let signs = signs_of_existing(creation, &found.value);
+    let Some(description) = signs.describe() else {
+        return Ok(None);
+    };
+    let ids = identity::shown_ids(declaration, creation.exchange, &object.state);
+    let call = &creation.accepted.call;
+    let mut failure = Failure::new(format!(
+        "{call} returned an object{ids} that {description}."
+    ));
+    // With 201, a server that has refused a value is the likelier cause.
+    if signs.is_older || creation.accepted.response.status != 201 {
+        let observation = observations::lookup(creation).map(Observation::MayHaveExisted);
+        failure = failure.suggest(declaration.type_name, observation);
     }
+    if signs.is_proven {
+        response.created(Value::Null);
+        return Err(failure.advise(&format!(
+            "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",
+            import::import_hint(declaration, creation.exchange, std::slice::from_ref(&object.state))
+        )));
+    }
+    let failure = failure.advise(&format!(
+        "It may have existed before. Terraform now manages it: it gets the configured values, and {}. If it belongs \
+         to someone else, run `terraform state rm`.",
+        delete::describe_destroy(declaration)
+    ));
+    let names = signs.differing.iter().map(|attribute| attribute.name);
+    let values = names.map(|name| (name, member(&found.value, name).clone()));
+    Ok(Some(OriginWarning {
+        summary: format!("{} may not be new", declaration.type_name),
+        detail: failure.to_string(),
+        values: (!signs.is_older).then(|| values.collect()),
+    }))
+}
 
-    /// For example, `{"name": "a", "size": 1}` is sent, and `found` is `{"name": "a", "size": 5}`: a get-or-create may
-    /// have found the object by its name. A `created_at` of last year proves that, and one of just now disproves it.
-    fn signs_of_existing(&self, creation: &Creation<'_>, found: &Value) -> Signs {
-        let (attributes, config) = (self.declaration.attributes, creation.request.config);
-        let dated = creation.dated(found);
-        let is_older = dated.as_ref().is_some_and(|dated| creation.is_older(dated));
-        // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
-        let may_be_found =
-            is_older || dated.is_none() && Likeness::of(attributes, "", config, found).same > 0;
-        let mut differing: Vec<&'static Attribute> = Vec::new();
-        if may_be_found {
-            let all = attributes.iter();
-            differing.extend(all.filter(|attribute| has_other_value(attribute, config, found)));
-        }
-        if !is_older {
-            differing.retain(|attribute| {
-                !self.is_sent_after_create(attribute)
-                    && !settles_after_create(attribute, config, found)
-            });
-        }
-        let has_other_text = differing
-            .iter()
-            .any(|attribute| matches!(attribute.kind, Kind::String));
-        let is_proven = is_older
-            && !differing.is_empty()
-            && dated.is_some_and(|dated| creation.has_existed(&dated, has_other_text));
-        Signs {
-            is_older,
-            differing,
-            is_proven,
-        }
+/// For example, `{"name": "a", "size": 1}` is sent, and `found` is `{"name": "a", "size": 5}`: a get-or-create may
+/// have found the object by its name. A `created_at` of last year proves that, and one of just now disproves it.
+fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs {
+    let declaration = creation.resource.declaration;
+    let (attributes, config) = (declaration.attributes, creation.request.config);
+    let dated = creation.dated(found);
+    let is_older = dated.as_ref().is_some_and(|dated| creation.is_older(dated));
+    // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
+    let may_be_found =
+        is_older || dated.is_none() && Likeness::of(attributes, "", config, found).same > 0;
+    let mut differing: Vec<&'static Attribute> = Vec::new();
+    if may_be_found {
+        let all = attributes.iter();
+        differing.extend(all.filter(|attribute| has_other_value(attribute, config, found)));
     }
+    if !is_older {
+        differing.retain(|attribute| {
+            !is_sent_after_create(declaration, attribute)
+                && !settles_after_create(attribute, config, found)
+        });
+    }
+    let has_other_text = differing
+        .iter()
+        .any(|attribute| matches!(attribute.kind, Kind::String));
+    let is_proven = is_older
+        && !differing.is_empty()
+        && dated.is_some_and(|dated| creation.has_existed(&dated, has_other_text));
+    Signs {
+        is_older,
+        differing,
+        is_proven,
+    }
+}
 
-    /// Whether a follow-up request sends `attribute`, so that the create may ignore it.
-    fn is_sent_after_create(&self, attribute: &Attribute) -> bool {
-        let all = self.declaration.binding.then.iter();
-        let mut due = all.filter(|then| matches!(then.when, When::Create | When::Either));
-        due.any(|then| carries(&then.operation, attribute, Phase::Update))
-    }
+/// Whether a follow-up request sends `attribute`, so that the create may ignore it.
+fn is_sent_after_create(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    let all = declaration.binding.then.iter();
+    let mut due = all.filter(|then| matches!(then.when, When::Create | When::Either));
+    due.any(|then| carries(&then.operation, attribute, Phase::Update))
 }
 
 /// Whether `found` has a value that someone must have chosen. A create that ignores an argument leaves a zero value, a

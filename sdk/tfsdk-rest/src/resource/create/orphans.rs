@@ -3,43 +3,46 @@
 
 use super::conflict::Before;
 use crate::convergence::{is_proven_equal, is_respelled};
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Kind, Resource};
 use crate::exchange::Exchange;
-use crate::resource::RestResource;
+use crate::resource::identity::{self, instances};
+use crate::resource::write;
 use crate::value::secrets::may_be_secret;
 use crate::value::time::{CreationTime, creation_time};
 use crate::value::{elements, member};
 use crate::wire::request::{Phase, carries};
 use tfsdk::Value;
 
-impl RestResource {
-    pub(super) fn may_be_orphan(
-        &self,
-        exchange: &Exchange<'_>,
-        plan: &Value,
-        before: &Before,
-        object: &Value,
-    ) -> bool {
-        let is_old = creation_time(plan).is_none()
-            && creation_time(object).is_some_and(CreationTime::is_old);
-        let existed = (before.namesake()).is_some_and(|other| self.has_same_id(other, object));
-        if is_old || existed || self.is_created_in_this_run(exchange.client, object) {
-            return false;
-        }
-        let took_free_id = *before == Before::Vacant && self.missing_identity(plan).is_empty();
-        took_free_id || self.has_sent_values(plan, object)
+pub(super) fn may_be_orphan(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+    before: &Before,
+    object: &Value,
+) -> bool {
+    let is_old =
+        creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old);
+    let existed =
+        (before.namesake()).is_some_and(|other| identity::has_same_id(declaration, other, object));
+    if is_old || existed || instances::is_created_in_this_run(declaration, exchange.client, object)
+    {
+        return false;
     }
+    let took_free_id =
+        *before == Before::Vacant && identity::missing_identity(declaration, plan).is_empty();
+    took_free_id || has_sent_values(declaration, plan, object)
+}
 
-    fn has_sent_values(&self, plan: &Value, object: &Value) -> bool {
-        let create = self.declaration.binding.create.as_ref();
-        let is_sent = |attribute: &&Attribute| {
-            create.is_some_and(|create| {
-                carries(create, attribute, Phase::Create) || self.is_parameter(create, &[attribute])
-            })
-        };
-        let mut sent = self.declaration.attributes.iter().filter(is_sent);
-        sent.all(|attribute| agrees_in(attribute, plan, object))
-    }
+fn has_sent_values(declaration: &'static Resource, plan: &Value, object: &Value) -> bool {
+    let create = declaration.binding.create.as_ref();
+    let is_sent = |attribute: &&Attribute| {
+        create.is_some_and(|create| {
+            carries(create, attribute, Phase::Create)
+                || write::is_parameter(declaration, create, &[attribute])
+        })
+    };
+    let mut sent = declaration.attributes.iter().filter(is_sent);
+    sent.all(|attribute| agrees_in(attribute, plan, object))
 }
 
 fn agrees_in(attribute: &Attribute, plan: &Value, object: &Value) -> bool {

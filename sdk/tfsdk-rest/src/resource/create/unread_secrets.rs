@@ -2,7 +2,7 @@
 //! them, and the request has replaced the object around them.
 
 use crate::declaration::{Attribute, Kind};
-use crate::resource::RestResource;
+use crate::resource::members::adoption;
 use crate::resource::write::Write;
 use crate::value::secrets::may_be_secret;
 use crate::value::{at, is_zero, member, pointer};
@@ -11,44 +11,43 @@ use tfsdk::{Diagnostics, Value};
 
 type Chain = Vec<&'static Attribute>;
 
-impl RestResource {
-    pub(super) fn warn_of_unread_secrets(&self, write: Write<'_>, diagnostics: &mut Diagnostics) {
-        let Some(read) = write.exchange.pre_read().baseline() else {
-            return;
-        };
-        if !self.always_exists() || self.declaration.binding.element.is_some() {
-            return;
-        }
-        for chain in unread_secrets(self.declaration.attributes, &[], &read.value) {
-            let secret = address(&chain);
-            let place = String::from_iter(chain.iter().copied().map(pointer::in_request));
-            // The loss of a mask shows in the next read.
-            let is_shown = read.captured.json.pointer(&place).is_some();
-            let is_configured = !at(write.decision.content().config, &secret).is_null();
-            if !is_shown && !is_configured && self.replaces_object_around(write, &chain) {
-                let summary = format!("The first write may have erased a secret: `{secret}`");
-                write.exchange.client.report_caution(&summary);
-                diagnostics.warning(
-                    summary,
-                    format!(
-                        "The request replaced the existing object that has `{secret}`, which no read returns. If it was \
-                         set, check it in the API, or configure it."
-                    ),
-                );
-            }
+pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnostics) {
+    let declaration = write.resource.declaration;
+    let Some(read) = write.exchange.pre_read().baseline() else {
+        return;
+    };
+    if !adoption::always_exists(declaration) || declaration.binding.element.is_some() {
+        return;
+    }
+    for chain in unread_secrets(declaration.attributes, &[], &read.value) {
+        let secret = address(&chain);
+        let place = String::from_iter(chain.iter().copied().map(pointer::in_request));
+        // The loss of a mask shows in the next read.
+        let is_shown = read.captured.json.pointer(&place).is_some();
+        let is_configured = !at(write.decision.content().config, &secret).is_null();
+        if !is_shown && !is_configured && replaces_object_around(write, &chain) {
+            let summary = format!("The first write may have erased a secret: `{secret}`");
+            write.exchange.client.report_caution(&summary);
+            diagnostics.warning(
+                summary,
+                format!(
+                    "The request replaced the existing object that has `{secret}`, which no read returns. If it was \
+                     set, check it in the API, or configure it."
+                ),
+            );
         }
     }
+}
 
-    fn replaces_object_around(&self, write: Write<'_>, chain: &[&Attribute]) -> bool {
-        let is_nested = chain.iter().rev().skip(1).any(|outer| !outer.inline);
-        let is_sent = !member(write.decision.content().config, chain[0].name).is_null();
-        let is_replaced = match View::of(write.operation) {
-            View::Whole => is_nested || !self.options.keeps_omitted,
-            View::Top => is_nested && is_sent,
-            View::Merge => false,
-        };
-        is_replaced && carries_nested(write.operation, chain, Phase::Create)
-    }
+fn replaces_object_around(write: Write<'_>, chain: &[&Attribute]) -> bool {
+    let is_nested = chain.iter().rev().skip(1).any(|outer| !outer.inline);
+    let is_sent = !member(write.decision.content().config, chain[0].name).is_null();
+    let is_replaced = match View::of(write.operation) {
+        View::Whole => is_nested || !write.resource.options.keeps_omitted,
+        View::Top => is_nested && is_sent,
+        View::Merge => false,
+    };
+    is_replaced && carries_nested(write.operation, chain, Phase::Create)
 }
 
 /// The secrets that `stored` may have. An object without any setting has none.

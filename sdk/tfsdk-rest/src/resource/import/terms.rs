@@ -7,7 +7,7 @@ use crate::value::{at, declared, nothing, of_kind, put_into};
 use tfsdk::Value;
 
 #[derive(Debug, PartialEq)]
-pub(super) struct Terms {
+pub(crate) struct Terms {
     /// The given values in an object of the resource.
     pub values: Value,
     /// Their addresses, without those of the parents.
@@ -15,7 +15,7 @@ pub(super) struct Terms {
 }
 
 /// What a lookup can name.
-pub(super) struct Grammar {
+pub(crate) struct Grammar {
     pub attributes: &'static [Attribute],
     /// The attributes that locate the list, in the order of the ID.
     pub parents: Vec<&'static str>,
@@ -27,7 +27,7 @@ pub(super) struct Grammar {
 
 impl Grammar {
     /// `None` unless the first term names an attribute. The fewest parents win, since values and labels may have slashes.
-    pub(super) fn parse(&self, id: &str) -> Option<Result<Terms, Failure>> {
+    pub(crate) fn parse(&self, id: &str) -> Option<Result<Terms, Failure>> {
         [&[][..], &self.own_parents, &self.parents]
             .into_iter()
             .find_map(|parents| {
@@ -48,7 +48,7 @@ impl Grammar {
     }
 
     /// The top-level keys, for messages.
-    pub(super) fn keys(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn keys(&self) -> impl Iterator<Item = String> {
         let open = self
             .attributes
             .iter()

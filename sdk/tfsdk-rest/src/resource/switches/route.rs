@@ -6,32 +6,32 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 
 /// Values by the dotted addresses of their attributes.
-pub(in crate::resource) type Values = BTreeMap<&'static str, Value>;
+pub(crate) type Values = BTreeMap<&'static str, Value>;
 
 /// Bounds the search in a declaration whose switches tie many attributes together.
 const MAX_STATES: usize = 2000;
 
 /// The switches that one lifecycle step may send. Of equally short routes, that with the earlier ones wins.
-pub(super) struct Routes {
+pub(crate) struct Routes {
     pub attributes: &'static [Attribute],
     pub switches: Vec<&'static Switch>,
 }
 
 impl Routes {
     /// The value that `effect` stands for; null for [`Switched::Configured`].
-    pub(super) fn constant(&self, address: &str, effect: Switched) -> Value {
+    pub(crate) fn constant(&self, address: &str, effect: Switched) -> Value {
         match (effect, declared(self.attributes, address)) {
             (Switched::To(text), Some(attribute)) => from_text(&attribute.kind, text),
             _ => Value::Null,
         }
     }
 
-    pub(super) fn is_read(&self, address: &str) -> bool {
+    pub(crate) fn is_read(&self, address: &str) -> bool {
         declared(self.attributes, address).is_some_and(|attribute| attribute.returned)
     }
 
     /// Whether both mean the same. Responses omit `false`, and have `""` or 0 for a missing reference.
-    pub(super) fn is_same(&self, address: &str, left: &Value, right: &Value) -> bool {
+    pub(crate) fn is_same(&self, address: &str, left: &Value, right: &Value) -> bool {
         let Some(attribute) = declared(self.attributes, address) else {
             return false;
         };
@@ -48,12 +48,12 @@ impl Routes {
     }
 
     /// Whether `values` has `value` at `address`.
-    pub(super) fn has(&self, values: &Values, address: &str, value: &Value) -> bool {
+    pub(crate) fn has(&self, values: &Values, address: &str, value: &Value) -> bool {
         self.is_same(address, value, values.get(address).unwrap_or(&Value::Null))
     }
 
     /// The first switch that gives `address` the `wanted` value.
-    pub(super) fn leading_to(&self, address: &str, wanted: &Value) -> Option<&'static Switch> {
+    pub(crate) fn leading_to(&self, address: &str, wanted: &Value) -> Option<&'static Switch> {
         let mut switches = self.switches.iter().copied();
         switches.find(|switch| match switch.effect_on(address) {
             None => false,
@@ -63,13 +63,13 @@ impl Routes {
         })
     }
 
-    pub(super) fn setting(&self, address: &str) -> impl Iterator<Item = &'static Switch> {
+    pub(crate) fn setting(&self, address: &str) -> impl Iterator<Item = &'static Switch> {
         let switches = self.switches.iter().copied();
         switches.filter(move |switch| switch.effect_on(address).is_some())
     }
 
     /// The addresses of `switch`, and all that a route to them may depend on or change.
-    pub(super) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
+    pub(crate) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
         let (mut found, mut open) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
         while let Some(address) = open.pop() {
             if found.insert(address) {
@@ -82,7 +82,7 @@ impl Routes {
     }
 
     /// The values that `switch` sets on the way to `goal`.
-    pub(super) fn effects(&self, switch: &Switch, goal: &Values) -> Values {
+    pub(crate) fn effects(&self, switch: &Switch, goal: &Values) -> Values {
         let effects = switch
             .sets
             .iter()
@@ -97,7 +97,7 @@ impl Routes {
     }
 
     /// `None` if there is no route. It has no switch that only sets attributes outside of `goal`.
-    pub(super) fn find(&self, current: &Values, goal: &Values) -> Option<Vec<&'static Switch>> {
+    pub(crate) fn find(&self, current: &Values, goal: &Values) -> Option<Vec<&'static Switch>> {
         let mut usable = self.switches.clone();
         usable.retain(|switch| serves(switch, goal));
         let mut reached = vec![(current.clone(), Vec::new())];

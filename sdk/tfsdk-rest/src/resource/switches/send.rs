@@ -7,8 +7,10 @@ use crate::declaration::{Step, Switch, Switched, When};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Reply, Retries, check_types};
 use crate::failure::Failure;
-use crate::resource::RestResource;
-use crate::resource::write::Write;
+use crate::resource::state::settle;
+use crate::resource::waiting::{self, consistency};
+use crate::resource::write::{self, Write, attempts, follow_ups};
+use crate::resource::{RestResource, read, switches};
 use crate::schema::timeouts::LIMIT;
 use crate::value::{at, is_zero, places};
 use crate::wire::request::{Decision, Phase};
@@ -16,7 +18,7 @@ use tfsdk::Value;
 use tfsdk_conventions::status::{self, State};
 
 /// The switches of one RPC, and what it knows of their values.
-pub(in crate::resource) struct Switching<'a> {
+pub(crate) struct Switching<'a> {
     resource: &'a RestResource,
     exchange: &'a Exchange<'a>,
     decision: &'a Decision,
@@ -30,7 +32,7 @@ pub(in crate::resource) struct Switching<'a> {
 }
 
 impl<'a> Switching<'a> {
-    pub(in crate::resource) fn new(
+    pub(crate) fn new(
         resource: &'a RestResource,
         exchange: &'a Exchange<'a>,
         decision: &'a Decision,
@@ -39,8 +41,8 @@ impl<'a> Switching<'a> {
             resource,
             exchange,
             decision,
-            routes: resource.routes_in(decision.phase),
-            current: resource.switched_values(decision.content().prior),
+            routes: switches::routes_in(resource, decision.phase),
+            current: switches::switched_values(&resource.options, decision.content().prior),
             read_after: None,
             touched: Vec::new(),
         }
@@ -48,7 +50,7 @@ impl<'a> Switching<'a> {
 
     /// Takes the attributes of `switch` to their wanted values. `object` has the planned values, and the keys
     /// that address it now. It gets the secrets that the responses have.
-    pub(in crate::resource) async fn reach(
+    pub(crate) async fn reach(
         &mut self,
         switch: &Switch,
         object: &mut Value,
@@ -82,7 +84,7 @@ impl<'a> Switching<'a> {
 
     /// Sends `switch`, which precedes a delete, unless the object has its values. If its requirements cannot be met, the
     /// server judges the delete as the object is.
-    pub(in crate::resource) async fn prepare_delete(
+    pub(crate) async fn prepare_delete(
         &mut self,
         switch: &'static Switch,
         object: &mut Value,
@@ -90,10 +92,10 @@ impl<'a> Switching<'a> {
         if !self.read(object).await? {
             return Ok(());
         }
-        self.routes = self.resource.routes(When::BeforeDelete);
+        self.routes = switches::routes(self.resource, When::BeforeDelete);
         self.routes
             .switches
-            .extend(self.resource.routes(When::Update).switches);
+            .extend(switches::routes(self.resource, When::Update).switches);
         let goal = self.routes.effects(switch, &Values::new());
         self.touched.extend(goal.keys());
         let route = self.routes.find(&self.current, &goal).unwrap_or_default();
@@ -104,11 +106,15 @@ impl<'a> Switching<'a> {
     }
 
     /// Gives `state` the values that the switches have reached so far.
-    pub(in crate::resource) fn keep_in(&self, state: &mut Value) {
+    pub(crate) fn keep_in(&self, state: &mut Value) {
         for address in &self.touched {
             if !self.routes.has(&self.current, address, at(state, address)) {
-                self.resource
-                    .put_switched(state, address, self.current[address].clone());
+                switches::put_switched(
+                    self.resource.declaration,
+                    state,
+                    address,
+                    self.current[address].clone(),
+                );
             }
         }
     }
@@ -120,7 +126,9 @@ impl<'a> Switching<'a> {
             let chain = places::chain(declaration.attributes, address);
             let mut create = declaration.binding.create.iter();
             let is_sent = !chain.is_empty()
-                && create.any(|create| self.resource.takes(create, &chain, Phase::Create));
+                && create.any(|create| {
+                    write::takes(self.resource.declaration, create, &chain, Phase::Create)
+                });
             if is_sent && !at(plan, address).is_unknown() {
                 value.clone_from(at(plan, address));
             }
@@ -132,7 +140,10 @@ impl<'a> Switching<'a> {
     async fn await_created_values(&mut self, object: &Value) -> Result<(), Failure> {
         let (exchange, mut sent) = (self.exchange, self.current.clone());
         sent.retain(|_, value| !is_zero(value));
-        let mut retries = Retries::new(exchange, Some(self.resource.lag(exchange)));
+        let mut retries = Retries::new(
+            exchange,
+            Some(consistency::lag(self.resource.declaration, exchange)),
+        );
         while self.read(object).await? {
             let is_pending = sent.keys().any(|address| self.current[address].is_null());
             if !is_pending || !retries.pause().await {
@@ -147,7 +158,7 @@ impl<'a> Switching<'a> {
     fn goal(&self, switch: &Switch) -> Values {
         let (content, involved) = (self.decision.content(), self.routes.involved(switch));
         let baseline = self.exchange.pre_read().baseline();
-        let mut goal = self.resource.wanted_values(content);
+        let mut goal = switches::wanted_values(self.resource, content);
         goal.retain(|address, _| involved.contains(address));
         for (address, wanted) in &mut goal {
             if wanted != at(content.prior, address)
@@ -189,25 +200,30 @@ impl<'a> Switching<'a> {
         let arguments = self.arguments(switch, effects, object);
         let decision = self.decision_for(switch, &arguments);
         let write = Write::new(
+            resource,
             exchange,
-            resource.operation_of(switch),
+            switches::operation_of(resource.declaration, switch),
             &arguments,
             &decision,
         );
-        let sent = resource.send_planned(write).await;
+        let sent = attempts::send_planned(write).await;
         exchange.pre_read().expire();
         let accepted = match sent.and_then(Reply::accepted_write) {
             Ok(accepted) => accepted,
             Err(failure) => return self.unless_reached(failure, effects, object).await,
         };
-        let outdated = resource.take_secrets(write, &accepted, object);
+        let outdated = follow_ups::take_secrets(write, &accepted, object);
         exchange.ledger().add_outdated_secrets(outdated);
 
         let before = self.current.clone();
-        let underway = resource.underway(Step::Update, exchange, &accepted, &arguments);
-        if let Err(error) = resource
-            .wait(exchange, &underway, object, &Value::Null)
-            .await
+        let underway = waiting::underway(
+            resource.declaration,
+            Step::Update,
+            exchange,
+            &accepted,
+            &arguments,
+        );
+        if let Err(error) = waiting::wait(resource, exchange, &underway, object, &Value::Null).await
         {
             if !matches!(error, WaitFailure::Failed(..)) {
                 resource.private.get().underway = Some(underway);
@@ -234,8 +250,12 @@ impl<'a> Switching<'a> {
         for address in switch.addresses() {
             let new = effects.get(address).filter(|value| !value.is_null());
             let value = new.unwrap_or(&self.current[address]);
-            self.resource
-                .put_switched(&mut arguments, address, value.clone());
+            switches::put_switched(
+                self.resource.declaration,
+                &mut arguments,
+                address,
+                value.clone(),
+            );
         }
         arguments
     }
@@ -276,7 +296,10 @@ impl<'a> Switching<'a> {
         object: &Value,
     ) -> Result<Option<&'static str>, Failure> {
         let exchange = self.exchange;
-        let mut lag = Retries::new(exchange, Some(self.resource.lag(exchange)));
+        let mut lag = Retries::new(
+            exchange,
+            Some(consistency::lag(self.resource.declaration, exchange)),
+        );
         let mut progress = Retries::new(exchange, exchange.context.time_left().or(Some(LIMIT)));
         loop {
             if !self.read(object).await? {
@@ -325,7 +348,7 @@ impl<'a> Switching<'a> {
         }
         let baseline = self.exchange.pre_read().baseline();
         match baseline {
-            Some(read) if writes == 0 && !self.resource.has_further_reads() => {
+            Some(read) if writes == 0 && !read::has_further_reads(self.resource.declaration) => {
                 self.take(&read.value);
                 Ok(true)
             }
@@ -340,8 +363,15 @@ impl<'a> Switching<'a> {
             return Ok(true);
         }
         let found = match self.decision.phase {
-            Phase::Create => Box::pin(resource.fetch_new(exchange, object)).await?,
-            Phase::Update => Box::pin(resource.fetch(exchange, object)).await?,
+            Phase::Create => {
+                Box::pin(consistency::fetch_new(
+                    resource.declaration,
+                    exchange,
+                    object,
+                ))
+                .await?
+            }
+            Phase::Update => Box::pin(read::fetch(resource.declaration, exchange, object)).await?,
         };
         let Some(found) = found else {
             return Ok(false);
@@ -354,7 +384,7 @@ impl<'a> Switching<'a> {
     fn take(&mut self, stored: &Value) {
         // The server may spell an unchanged value in its own way.
         let prior = self.decision.content().prior;
-        let refreshed = self.resource.refreshed(prior, stored.clone());
+        let refreshed = settle::refreshed(self.resource, prior, stored.clone());
         for (address, value) in &mut self.current {
             if self.routes.is_read(address) {
                 let known = at(prior, address);

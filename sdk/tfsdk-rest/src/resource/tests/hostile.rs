@@ -10,15 +10,15 @@ static CUP: &[Attribute] = &[
     string("name").required(),
     string("pin").optional().not_returned(),
 ];
-pub(super) const PLAIN: Binding = Binding::new()
+pub(crate) const PLAIN: Binding = Binding::new()
     .create(post("/cups").body(Body::Only(&["name"])))
     .read(get("/cups/{id}"))
     .update(patch("/cups/{id}").body(Body::Only(&["name"])))
     .delete(delete("/cups/{id}"))
     .import_id("{id}");
-pub(super) const TEA: &str = r#"{"id": "7", "name": "Tea"}"#;
+pub(crate) const TEA: &str = r#"{"id": "7", "name": "Tea"}"#;
 
-pub(super) const fn cup(binding: &'static Binding) -> Resource {
+pub(crate) const fn cup(binding: &'static Binding) -> Resource {
     Resource::new("kiosk_cup", CUP, binding)
 }
 

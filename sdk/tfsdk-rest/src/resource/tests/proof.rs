@@ -3,6 +3,7 @@
 use super::*;
 use crate::declaration::operation_at;
 use crate::mock::{Answer, Front, Mock, answer, text};
+use crate::resource::identity::evidence;
 use proptest::prelude::*;
 use tfsdk::Value;
 use tfsdk::resource::{ImportRequest, ImportResponse};
@@ -160,9 +161,9 @@ proptest! {
     #[test]
     fn no_candidate_leaves_the_collection(link in "(https://h)?(/(cups|\\.\\.|%2e%2e|%2F|a|é|\\?|)){0,5}") {
         let resource = crate::resource::RestResource::new(&BY_ID, None);
-        let mut evidence = resource.evidence().unwrap();
+        let mut evidence = evidence::evidence(resource.declaration).unwrap();
         evidence.add_link(&link, "");
-        evidence.add_body(&Json::String(link), "", crate::resource::evidence::Source::Id);
+        evidence.add_body(&Json::String(link), "", crate::resource::identity::evidence::Source::Id);
         for candidate in evidence.candidates {
             if let Ok((path, _)) = crate::wire::request::path::expand("/cups/{id}", |_| Ok(candidate.text.clone())) {
                 let url = reqwest::Url::parse(&format!("http://h{path}")).unwrap();

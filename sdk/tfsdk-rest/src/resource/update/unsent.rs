@@ -4,10 +4,13 @@
 
 use crate::convergence::is_unread;
 use crate::declaration::{Attribute, Kind};
-use crate::resource::settle::Written;
-use crate::resource::{RestResource, versions};
+use crate::resource::plan::write_only_versions;
+use crate::resource::preserve::unmanaged;
+use crate::resource::state::settle::Written;
+use crate::resource::write;
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{Resemblance, at, decode_quietly, pointer, untyped};
+use crate::wire;
 use crate::wire::request::address;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Diagnostics, Step, Value};
@@ -24,93 +27,97 @@ struct Unsent<'a> {
     is_secret: bool,
 }
 
-impl RestResource {
-    /// Reads the object, and warns of each argument that was never sent and that the response contradicts.
-    pub(super) async fn warn_of_unsent(&self, written: Written<'_>, diagnostics: &mut Diagnostics) {
-        let (exchange, attributes) = (written.exchange, self.declaration.attributes);
-        let (secrets, unsent): (Vec<_>, Vec<_>) = self
-            .stored_unsent(written)
-            .into_iter()
-            .partition(|unsent| unsent.is_secret);
-        for secret in secrets {
-            let detail = format!(
-                "`{}` is now in the state, but only a create can send it and no read shows it, so the object may have \
-                 another value. If it does, replace the object with `terraform apply -replace`.",
-                secret.path
-            );
-            diagnostics.attribute_warning(
-                secret.path.clone(),
-                format!("`{}` was neither sent nor checked", secret.path),
-                detail,
-            );
-        }
-        if unsent.is_empty() {
-            return;
-        }
-        let Ok(Some((_, object))) = Box::pin(self.read_whole(exchange, written.known)).await else {
-            return;
+/// Reads the object, and warns of each argument that was never sent and that the response contradicts.
+pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagnostics) {
+    let (exchange, attributes) = (written.exchange, written.resource.declaration.attributes);
+    let (secrets, unsent): (Vec<_>, Vec<_>) = stored_unsent(written)
+        .into_iter()
+        .partition(|unsent| unsent.is_secret);
+    for secret in secrets {
+        let detail = format!(
+            "`{}` is now in the state, but only a create can send it and no read shows it, so the object may have \
+             another value. If it does, replace the object with `terraform apply -replace`.",
+            secret.path
+        );
+        diagnostics.attribute_warning(
+            secret.path.clone(),
+            format!("`{}` was neither sent nor checked", secret.path),
+            detail,
+        );
+    }
+    if unsent.is_empty() {
+        return;
+    }
+    let Ok(Some((_, object))) = Box::pin(unmanaged::read_whole(
+        written.resource,
+        exchange,
+        written.known,
+    ))
+    .await
+    else {
+        return;
+    };
+    for one in &unsent {
+        let Some((place, shown)) = contradiction(attributes, one, &object) else {
+            continue;
         };
-        for one in &unsent {
-            let Some((place, shown)) = contradiction(attributes, one, &object) else {
-                continue;
-            };
-            let detail = format!(
-                "`{}` is configured as {}, but the API returns {} at `{}`. No update can set it, so the state now has the \
-                 configured value and the object keeps its own. Change it outside Terraform, or replace the object with \
-                 `terraform apply -replace`.",
-                one.path,
-                exchange.shown(one.value),
-                exchange.shown(&decode_quietly(&Kind::Dynamic, shown)),
-                exchange.shown_text(&place),
-            );
-            let summary = "The object has another value than the configuration";
-            diagnostics.attribute_warning(one.path.clone(), summary, detail);
-        }
+        let detail = format!(
+            "`{}` is configured as {}, but the API returns {} at `{}`. No update can set it, so the state now has the \
+             configured value and the object keeps its own. Change it outside Terraform, or replace the object with \
+             `terraform apply -replace`.",
+            one.path,
+            exchange.shown(one.value),
+            exchange.shown(&decode_quietly(&Kind::Dynamic, shown)),
+            exchange.shown_text(&place),
+        );
+        let summary = "The object has another value than the configuration";
+        diagnostics.attribute_warning(one.path.clone(), summary, detail);
     }
+}
 
-    /// The configured values that the prior state lacks because no read returns them, and that no request has had.
-    fn stored_unsent<'a>(&self, written: Written<'a>) -> Vec<Unsent<'a>> {
-        let mut found = Vec::new();
-        if !Kind::Object(self.declaration.attributes).has(|one| !one.returned || may_be_secret(one))
-        {
-            return found;
-        }
-        let ledger = written.exchange.ledger().clone();
-        written.decision.walk(&mut |attribute, chain, step| {
-            let address = address(chain);
-            let value = at(written.content.config, &address);
-            if value.is_null() || attribute.write_only && may_be_secret(attribute) {
-                return false;
-            }
-            if matches!(attribute.kind, Kind::Object(_)) {
-                return true;
-            }
-            let is_secret = chain.iter().any(|one| may_be_secret(one));
-            // The import has read a mask or a hash.
-            let imported = at(written.content.prior, &address);
-            let was_masked =
-                is_secret && imported != value && is_unread(attribute, imported, value);
-            let is_new =
-                was_masked || step.prior.is_null() && chain.iter().any(|one| !one.returned);
-            let is_sent = !attribute.replaces && ledger.accepted().any(|one| self.had(one, chain));
-            // The ids must be right, since the read found the object by them.
-            let is_id = self.identity().contains(&address.as_str());
-            let is_comparable = !attribute.kind.has(may_be_secret) && !is_secret;
-            let is_fixed_secret = is_secret
-                && chain.iter().any(|one| one.replaces)
-                && self.private.get().was_imported();
-            if is_new && !is_id && (is_fixed_secret || is_comparable && !is_sent) {
-                found.push(Unsent {
-                    path: versions::path(&address),
-                    attribute,
-                    value,
-                    is_secret,
-                });
-            }
-            false
-        });
-        found
+/// The configured values that the prior state lacks because no read returns them, and that no request has had.
+fn stored_unsent<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
+    let declaration = written.resource.declaration;
+    let mut found = Vec::new();
+    if !Kind::Object(declaration.attributes).has(|one| !one.returned || may_be_secret(one)) {
+        return found;
     }
+    let ledger = written.exchange.ledger().clone();
+    written.decision.walk(&mut |attribute, chain, step| {
+        let address = address(chain);
+        let value = at(written.content.config, &address);
+        if value.is_null() || attribute.write_only && may_be_secret(attribute) {
+            return false;
+        }
+        if matches!(attribute.kind, Kind::Object(_)) {
+            return true;
+        }
+        let is_secret = chain.iter().any(|one| may_be_secret(one));
+        // The import has read a mask or a hash.
+        let imported = at(written.content.prior, &address);
+        let was_masked = is_secret && imported != value && is_unread(attribute, imported, value);
+        let is_new = was_masked || step.prior.is_null() && chain.iter().any(|one| !one.returned);
+        let is_sent = !attribute.replaces
+            && ledger
+                .accepted()
+                .any(|one| write::had(declaration, one, chain));
+        // The ids must be right, since the read found the object by them.
+        let is_id = wire::identity(declaration).contains(&address.as_str());
+        let is_comparable = !attribute.kind.has(may_be_secret) && !is_secret;
+        let is_fixed_secret = is_secret
+            && chain.iter().any(|one| one.replaces)
+            && written.resource.private.get().was_imported();
+        if is_new && !is_id && (is_fixed_secret || is_comparable && !is_sent) {
+            found.push(Unsent {
+                path: write_only_versions::path(&address),
+                attribute,
+                value,
+                is_secret,
+            });
+        }
+        false
+    });
+    found
 }
 
 /// The pointer and value of a property named like the argument. `None` if any such property has the configured value.

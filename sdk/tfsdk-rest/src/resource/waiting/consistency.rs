@@ -1,10 +1,12 @@
 //! Retries reads for eventually consistent APIs, whose replicas lag behind a create, an update or a delete.
 
-use crate::declaration::Operation;
+use crate::declaration::{Operation, Resource};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
-use crate::resource::RestResource;
-use crate::resource::in_list::Listed;
+use crate::resource::identity::instances;
+use crate::resource::lookup::in_list::{self, Listed};
+use crate::resource::lookup::{self};
+use crate::resource::{RestResource, read};
 use crate::wire::response::Decoded;
 use std::time::{Duration, Instant};
 use tfsdk::Value;
@@ -14,7 +16,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// How to look for an object.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::resource) enum Sought<'a> {
+pub(crate) enum Sought<'a> {
     ByItsId,
     /// In `list`, ignoring the object `except`, which existed before.
     In {
@@ -23,118 +25,119 @@ pub(in crate::resource) enum Sought<'a> {
     },
 }
 
-impl RestResource {
-    /// Whether the mapping requires several equal reads in a row, so that a write's response is not enough.
-    pub(in crate::resource) fn reads_must_agree(&self) -> bool {
-        let consistency = self.declaration.binding.consistency;
-        consistency.is_some_and(|consistency| consistency.alike > 1)
-    }
+/// Whether the mapping requires several equal reads in a row, so that a write's response is not enough.
+pub(crate) fn reads_must_agree(declaration: &'static Resource) -> bool {
+    let consistency = declaration.binding.consistency;
+    consistency.is_some_and(|consistency| consistency.alike > 1)
+}
 
-    /// Reads an object that was just created, and retries while it is not found.
-    pub(in crate::resource) async fn fetch_new(
-        &self,
-        exchange: &Exchange<'_>,
-        known: &Value,
-    ) -> Result<Option<Decoded>, Failure> {
-        self.find_with_retries(exchange, Sought::ByItsId, known)
-            .await
-    }
+/// Reads an object that was just created, and retries while it is not found.
+pub(crate) async fn fetch_new(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    find_with_retries(declaration, exchange, Sought::ByItsId, known).await
+}
 
-    /// Looks for an object, and retries while it is not found.
-    pub(in crate::resource) async fn find_with_retries(
-        &self,
-        exchange: &Exchange<'_>,
-        sought: Sought<'_>,
-        known: &Value,
-    ) -> Result<Option<Decoded>, Failure> {
-        let mut retries = self.read_retries(exchange);
-        loop {
-            let found = match sought {
-                Sought::ByItsId => self.fetch(exchange, known).await?,
-                Sought::In { list, except } => self
-                    .search(&exchange.confirming(), list, known, except)
+/// Looks for an object, and retries while it is not found.
+pub(crate) async fn find_with_retries(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    sought: Sought<'_>,
+    known: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    let mut retries = read_retries(declaration, exchange);
+    loop {
+        let found = match sought {
+            Sought::ByItsId => read::fetch(declaration, exchange, known).await?,
+            Sought::In { list, except } => {
+                lookup::find::search(declaration, &exchange.confirming(), list, known, except)
                     .await?
-                    .found(),
-            };
-            if found.is_some() || !self.pause_for_new(exchange, &mut retries, known).await {
-                return Ok(found);
+                    .found()
             }
-        }
-    }
-
-    /// Whether an object that was just read disappears, as it does after a delete that reads lag behind.
-    pub(in crate::resource) async fn vanishes(
-        &self,
-        exchange: &Exchange<'_>,
-        known: &Value,
-    ) -> bool {
-        let mut retries = self.read_retries(exchange);
-        while retries.pause().await {
-            if matches!(self.fetch(exchange, known).await, Ok(None)) {
-                return true;
-            }
-        }
-        false
-    }
-
-    pub(in crate::resource) fn read_retries<'a>(&self, exchange: &'a Exchange<'a>) -> Retries<'a> {
-        let consistency = self.declaration.binding.consistency;
-        Retries::new(exchange, consistency.map(|own| own.read_retry))
-    }
-
-    /// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
-    pub(in crate::resource) fn lag(&self, exchange: &Exchange<'_>) -> Duration {
-        let consistency = self.declaration.binding.consistency;
-        let mapped = consistency.map_or(Duration::ZERO, |own| own.read_retry);
-        mapped.max(exchange.client.first_pause() * 30)
-    }
-
-    /// The rest of that time, for an object that no refresh has found yet.
-    pub(in crate::resource) fn lag_left(&self, exchange: &Exchange<'_>) -> Option<Duration> {
-        let created = self.unread_since()?;
-        self.lag(exchange).checked_sub(created.elapsed().ok()?)
-    }
-
-    /// Pauses before a new object is read again; false if no retry is left. An object that the list has gets more time.
-    pub(in crate::resource) async fn pause_for_new(
-        &self,
-        exchange: &Exchange<'_>,
-        retries: &mut Retries<'_>,
-        known: &Value,
-    ) -> bool {
-        retries.pause().await
-            || retries.extend(self.lag(exchange) * 4)
-                && Box::pin(self.listed(exchange, known)).await == Listed::Yes
-                && retries.pause().await
-    }
-
-    /// Reads until as many responses in a row are equal as the mapping requires.
-    pub(in crate::resource) async fn read_until_stable(
-        &self,
-        exchange: &Exchange<'_>,
-        known: &Value,
-        mut last: Decoded,
-    ) -> Result<Decoded, Failure> {
-        let Some(consistency) = self.declaration.binding.consistency else {
-            return Ok(last);
         };
-        let started = Instant::now();
-        let mut alike = 1;
-        while alike < consistency.alike
-            && started.elapsed() < PATIENCE
-            && !exchange.read_context().is_cancelled()
-        {
-            let (client, context) = (exchange.client, exchange.read_context());
-            client.pause_for(context, client.first_pause()).await;
-            match self.fetch(exchange, known).await? {
-                Some(next) if next.value == last.value => alike += 1,
-                Some(next) => {
-                    alike = 1;
-                    last = next;
-                }
-                None => alike = 0,
-            }
+        if found.is_some() || !pause_for_new(declaration, exchange, &mut retries, known).await {
+            return Ok(found);
         }
-        Ok(last)
     }
+}
+
+/// Whether an object that was just read disappears, as it does after a delete that reads lag behind.
+pub(crate) async fn vanishes(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> bool {
+    let mut retries = read_retries(declaration, exchange);
+    while retries.pause().await {
+        if matches!(read::fetch(declaration, exchange, known).await, Ok(None)) {
+            return true;
+        }
+    }
+    false
+}
+
+pub(crate) fn read_retries<'a>(
+    declaration: &'static Resource,
+    exchange: &'a Exchange<'a>,
+) -> Retries<'a> {
+    let consistency = declaration.binding.consistency;
+    Retries::new(exchange, consistency.map(|own| own.read_retry))
+}
+
+/// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
+pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Duration {
+    let consistency = declaration.binding.consistency;
+    let mapped = consistency.map_or(Duration::ZERO, |own| own.read_retry);
+    mapped.max(exchange.client.first_pause() * 30)
+}
+
+/// The rest of that time, for an object that no refresh has found yet.
+pub(crate) fn lag_left(resource: &RestResource, exchange: &Exchange<'_>) -> Option<Duration> {
+    let created = instances::unread_since(&resource.private)?;
+    lag(resource.declaration, exchange).checked_sub(created.elapsed().ok()?)
+}
+
+/// Pauses before a new object is read again; false if no retry is left. An object that the list has gets more time.
+pub(crate) async fn pause_for_new(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    retries: &mut Retries<'_>,
+    known: &Value,
+) -> bool {
+    retries.pause().await
+        || retries.extend(lag(declaration, exchange) * 4)
+            && Box::pin(in_list::listed(declaration, exchange, known)).await == Listed::Yes
+            && retries.pause().await
+}
+
+/// Reads until as many responses in a row are equal as the mapping requires.
+pub(crate) async fn read_until_stable(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    mut last: Decoded,
+) -> Result<Decoded, Failure> {
+    let Some(consistency) = declaration.binding.consistency else {
+        return Ok(last);
+    };
+    let started = Instant::now();
+    let mut alike = 1;
+    while alike < consistency.alike
+        && started.elapsed() < PATIENCE
+        && !exchange.read_context().is_cancelled()
+    {
+        let (client, context) = (exchange.client, exchange.read_context());
+        client.pause_for(context, client.first_pause()).await;
+        match read::fetch(declaration, exchange, known).await? {
+            Some(next) if next.value == last.value => alike += 1,
+            Some(next) => {
+                alike = 1;
+                last = next;
+            }
+            None => alike = 0,
+        }
+    }
+    Ok(last)
 }

@@ -2,156 +2,160 @@
 //!
 //! | Step | Function |
 //! | --- | --- |
-//! | A 2xx response that reports an error is a refusal, unless a read shows the write | `update::reported_error` |
-//! | The ledger gets the request, and the secrets in its response | [`RestResource::record_write`] |
-//! | The waits run, and again while reads lack the write | [`RestResource::read_until_shown`] |
-//! | The state gets the new secrets, also after an error | [`RestResource::take_renewed_secrets`] |
+//! | A 2xx response that reports an error is a refusal, unless a read shows the write | `reported_error` |
+//! | The ledger gets the request, and the secrets in its response | [`record_write`] |
+//! | The waits run, and again while reads lack the write | [`read_until_shown`] |
+//! | The state gets the new secrets, also after an error | [`take_renewed_secrets`] |
 
 use super::Write;
 use crate::convergence::renew_secrets;
-use crate::declaration::{Attribute, Kind, Step};
+use crate::declaration::{Attribute, Kind, Resource, Step};
 use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, Reply, Retries};
 use crate::failure::{Failure, Observation, Trait};
 use crate::private_state::Underway;
-use crate::resource::RestResource;
+use crate::resource::waiting::{self, consistency};
+use crate::resource::{RestResource, read};
 use crate::value::secrets::mask;
 use crate::value::{is_empty, member, put};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 
-impl RestResource {
-    /// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing.
-    pub(in crate::resource) fn record_write(
-        &self,
-        write: Write<'_>,
-        reply: &Result<Reply, Failure>,
-        has_more: bool,
-    ) {
-        let exchange = write.exchange;
-        let Some(outcome) = Outcome::of(exchange, reply) else {
-            return;
+/// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing.
+pub(super) fn record_write(write: Write<'_>, reply: &Result<Reply, Failure>, has_more: bool) {
+    let declaration = write.resource.declaration;
+    let exchange = write.exchange;
+    let Some(outcome) = Outcome::of(exchange, reply) else {
+        return;
+    };
+    let adaptations = exchange.take_adaptations();
+    exchange.ledger().add(Entry {
+        operation: write.operation,
+        decision: write.decision.clone(),
+        outcome,
+        adaptations,
+        has_more,
+    });
+    let Ok(Reply::Accepted(accepted)) = reply else {
+        return;
+    };
+    if accepted.response.status == 202 {
+        exchange.ledger().mark_processing();
+    }
+    // The response to the write of an element is its parent.
+    let is_element = declaration.binding.element.is_some();
+    if !is_element && Kind::Object(declaration.attributes).has(is_generated_secret) {
+        let objects = objects_in_response(write, accepted);
+        exchange.ledger().add_responses(objects);
+    }
+}
+
+/// What the response to `write` shows of the object, in the envelope of the read and in its own.
+pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<Value> {
+    let declaration = write.resource.declaration;
+    let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
+    let (attributes, read) = (declaration.attributes, &declaration.binding.read);
+    let places = read
+        .iter()
+        .map(|read| read.unwraps)
+        .chain([write.operation.unwraps]);
+    let objects = places.filter_map(|place| response::unwrap(&json, place));
+    let decode = |object| {
+        // The response need not be the object that the transforms expect.
+        let exchange = write.exchange.beyond_basic_points();
+        let transformed = exchange.after_hooks(object).ok().flatten();
+        response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
+    };
+    objects.map(decode).collect()
+}
+
+/// Whether updates are followed by polls of the object's status.
+pub(crate) fn awaits_status(declaration: &'static Resource) -> bool {
+    waiting::is_waited_for(declaration, &Underway::after(Step::Update))
+}
+
+/// Reads again while `found` lacks the writes. A worker may take them only after the first poll has shown the status
+/// `ready`, so the waits apply to each of these reads.
+pub(crate) async fn read_until_shown(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    mut found: Decoded,
+    lacks_writes: impl Fn(&Value) -> bool,
+) -> Result<Decoded, WaitFailure> {
+    let declaration = resource.declaration;
+    let mut retries = consistency::read_retries(declaration, exchange);
+    if awaits_status(declaration) && exchange.ledger().is_processing() {
+        retries = Retries::new(exchange, Some(consistency::lag(declaration, exchange)));
+    }
+    let underway = Underway::after(Step::Update);
+    while lacks_writes(&found.value) && retries.pause().await {
+        let polled = match Box::pin(waiting::wait(
+            resource,
+            exchange,
+            &underway,
+            known,
+            &Value::Null,
+        ))
+        .await
+        {
+            Ok(done) => done.object,
+            Err(WaitFailure::Stopped) => None,
+            Err(error) => return Err(error),
         };
-        let adaptations = exchange.take_adaptations();
-        exchange.ledger().add(Entry {
-            operation: write.operation,
-            decision: write.decision.clone(),
-            outcome,
-            adaptations,
-            has_more,
-        });
-        let Ok(Reply::Accepted(accepted)) = reply else {
-            return;
+        let newer = match polled {
+            Some(object) if !read::has_further_reads(declaration) => Some(object),
+            _ => Box::pin(read::fetch(declaration, exchange, known))
+                .await
+                .map_err(WaitFailure::Fault)?,
         };
-        if accepted.response.status == 202 {
-            exchange.ledger().mark_processing();
-        }
-        // The response to the write of an element is its parent.
-        let is_element = self.declaration.binding.element.is_some();
-        if !is_element && Kind::Object(self.declaration.attributes).has(is_generated_secret) {
-            let objects = self.objects_in_response(write, accepted);
-            exchange.ledger().add_responses(objects);
-        }
+        found = newer.unwrap_or(found);
     }
+    Ok(found)
+}
 
-    /// What the response to `write` shows of the object, in the envelope of the read and in its own.
-    pub(in crate::resource) fn objects_in_response(
-        &self,
-        write: Write<'_>,
-        accepted: &Accepted,
-    ) -> Vec<Value> {
-        let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
-        let (attributes, read) = (self.declaration.attributes, &self.declaration.binding.read);
-        let places = read
-            .iter()
-            .map(|read| read.unwraps)
-            .chain([write.operation.unwraps]);
-        let objects = places.filter_map(|place| response::unwrap(&json, place));
-        let decode = |object| {
-            // The response need not be the object that the transforms expect.
-            let exchange = write.exchange.beyond_basic_points();
-            let transformed = exchange.after_hooks(object).ok().flatten();
-            response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
-        };
-        objects.map(decode).collect()
+/// Puts into `state` the secrets that a response has renewed and that reads do not show. Returns their top-level
+/// attributes.
+pub(crate) fn take_renewed_secrets(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    config: &Value,
+    state: &mut Value,
+) -> Vec<&'static str> {
+    let responses = exchange.ledger().take_responses();
+    if responses.is_empty() {
+        return Vec::new();
     }
+    let (attributes, before) = (declaration.attributes, state.clone());
+    let baseline = exchange.pre_read().baseline();
+    let read = baseline.as_ref().map_or(&Value::Null, |read| &read.value);
+    for response in &responses {
+        let mut renewed = state.clone();
+        renew_secrets(declaration, [config, response], &mut renewed);
+        replace_unread_secrets(attributes, [read, &renewed], state);
+    }
+    let names = attributes.iter().map(|attribute| attribute.name);
+    names
+        .filter(|name| member(state, name) != member(&before, name))
+        .collect()
+}
 
-    /// Whether updates are followed by polls of the object's status.
-    pub(in crate::resource) fn awaits_status(&self) -> bool {
-        self.is_waited_for(&Underway::after(Step::Update))
-    }
-
-    /// Reads again while `found` lacks the writes. A worker may take them only after the first poll has shown the status
-    /// `ready`, so the waits apply to each of these reads.
-    pub(in crate::resource) async fn read_until_shown(
-        &self,
-        exchange: &Exchange<'_>,
-        known: &Value,
-        mut found: Decoded,
-        lacks_writes: impl Fn(&Value) -> bool,
-    ) -> Result<Decoded, WaitFailure> {
-        let mut retries = self.read_retries(exchange);
-        if self.awaits_status() && exchange.ledger().is_processing() {
-            retries = Retries::new(exchange, Some(self.lag(exchange)));
-        }
-        let underway = Underway::after(Step::Update);
-        while lacks_writes(&found.value) && retries.pause().await {
-            let polled = match Box::pin(self.wait(exchange, &underway, known, &Value::Null)).await {
-                Ok(done) => done.object,
-                Err(WaitFailure::Stopped) => None,
-                Err(error) => return Err(error),
-            };
-            let newer = match polled {
-                Some(object) if !self.has_further_reads() => Some(object),
-                _ => Box::pin(self.fetch(exchange, known))
-                    .await
-                    .map_err(WaitFailure::Fault)?,
-            };
-            found = newer.unwrap_or(found);
-        }
-        Ok(found)
-    }
-
-    /// Puts into `state` the secrets that a response has renewed and that reads do not show. Returns their top-level
-    /// attributes.
-    pub(in crate::resource) fn take_renewed_secrets(
-        &self,
-        exchange: &Exchange<'_>,
-        config: &Value,
-        state: &mut Value,
-    ) -> Vec<&'static str> {
-        let responses = exchange.ledger().take_responses();
-        if responses.is_empty() {
-            return Vec::new();
-        }
-        let (attributes, before) = (self.declaration.attributes, state.clone());
-        let baseline = exchange.pre_read().baseline();
-        let read = baseline.as_ref().map_or(&Value::Null, |read| &read.value);
-        for response in &responses {
-            let mut renewed = state.clone();
-            renew_secrets(self.declaration, [config, response], &mut renewed);
-            replace_unread_secrets(attributes, [read, &renewed], state);
-        }
-        let names = attributes.iter().map(|attribute| attribute.name);
-        names
-            .filter(|name| member(state, name) != member(&before, name))
-            .collect()
-    }
-
-    /// Fails if secrets that the plan showed as unchanged were `renewed`, since other resources have got the old ones.
-    pub(in crate::resource) fn check_not_renewed(&self, renewed: &[&str]) -> Result<(), Failure> {
-        let Some(first) = renewed.first() else {
-            return Ok(());
-        };
-        let names = renewed.join("`, `");
-        let failure = Failure::new(format!(
-            "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
-             state has the new value. Apply again to update the resources that refer to it."
-        ));
-        let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
-        Err(failure.suggest(self.declaration.type_name, Some(observed)))
-    }
+/// Fails if secrets that the plan showed as unchanged were `renewed`, since other resources have got the old ones.
+pub(crate) fn check_not_renewed(
+    declaration: &'static Resource,
+    renewed: &[&str],
+) -> Result<(), Failure> {
+    let Some(first) = renewed.first() else {
+        return Ok(());
+    };
+    let names = renewed.join("`, `");
+    let failure = Failure::new(format!(
+        "The update was accepted and renewed `{names}`, which the plan showed as unchanged. The \
+         state has the new value. Apply again to update the resources that refer to it."
+    ));
+    let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
+    Err(failure.suggest(declaration.type_name, Some(observed)))
 }
 
 fn is_generated_secret(attribute: &Attribute) -> bool {

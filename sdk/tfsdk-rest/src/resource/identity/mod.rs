@@ -1,0 +1,112 @@
+//! An object's *identity* is the attributes in the paths of its operations, such as `stand` and `id` in
+//! `/stands/{stand}/drinks/{id}`. This file checks, copies, compares and prints their values.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | What is Terraform's resource identity, and which values does it have? | `schema` |
+//! | Which values of a response may be the id, and does an object that was read fit them? | `evidence` |
+//! | Has another resource instance taken over this object? | `instances` |
+
+pub(crate) mod evidence;
+pub(crate) mod instances;
+pub(crate) mod schema;
+
+use crate::declaration::Resource;
+use crate::exchange::Exchange;
+use crate::value::{at, look_up, put};
+use crate::wire;
+use tfsdk::Value;
+
+/// The path that names one object.
+pub(super) fn item_path(declaration: &'static Resource) -> Option<&'static str> {
+    let binding = declaration.binding;
+    let read = binding.read.as_ref().filter(|read| read.among.is_empty());
+    let item = read.or(binding.delete.as_ref()).or(binding.update.as_ref());
+    item.map(|operation| operation.path)
+}
+
+/// The identity attributes for which `value` has no usable value.
+pub(super) fn missing_identity(declaration: &'static Resource, value: &Value) -> Vec<&'static str> {
+    let mut identity = wire::identity(declaration);
+    identity.retain(|name| {
+        look_up(value, name).is_none_or(|value| value.is_unknown() || is_unusable_id(value))
+    });
+    identity
+}
+
+/// Copies the identity from `known` to `found`, overriding the API's spelling.
+pub(super) fn keep_identity(declaration: &'static Resource, found: &mut Value, known: &Value) {
+    for name in wire::identity(declaration) {
+        let value = at(known, name);
+        if !value.is_null() && !value.is_unknown() {
+            put(found, name, value.clone());
+        }
+    }
+}
+
+/// Formats the ids of `object` for messages, such as `id` = 7; `None` if it has none.
+pub(super) fn describe_ids(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    object: &Value,
+) -> Option<String> {
+    let ids = wire::identity(declaration).into_iter().filter_map(|name| {
+        let value = look_up(object, name).filter(|value| !value.is_null())?;
+        Some(format!("`{name}` = {}", exchange.shown(value)))
+    });
+    Some(Vec::from_iter(ids).join(" and ")).filter(|ids| !ids.is_empty())
+}
+
+/// The ids in parentheses after a space, or else nothing.
+pub(super) fn shown_ids(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    object: &Value,
+) -> String {
+    let ids = describe_ids(declaration, exchange, object);
+    ids.map_or_else(String::new, |ids| format!(" ({ids})"))
+}
+
+/// Whether two objects of one collection have the same id.
+pub(super) fn has_same_id(declaration: &'static Resource, one: &Value, other: &Value) -> bool {
+    wire::identity(declaration).last().is_some_and(|name| {
+        look_up(one, name).is_some_and(|id| !id.is_null() && look_up(other, name) == Some(id))
+    })
+}
+
+/// The identity attributes whose returned value differs from the plan: name, planned value and returned value.
+pub(super) fn differing_ids(
+    declaration: &'static Resource,
+    plan: &Value,
+    returned: &Value,
+) -> Vec<(&'static str, Value, Value)> {
+    let differing = wire::identity(declaration).into_iter().filter_map(|name| {
+        let planned = look_up(plan, name).filter(|value| value.is_wholly_known())?;
+        let returned_id = look_up(returned, name).filter(|value| !is_unusable_id(value))?;
+        let differs = !is_unusable_id(planned) && planned != returned_id;
+        differs.then(|| (name, planned.clone(), returned_id.clone()))
+    });
+    differing.collect()
+}
+
+/// Clears the ids in `returned` that cannot be used in a path, and returns them.
+pub(super) fn take_unusable_ids(
+    declaration: &'static Resource,
+    returned: &mut Value,
+) -> Vec<(&'static str, Value)> {
+    let mut taken = Vec::new();
+    for name in wire::identity(declaration) {
+        let found = look_up(returned, name).filter(|found| !found.is_null());
+        if let Some(found) = found.filter(|found| is_unusable_id(found)).cloned() {
+            put(returned, name, Value::Null);
+            taken.push((name, found));
+        }
+    }
+    taken
+}
+
+/// Whether `value` cannot be a path segment: an empty one addresses the collection, and `.` or `..` another path.
+fn is_unusable_id(value: &Value) -> bool {
+    let is_blank = |text: &str| matches!(text.trim(), "" | "." | "..");
+    value.is_null() || value.as_str().is_some_and(is_blank)
+}

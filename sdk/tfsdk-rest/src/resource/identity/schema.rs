@@ -1,0 +1,179 @@
+//! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. No IO.
+
+use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
+use crate::resource::plan::headers;
+use crate::value::{declared, look_up, member, put_into};
+use std::borrow::Cow;
+use tfsdk::Value;
+use tfsdk::identity::{IdentityAttribute, IdentitySchema};
+use tfsdk_conventions::Template;
+
+/// The attributes that a template names.
+pub(crate) fn names_in(template: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Template::new(template).split_first(), |(_, _, rest)| {
+        Template::new(rest).split_first()
+    })
+    .map(|(_, name, _)| name)
+}
+
+#[derive(Clone, Debug)]
+struct Part {
+    /// Its name in the identity, which cannot contain dots.
+    own: Cow<'static, str>,
+    /// Its address in the state, such as `metadata.name`.
+    address: &'static str,
+    attribute: &'static Attribute,
+}
+
+/// The attributes of the identity; `None` for a singleton, or if one is a secret or not a scalar.
+fn parts(resource: &Resource) -> Option<Vec<Part>> {
+    let mut parts = Vec::<Part>::new();
+    let addresses = match resource.binding.identity {
+        [] => names_in(resource.binding.import_id).collect(),
+        declared_parts => declared_parts.to_vec(),
+    };
+    for address in addresses {
+        let attribute = declared(resource.attributes, address)?;
+        let single = matches!(
+            attribute.kind,
+            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
+        );
+        if !single || attribute.sensitive || attribute.write_only {
+            return None;
+        }
+        let last = address.rsplit('.').next().unwrap_or(address);
+        let is_taken = |name: &str| {
+            let mut known = resource.attributes.iter();
+            known.any(|known| known.name == name) || parts.iter().any(|part| part.own == name)
+        };
+        let own = match address.contains('.') && is_taken(last) {
+            true => Cow::Owned(address.replace('.', "_")),
+            false => Cow::Borrowed(last),
+        };
+        parts.push(Part {
+            own,
+            address,
+            attribute,
+        });
+    }
+    (!parts.is_empty()).then_some(parts)
+}
+
+/// Whether an update may change `attribute`.
+fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
+    match attribute.presence {
+        Presence::Computed => {
+            attribute.plan != Plan::KeepsPriorValue
+                || attribute.may_follow_name() && resource.binding.update.is_some()
+        }
+        _ => !attribute.replaces || headers::is_only_header(resource, attribute),
+    }
+}
+
+pub(crate) fn schema(resource: &Resource) -> Option<IdentitySchema> {
+    let mut schema = IdentitySchema::new().version(resource.schema_version);
+    if resource.schema_version > 0 {
+        // An upgraded identity may lack parts, which the next read fills in.
+        schema = schema.mutable();
+    }
+    for part in parts(resource)? {
+        let own = match part.attribute.kind {
+            Kind::Integer | Kind::Number => IdentityAttribute::number(),
+            Kind::Boolean => IdentityAttribute::bool(),
+            _ => IdentityAttribute::string(),
+        };
+        let mut provided = resource.binding.from_provider.iter();
+        let needed = names_in(resource.binding.import_id).any(|name| name == part.address);
+        let own = match !needed || provided.any(|(name, _)| *name == part.address) {
+            true => own.optional_for_import(),
+            false => own,
+        };
+        if may_change(resource, part.attribute) {
+            schema = schema.mutable();
+        }
+        schema = schema.attribute(part.own, own.description(part.attribute.doc));
+    }
+    Some(schema)
+}
+
+/// The identity of the object with `state`; null if the state lacks a part.
+pub(crate) fn of_state(resource: &Resource, state: &Value) -> Value {
+    let known = |part: Part| {
+        let value = look_up(state, part.address).filter(|value| value.is_wholly_known());
+        let value = value.filter(|value| !value.is_null())?;
+        Some((part.own.into_owned(), value.clone()))
+    };
+    let members: Option<Vec<_>> =
+        parts(resource).and_then(|parts| parts.into_iter().map(known).collect());
+    members.map_or(Value::Null, Value::object)
+}
+
+/// Copies the values of `identity` into `state`, for an import.
+pub(crate) fn copy_to_state(resource: &Resource, identity: &Value, state: &mut Value) {
+    for part in parts(resource).unwrap_or_default() {
+        let value = member(identity, &part.own);
+        if !value.is_null() {
+            put_into(resource.attributes, state, part.address, value.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::{Binding, integer, object, string};
+    use tfsdk::identity::Stability;
+
+    static BINDING: Binding = Binding::new().import_id("{stand}/{metadata.name}/{name}");
+    static ATTRIBUTES: &[Attribute] = &[
+        string("stand").required().forces_replacement(),
+        integer("name").computed().keeps_prior_value(),
+        object(
+            "metadata",
+            &[string("name").required().forces_replacement()],
+        )
+        .required(),
+    ];
+    static RESOURCE: Resource = Resource::new("kiosk_card", ATTRIBUTES, &BINDING);
+
+    #[test]
+    fn deep_parts_get_names_of_their_own() {
+        let schema = schema(&RESOURCE).unwrap();
+        let names: Vec<_> = schema.attributes.keys().map(AsRef::as_ref).collect();
+        assert_eq!(names, ["metadata_name", "name", "stand"]);
+        assert_eq!(schema.stability, Stability::Fixed);
+        let state = Value::object([
+            ("stand", Value::string("n")),
+            ("name", Value::from(7)),
+            ("metadata", Value::object([("name", Value::string("tea"))])),
+        ]);
+        let identity = of_state(&RESOURCE, &state);
+        let wanted = [
+            ("metadata_name", Value::string("tea")),
+            ("name", Value::from(7)),
+            ("stand", Value::string("n")),
+        ];
+        assert_eq!(identity, Value::object(wanted));
+        let mut begun = Value::object(ATTRIBUTES.iter().map(|one| (one.name, Value::Null)));
+        copy_to_state(&RESOURCE, &identity, &mut begun);
+        assert_eq!(begun, state);
+        assert_eq!(of_state(&RESOURCE, &Value::Null), Value::Null);
+    }
+
+    #[test]
+    fn what_may_not_be_shown_is_no_identity() {
+        static SECRET: Binding = Binding::new().import_id("{key}");
+        static KEY: &[Attribute] = &[string("key").required().sensitive()];
+        assert!(schema(&Resource::new("kiosk_key", KEY, &SECRET)).is_none());
+        static SINGLE: Binding = Binding::new();
+        assert!(schema(&Resource::new("kiosk_key", KEY, &SINGLE)).is_none());
+    }
+
+    #[test]
+    fn ids_that_follow_a_name_may_change() {
+        static SLUG: Binding = Binding::new().import_id("{slug}");
+        static SLUGS: &[Attribute] = &[string("slug").computed()];
+        let schema = schema(&Resource::new("kiosk_page", SLUGS, &SLUG)).unwrap();
+        assert_eq!(schema.stability, Stability::Mutable);
+    }
+}

@@ -1,0 +1,108 @@
+//! Checks whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
+
+use super::in_list::in_path;
+use crate::declaration::Resource;
+use crate::declaration::{Attribute, Validator};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::create::singleton;
+use crate::resource::read;
+use crate::resource::waiting::consistency;
+use crate::value::{declared, look_up, put};
+use crate::wire;
+use crate::wire::response::Decoded;
+use tfsdk::Value;
+
+/// Whether objects have a key of their own, unlike singletons and a fixed set of settings.
+///
+/// | Requests | Keyed |
+/// | --- | --- |
+/// | The object is found in `GET /users` | Yes |
+/// | `POST /users`, then `GET /user?id=7` | Yes: the path of the create lacks the key |
+/// | `PUT` and `GET /users/{name}` | Yes |
+/// | `PUT` and `GET /settings/{section}`, with an enum of sections | No |
+/// | `PUT` and `GET /users/{name}/profile` | No: the key is the parent's |
+pub(crate) fn is_keyed(declaration: &'static Resource) -> bool {
+    let Some(read) = &declaration.binding.read else {
+        return false;
+    };
+    let key = wire::identity(declaration)
+        .pop()
+        .and_then(|name| declared(declaration.attributes, name));
+    let is_found_in_list = !read.among.is_empty();
+    let has_key_outside_create_path = key.is_some() && !is_created_in_place(declaration);
+    let path_ends_in_free_key =
+        has_parameter_in_last_segment(read.path) && !key.is_some_and(is_enum);
+    is_found_in_list || has_key_outside_create_path || path_ends_in_free_key
+}
+
+/// Whether the path of the create has the whole identity, or an id that was read by it.
+pub(crate) fn is_created_in_place(declaration: &'static Resource) -> bool {
+    let create = declaration.binding.create.as_ref();
+    let named = create.map_or_else(Vec::new, |create| in_path(declaration, create));
+    wire::identity(declaration)
+        .iter()
+        .all(|name| named.contains(name))
+        || !singleton::ids_from_read(declaration).is_empty()
+}
+
+/// The object with the id in `known`, unless it is a placeholder or was deleted a moment ago.
+pub(crate) async fn occupant(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    let Some(found) = read::fetch(declaration, exchange, known).await? else {
+        return Ok(None);
+    };
+    if is_blank(declaration, &found) || finds_any_id(declaration, exchange, known).await {
+        return Ok(None);
+    }
+    Ok((!consistency::vanishes(declaration, exchange, known).await).then_some(found))
+}
+
+/// Whether the object is only a key with an empty list of values.
+pub(crate) fn is_blank(declaration: &'static Resource, found: &Decoded) -> bool {
+    let identity = wire::identity(declaration);
+    let attributes = declaration.attributes.iter();
+    let content = attributes.filter(|one| one.returned && !identity.contains(&one.name));
+    let values: Vec<_> = content
+        .filter_map(|one| found.value.attribute(one.name))
+        .collect();
+    matches!(values[..], [Value::List(all) | Value::Set(all)] if all.is_empty())
+}
+
+/// Whether the API also returns an object for a made-up id.
+pub(crate) async fn finds_any_id(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> bool {
+    let Some(name) = wire::identity(declaration).pop() else {
+        return false;
+    };
+    let unused = match look_up(known, name) {
+        Some(Value::Number(_)) => Value::from(2_147_483_629_i64),
+        _ => Value::string("terraform-probe-7c1e94"),
+    };
+    let mut other = known.clone();
+    put(&mut other, name, unused);
+    matches!(
+        read::fetch(declaration, exchange, &other).await,
+        Ok(Some(_))
+    )
+}
+
+/// True for `/users/{name}/` and `/users/{name}.json`, and false for `/user?name={name}`.
+fn has_parameter_in_last_segment(template: &str) -> bool {
+    let path = template.split('?').next().unwrap_or_default();
+    let last = path.trim_end_matches('/').rsplit('/').next();
+    last.is_some_and(|segment| segment.contains('{'))
+}
+
+fn is_enum(attribute: &Attribute) -> bool {
+    attribute
+        .validators
+        .iter()
+        .any(|validator| matches!(validator, Validator::OneOf(_)))
+}

@@ -1,0 +1,222 @@
+//! A list of objects that have requests of their own: its operations, its key, and what they can change.
+
+use crate::convergence::{is_respelled, is_unread};
+use crate::declaration::{Attribute, Equality, Kind, Operation, Resource, Sent, Validator};
+use crate::resource::members;
+use crate::value::pairing::Pairing;
+use crate::value::{collection, declared, elements, identifying, member, put};
+use crate::wire::request::{Content, Decision, address};
+use tfsdk::Value;
+use tfsdk_conventions::placeholder::ElementEdit;
+
+#[derive(Clone, Debug)]
+pub(crate) struct List {
+    pub attribute: &'static Attribute,
+    /// The type of an element.
+    pub element: &'static Kind,
+    pub key: &'static Attribute,
+    pub add: ElementRequest,
+    pub update: Option<ElementRequest>,
+    pub remove: ElementRequest,
+}
+
+/// An operation for one element.
+#[derive(Clone, Debug)]
+pub(crate) struct ElementRequest {
+    pub operation: &'static Operation,
+    pub edit: ElementEdit,
+    /// The members that its parameters and its template name.
+    pub named: Vec<&'static Attribute>,
+}
+
+/// `None` unless `attribute` is such a list.
+pub(crate) fn object_list(
+    declaration: &'static Resource,
+    attribute: &'static Attribute,
+) -> Option<List> {
+    let (Kind::List(element) | Kind::Set(element)) = attribute.kind else {
+        return None;
+    };
+    let (Equality::KeyedBy(key) | Equality::MatchedBy(key)) = attribute.sameness() else {
+        return None;
+    };
+    let request = |edit| element_request(declaration, attribute, edit);
+    Some(List {
+        attribute,
+        element,
+        key: declared(element.members(), key)?,
+        add: request(ElementEdit::Add)?,
+        update: request(ElementEdit::Patch).or_else(|| request(ElementEdit::Put)),
+        remove: request(ElementEdit::Remove)?,
+    })
+}
+
+pub(super) fn object_lists(declaration: &'static Resource) -> Vec<List> {
+    let attributes = declaration.attributes.iter();
+    attributes
+        .filter_map(|one| object_list(declaration, one))
+        .collect()
+}
+
+/// `object` without the elements that `plan` removes. A new element in the place of one must not get its secrets.
+pub(crate) fn without_removed_members(
+    declaration: &'static Resource,
+    plan: &Value,
+    object: &Value,
+) -> Value {
+    let mut rest = object.clone();
+    for list in object_lists(declaration) {
+        let name = list.attribute.name;
+        let planned = elements(member(plan, name));
+        let mut kept = elements(member(object, name)).to_vec();
+        if !planned.is_empty() && !kept.is_empty() {
+            kept.retain(|old| {
+                planned.iter().any(|new| {
+                    list.key_of(new) == list.key_of(old) || list.have_like_keys(new, old)
+                })
+            });
+            put(&mut rest, name, collection(&list.attribute.kind, kept));
+        }
+    }
+    rest
+}
+
+pub(super) fn element_request(
+    declaration: &'static Resource,
+    list: &Attribute,
+    edit: ElementEdit,
+) -> Option<ElementRequest> {
+    declaration.binding.then.iter().find_map(|then| {
+        let all = members::inputs(declaration, &then.operation).filter_map(ElementEdit::parse);
+        let own = all.filter(|one| (one.0, one.1) == (list.name, edit));
+        let addresses = Vec::from_iter(own.map(|(_, _, address)| address));
+        let members = list.kind.members().iter();
+        let named = members.filter(|one| addresses.contains(&one.name));
+        (!addresses.is_empty()).then(|| ElementRequest {
+            operation: &then.operation,
+            edit,
+            named: named.collect(),
+        })
+    })
+}
+
+impl List {
+    pub(crate) fn members(&self) -> &'static [Attribute] {
+        self.element.members()
+    }
+
+    /// The key of `element` in its canonical form.
+    pub(crate) fn key_of(&self, element: &Value) -> Value {
+        identifying(self.attribute, self.element, element)
+    }
+
+    /// Whether a server that normalises keys may take both elements for the same.
+    pub(crate) fn have_like_keys(&self, one: &Value, other: &Value) -> bool {
+        is_respelled(&self.key_of(one), &self.key_of(other))
+    }
+
+    /// For each of `own`, the position in `others` of an element with its key. No position occurs twice.
+    pub(crate) fn partners(&self, own: &[Value], others: &[Value]) -> Vec<Option<usize>> {
+        let mut pairing = Pairing::new(self.element, self.attribute.sameness(), own, others);
+        pairing.by_key(self.key.name, false);
+        pairing.partners
+    }
+
+    /// The most elements that the server takes, if that is known.
+    pub(crate) fn limit(&self) -> Option<usize> {
+        let mut validators = self.attribute.validators.iter();
+        validators.find_map(|validator| match validator {
+            Validator::SizeAtMost(most) => usize::try_from(*most).ok(),
+            _ => None,
+        })
+    }
+
+    /// Whether the parent's create has the first elements.
+    pub(crate) fn is_in_create(&self) -> bool {
+        matches!(self.attribute.sent, Sent::Always | Sent::OnCreate)
+    }
+
+    pub(crate) fn can_update(&self, member: &Attribute) -> bool {
+        self.update.is_some() && matches!(member.sent, Sent::Always | Sent::OnUpdate)
+    }
+
+    /// Whether the request that adds an element has `member`, and none can change it.
+    pub(crate) fn is_fixed(&self, member: &Attribute) -> bool {
+        let is_named = self.add.named.iter().any(|one| std::ptr::eq(*one, member));
+        member.is_argument()
+            && !member.write_only
+            && !self.can_update(member)
+            && (member.sent != Sent::Never || is_named)
+            && !std::ptr::eq(member, self.key)
+    }
+
+    pub(crate) fn changes(&self, planned: &Value, before: &Value) -> Decision {
+        Decision::of(self.members(), Content::update(planned, planned, before))
+    }
+
+    /// Whether `planned` has the elements of `prior` unchanged, in any order.
+    pub(crate) fn is_reordering(&self, planned: &[Value], prior: &[Value]) -> bool {
+        let is_same = |element: &Value, at: usize| {
+            let decision = self.changes(element, &prior[at]);
+            decision.changes().count() == 0
+        };
+        let mut pairs = planned.iter().zip(self.partners(planned, prior));
+        !prior.is_empty()
+            && planned.len() == prior.len()
+            && pairs.all(|(element, partner)| partner.is_some_and(|at| is_same(element, at)))
+    }
+
+    /// The members in which `planned` differs from `before`, and that the update sends.
+    pub(crate) fn updated_members(
+        &self,
+        planned: &Value,
+        before: &Value,
+    ) -> Vec<&'static Attribute> {
+        let decision = self.changes(planned, before);
+        let changes = decision
+            .changes()
+            .filter(|one| !std::ptr::eq(*one, self.key));
+        changes.filter(|one| self.can_update(one)).collect()
+    }
+
+    /// The address of a change from `before` that needs a new element. If `before` `is_imported`, it lacks the values that
+    /// no read shows, and has the server's spelling of the others.
+    pub(crate) fn fixed_change(
+        &self,
+        planned: &Value,
+        before: &Value,
+        is_imported: bool,
+    ) -> Option<String> {
+        let mut found = None;
+        self.changes(planned, before).walk(&mut |one, chain, step| {
+            let may_be_stored = || {
+                chain.iter().any(|one| !one.returned)
+                    || is_unread(one, step.prior, step.wanted)
+                    || is_respelled(step.prior, step.wanted)
+            };
+            if !step.effect(one).is_change() || is_imported && may_be_stored() {
+                return false;
+            }
+            if self.is_fixed(one) {
+                found.get_or_insert_with(|| address(chain));
+            }
+            found.is_none()
+        });
+        found
+    }
+
+    /// The name of a member whose configured value is not known yet, and whose change would need a new element.
+    pub(crate) fn unknown_fixed_member(&self, config: &Value) -> Option<&'static str> {
+        let is_open = |one: &&Attribute| {
+            let mut inner = one.kind.members().iter();
+            !member(config, one.name).is_wholly_known()
+                && (self.is_fixed(one) || inner.any(|inner| self.holds_fixed(inner)))
+        };
+        self.members().iter().find(is_open).map(|one| one.name)
+    }
+
+    fn holds_fixed(&self, member: &Attribute) -> bool {
+        let mut inner = member.kind.members().iter();
+        self.is_fixed(member) || inner.any(|one| self.holds_fixed(one))
+    }
+}

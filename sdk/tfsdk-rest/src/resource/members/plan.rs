@@ -1,0 +1,168 @@
+//! Plans the lists whose objects have requests of their own: each needs its own key, and one that no request can change
+//! is shown as new.
+
+use super::list::{self, List};
+use crate::convergence::plan::is_idle;
+use crate::convergence::removal;
+use crate::declaration::{Attribute, Kind, Resource};
+use crate::private_state::Record;
+use crate::value::{collection, elements, member, put};
+use std::collections::BTreeMap;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Diagnostics, Step, Value};
+
+pub(crate) fn plan_members(
+    declaration: &'static Resource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    keep_imported_order(declaration, record, request, response);
+    for list in list::object_lists(declaration) {
+        let name = list.attribute.name;
+        let [config, prior] = [request.config, request.prior].map(|one| member(one, name));
+        list.check_keys(elements(config), &mut response.diagnostics);
+        let plan = member(&response.plan, name);
+        let is_changed = plan != prior && !elements(config).is_empty();
+        if is_changed && !prior.is_null() && response.requires_replace.is_empty() {
+            let (attributes, mut decided) = (declaration.attributes, response.plan.clone());
+            removal::mark(attributes, &record.memory, request.prior, &mut decided);
+            let planned = list.with_replacements(
+                [config, prior, plan, member(&decided, name)].map(elements),
+                record.memory.is_imported(),
+                &mut response.diagnostics,
+            );
+            put(&mut response.plan, name, planned);
+        }
+    }
+}
+
+/// An import has the server's order. If the configuration differs in nothing else, there is no update to plan.
+fn keep_imported_order(
+    declaration: &'static Resource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    if !record.memory.is_imported() || !request.config.is_wholly_known() {
+        return;
+    }
+    let (mut unmoved, mut has_moved) = (response.plan.clone(), false);
+    for list in list::object_lists(declaration) {
+        let name = list.attribute.name;
+        let [plan, prior] = [&response.plan, request.prior].map(|one| member(one, name));
+        if plan != prior && list.is_reordering(elements(plan), elements(prior)) {
+            put(&mut unmoved, name, prior.clone());
+            has_moved = true;
+        }
+    }
+    let attributes = declaration.attributes;
+    if has_moved && is_idle(attributes, &record.memory, request.prior, &unmoved) {
+        response.plan.clone_from(request.prior);
+    }
+}
+
+impl List {
+    fn path(&self, index: usize) -> AttributePath {
+        let list = AttributePath::root().attribute(self.attribute.name);
+        match self.attribute.kind {
+            Kind::List(_) => list.with(Step::Index(i64::try_from(index).unwrap_or(i64::MAX))),
+            _ => list,
+        }
+    }
+
+    /// Reports each element that lacks a key of its own. A key may be a secret, so none is shown.
+    fn check_keys(&self, config: &[Value], diagnostics: &mut Diagnostics) {
+        let (key_name, mut first_with) = (self.key.name, BTreeMap::new());
+        for (index, element) in config.iter().enumerate() {
+            let (key, path) = (self.key_of(element), self.path(index));
+            if element.is_unknown() || !key.is_wholly_known() {
+                continue;
+            }
+            let first = *first_with.entry(key.clone()).or_insert(index);
+            if key.is_null() {
+                let detail = format!("`{path}` needs a `{key_name}`, which identifies it.");
+                diagnostics.attribute_error(path, "Element without a key", detail);
+            } else if first != index {
+                let detail = format!(
+                    "`{path}` has the same `{key_name}` as `{}`. That value identifies an element, so give each its own.",
+                    self.path(first)
+                );
+                diagnostics.attribute_error(path, "Duplicate key", detail);
+            }
+        }
+    }
+
+    /// The planned list, in which the elements that are removed and added again have lost their computed values.
+    /// `decided` is the plan as the apply sees it, with null for each removed argument.
+    fn with_replacements(
+        &self,
+        [config, prior, plan, decided]: [&[Value]; 4],
+        is_imported: bool,
+        diagnostics: &mut Diagnostics,
+    ) -> Value {
+        let (mut planned, configs) = (plan.to_vec(), self.configs_of(plan, config));
+        for (index, partner) in self.partners(plan, prior).into_iter().enumerate() {
+            let Some(before) = partner.map(|at| &prior[at]) else {
+                continue;
+            };
+            let (element, config) = (&mut planned[index], configs[index]);
+            let certain = self.fixed_change(&decided[index], before, is_imported);
+            let (address, condition) = match (certain, self.unknown_fixed_member(config)) {
+                (Some(address), _) => (address, ""),
+                (None, Some(name)) => (name.to_owned(), " if that value changes"),
+                (None, None) => continue,
+            };
+            forget_computed(self.members(), config, element);
+            let path = self.path(index);
+            let detail = format!(
+                "No request can change `{address}` of `{path}`, so the apply removes the element and adds it \
+                 again{condition}. The API may delete what it holds."
+            );
+            diagnostics.attribute_warning(path, "The plan replaces an element", detail);
+        }
+        collection(&self.attribute.kind, planned)
+    }
+
+    /// The configuration of each planned element; null if it has none.
+    pub(crate) fn configs_of<'a>(&self, plan: &[Value], config: &'a [Value]) -> Vec<&'a Value> {
+        let by_key = BTreeMap::from_iter(config.iter().map(|one| (self.key_of(one), one)));
+        let config_of = |planned| by_key.get(&self.key_of(planned)).copied();
+        Vec::from_iter(
+            plan.iter()
+                .map(|one| config_of(one).unwrap_or(&Value::Null)),
+        )
+    }
+}
+
+/// Makes each value of `object` unknown that the server chooses for a new one.
+pub(super) fn forget_computed(members: &[Attribute], config: &Value, object: &mut Value) {
+    for one in members {
+        let config = member(config, one.name);
+        let value = object.as_object_mut().and_then(|all| all.get_mut(one.name));
+        match value {
+            Some(value) if !config.is_null() => forget_inside(&one.kind, config, value),
+            Some(value) if one.may_be_computed() && one.provider_default().is_none() => {
+                *value = Value::unknown();
+            }
+            _ => {}
+        }
+    }
+}
+
+fn forget_inside(kind: &Kind, config: &Value, value: &mut Value) {
+    match (kind, value) {
+        (Kind::Object(members), object) => forget_computed(members, config, object),
+        (Kind::List(element), Value::List(all)) => {
+            for (one, config) in all.iter_mut().zip(elements(config)) {
+                forget_inside(element, config, one);
+            }
+        }
+        (Kind::Map(element), Value::Map(all)) => {
+            for (key, one) in all {
+                forget_inside(element, member(config, key), one);
+            }
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,93 @@
+//! Handles a create or update that Ctrl-C ends early. The next run can resume a wait and read the object, but has no
+//! configuration to build requests from. So the write fails only if some of its requests were not sent yet.
+
+use super::settle;
+use crate::convergence::{Memory, compare_first};
+use crate::failure::Failure;
+use crate::resource::members::{self, Applied};
+use crate::resource::write::{self, FollowUp};
+use crate::resource::{RestResource, identity};
+use crate::value::{member, put};
+use crate::wire::request::Content;
+use crate::wire::response::Decoded;
+use std::sync::Arc;
+use tfsdk::resource::CreateResponse;
+use tfsdk::{Diagnostics, Value};
+
+/// Saves how the server rewrote values in `seen`, the last response for a new object, so that they cause no diff.
+pub(crate) fn learn_unconfirmed(
+    resource: &RestResource,
+    content: Content<'_>,
+    state: &Value,
+    seen: Option<&Decoded>,
+) {
+    let declaration = resource.declaration;
+    let (attributes, mut stored) = (declaration.attributes, state.clone());
+    let seen = seen.map_or(&Value::Null, |seen| &seen.value);
+    for name in attributes.iter().map(|one| one.name) {
+        if !member(seen, name).is_null() {
+            put(&mut stored, name, member(seen, name).clone());
+        }
+    }
+    identity::keep_identity(declaration, &mut stored, state);
+    let stored = settle::managed_part(declaration, state, stored);
+    let values = [content.config, content.plan, content.prior, &stored];
+    let compared = compare_first(attributes, values);
+    // Nothing has warned of a similar value, so the next plan must show it.
+    let mut memory = match compared.similar.is_empty() {
+        true => compared.learned,
+        false => Memory::default(),
+    };
+    memory.mark_missed_write();
+    resource.private.get().memory = memory.into();
+}
+
+/// Warns that the object was `done` ("created" or "updated") but not read back.
+pub(crate) fn warn_of_unconfirmed(
+    resource: &RestResource,
+    done: &str,
+    diagnostics: &mut Diagnostics,
+) {
+    Arc::make_mut(&mut resource.private.get().memory).mark_missed_write();
+    let type_name = resource.declaration.type_name;
+    diagnostics.warning(
+        format!("{type_name} was {done}, but not read back"),
+        "Terraform was interrupted after the API had accepted every request. The state has the \
+         planned values, and the next plan reads the object and shows any difference.",
+    );
+}
+
+/// Fails, so that the object is tainted, if requests were still to follow the create.
+pub(crate) fn stopped_create(
+    resource: &RestResource,
+    config: &Value,
+    mut state: Value,
+    response: &mut CreateResponse,
+) -> Result<(), Failure> {
+    let due = write::create_follow_ups(resource, config);
+    let members = members::members_after_create(resource.declaration, config);
+    if due.is_empty() && !members.is_due() {
+        return Ok(());
+    }
+    write::undo(resource.declaration, &due, &Value::Null, &mut state);
+    members.keep_in(&mut state);
+    response.created(state);
+    Err(Failure::new(
+        "Terraform was interrupted before the provider sent the requests that complete the \
+         new object.",
+    ))
+}
+
+/// Fails if requests were still to follow the update.
+pub(crate) fn stopped_update(follow_ups: &[FollowUp], members: &Applied) -> Result<(), Failure> {
+    let mut due = Vec::from_iter(follow_ups.iter().map(|one| one.operation.path));
+    due.extend(members.is_due().then_some("the operations for its members"));
+    match due.is_empty() {
+        true => Ok(()),
+        false => Err(Failure::new(format!(
+            "The update was accepted, but Terraform was interrupted before the provider \
+             called {}. Apply again to make the remaining changes.",
+            due.join(" and ")
+        ))),
+    }
+}

@@ -1,0 +1,19 @@
+//! Decides what the state and the private state say after an RPC, and upgrades the states of earlier releases.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which state results from the object on the server? | `settle` |
+//! | How is a value reported that the server has not stored as planned? | `differences` |
+//! | Which values would a write report as stored in a similar spelling? | `similarities` |
+//! | Which configuration did the last successful write apply? | `applied` |
+//! | What is saved when Ctrl-C ends a create or an update? | `interrupted` |
+//! | How is an older state migrated, or moved from another resource type? | `upgrade` |
+//! | Can a state from a provider of another source branch be used? | `other_history` |
+
+pub(crate) mod applied;
+mod differences;
+pub(crate) mod interrupted;
+pub(crate) mod other_history;
+pub(crate) mod settle;
+mod similarities;
+pub(crate) mod upgrade;

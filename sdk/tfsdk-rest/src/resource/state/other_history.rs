@@ -1,0 +1,122 @@
+//! Upgrades or refuses a state from a provider that was built from another source branch. Two branches may reach the
+//! same schema version by different migration steps, so the version does not show which steps a state has had.
+
+use super::upgrade::{apply, path_of};
+use crate::declaration::{Attribute, Migration, Resource};
+use crate::value::holds_secrets;
+use crate::wire::identity;
+use tfsdk::resource::{ReconcileStateRequest, UpgradeStateResponse};
+use tfsdk::value::json::Json;
+
+/// The addresses at which a state differs from the schema.
+struct Differences {
+    surplus: Vec<String>,
+    missing: Vec<String>,
+}
+
+/// Applies the steps that the state has skipped, and refuses it if a value that no read restores would be lost.
+pub(crate) fn reconcile(
+    resource: &Resource,
+    request: &ReconcileStateRequest<'_>,
+    response: &mut UpgradeStateResponse,
+) {
+    let version = request.state.version;
+    if version < 1 || resource.upgrades.is_empty() {
+        return;
+    }
+    let Ok(mut state) = request.state.tree() else {
+        return;
+    };
+    let mut differences = Differences {
+        surplus: request.surplus.to_vec(),
+        missing: request.missing.to_vec(),
+    };
+    for step in resource.upgrades.iter().flat_map(|(_, steps)| *steps) {
+        differences.catch_up(resource, *step, &mut state);
+    }
+    let Some(lost) = differences.lost(resource, version) else {
+        response.json = Some(state.to_string());
+        return;
+    };
+    response.diagnostics.error(
+        format!("Cannot upgrade the state of {}", resource.type_name),
+        format!(
+            "A provider with another history, such as that of another branch, has written this state with schema version \
+             {version}. The state lacks `{lost}`, and may hold its only copy under another name. The state is unchanged. \
+             Use a provider that has the changes of both branches. Or rename the value in the output of `terraform state \
+             pull`, raise `serial` there, and run `terraform state push`."
+        ),
+    );
+}
+
+fn address(path: &str) -> String {
+    path.replace(".*", "")
+}
+
+impl Differences {
+    /// Applies a move or a drop whose source the state still has.
+    fn catch_up(&mut self, resource: &Resource, step: Migration, state: &mut Json) {
+        let is_source = |one: &String| *one == address(path_of(step));
+        let Some(at) = self.surplus.iter().position(is_source) else {
+            return;
+        };
+        let target = match step {
+            Migration::Move(_, to) => Some(address(to)),
+            Migration::Drop(_) => None,
+            _ => return,
+        };
+        let is_known = |to: &String| find(resource.attributes, to).is_some();
+        let has_target = target
+            .as_ref()
+            .is_some_and(|to| is_known(to) && !self.missing.contains(to));
+        if !has_target && apply(step, state).is_ok() {
+            self.surplus.remove(at);
+            self.missing.retain(|one| Some(one) != target.as_ref());
+            self.surplus.extend(target.filter(|to| !is_known(to)));
+        }
+    }
+
+    /// A missing attribute that no read restores, if the state seems to have it under another name.
+    fn lost(&self, resource: &Resource, version: i64) -> Option<&String> {
+        let outer = |address: &str| address.rfind('.').map(|dot| address[..dot].to_owned());
+        // The provider itself adds `timeouts` and `*_all`, so they are never the old name of a property.
+        let is_property = |name: &&String| *name != "timeouts" && !name.ends_with("_all");
+        let unknown = self.surplus.iter().filter(is_property);
+        let has_skipped = self.lacks_a_target(resource, version);
+        let missing = self.missing.iter();
+        let mut lost = missing.filter(|one| is_only_in_state(resource, one));
+        lost.find(|lost| has_skipped || unknown.clone().any(|one| outer(one) == outer(lost)))
+    }
+
+    /// Whether the state lacks the target of a move up to its `version`, and so has skipped that step. In a state of
+    /// the current version this is the only sign, because Terraform has removed the attributes that the schema lacks.
+    fn lacks_a_target(&self, resource: &Resource, version: i64) -> bool {
+        let mut targets = Vec::new();
+        for (since, steps) in resource.upgrades {
+            for step in *steps {
+                targets.retain(|one| *one != address(path_of(*step)));
+                if let (Migration::Move(_, to), true) = (step, *since <= version) {
+                    targets.push(address(to));
+                }
+            }
+        }
+        targets.iter().any(|one| self.missing.contains(one))
+    }
+}
+
+fn find(attributes: &'static [Attribute], address: &str) -> Option<&'static Attribute> {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let found = attributes.iter().find(|one| one.name == name)?;
+    match rest {
+        "" => Some(found),
+        _ => find(found.kind.members(), rest),
+    }
+}
+
+fn is_only_in_state(resource: &Resource, address: &str) -> bool {
+    let is_unread = |one: &Attribute| {
+        !one.write_only && (one.sensitive || !one.returned || holds_secrets(&one.kind))
+    };
+    identity(resource).contains(&address)
+        || find(resource.attributes, address).is_some_and(is_unread)
+}
