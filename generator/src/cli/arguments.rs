@@ -38,9 +38,13 @@ pub struct InputArguments {
     #[arg(long, value_name = "EXECUTABLE")]
     pub beside: Option<PathBuf>,
 
-    /// A generated crate, or the lock file of `gen install`, whose decisions are kept; `gen test` runs a crate's hooks [default: the project's for `gen review` and `gen explain`, else none]
+    /// A generated crate, or the lock file of `gen install`, whose decisions are kept; `gen test` runs a crate's hooks [default: the project's; see `gen explain projects`]
     #[arg(long, value_name = "PATH", value_parser = lock_path)]
     pub lock: Option<PathBuf>,
+
+    /// Ignore the project's lock, and take the provider that the document and the mapping alone give
+    #[arg(long, conflicts_with = "lock")]
+    pub no_lock: bool,
 
     /// Take the breaking changes that the lock holds back, for one type or for all; may be repeated
     #[arg(long, value_name = "TYPE", num_args = 0..=1, default_missing_value = "")]
@@ -151,7 +155,8 @@ Exit codes: 0 done, 1 the input has errors, 2 usage, 3 `--check` found differenc
 
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("lock", |lock| lock.help("A generated crate, or the lock file of `gen install`, whose decisions are kept [default: the crate of `--out`, or else the project's lock file]")))]
+#[command(mut_arg("lock", |lock| lock.help("A generated crate, or the lock file of `gen install`, whose decisions are kept [default: the crate of `--out`, or else the project's lock]")))]
+#[command(mut_arg("no_lock", |flag| flag.help("Start from the document alone, for a provider that nobody uses yet; warns of what that breaks, and keeps a copy of the lock")))]
 pub struct ProviderArguments {
     #[command(flatten)]
     pub input: InputArguments,
@@ -159,10 +164,6 @@ pub struct ProviderArguments {
     /// Generate from a `model.yaml` instead of a document
     #[arg(long, value_name = "FILE", conflicts_with_all = OF_DOCUMENTS)]
     pub model: Option<PathBuf>,
-
-    /// Start from the document alone, for a provider that nobody uses yet; warns of what that breaks, and keeps a copy of the lock
-    #[arg(long, conflicts_with = "lock")]
-    pub no_lock: bool,
 
     /// Regenerate whenever the document or the mapping is saved
     #[arg(long, conflicts_with_all = ["check", "print", "model"])]

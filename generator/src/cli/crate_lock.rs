@@ -1,11 +1,11 @@
-//! Chooses the lock that `gen provider` continues: that of `--lock`, else the crate's `model.yaml`, else the one that
-//! `gen install` wrote. The others are guarded as unused locks.
+//! Chooses the lock that `gen provider` continues: that of `--lock`, else the crate's `model.yaml`, else the project's
+//! or the one that `gen install` wrote. The others are guarded as unused locks.
 
 use super::arguments::{InputArguments, ProviderArguments};
 use super::install::{self, ProjectLocks};
 use super::project::{self, Crates};
+use super::report;
 use super::unused_lock::{self, UnusedLock};
-use super::{input, report};
 use crate::evolve::{Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
@@ -29,12 +29,12 @@ impl CrateLock {
     pub fn choose(arguments: &ProviderArguments) -> Self {
         let taken_over = TakenOver::default();
         let mut lock = match &arguments.out {
-            _ if arguments.input.lock.is_some() => input::lock(&arguments.input),
+            _ if arguments.input.lock.is_some() => project::lock(&arguments.input),
             _ if may_take_over(arguments) => of_crate_or_install(arguments, taken_over.clone()),
             Some(folder) => Lock::in_crate(folder),
             None => Crates::of(&arguments.input).into_lock(),
         };
-        if arguments.no_lock {
+        if arguments.input.no_lock {
             lock = lock.ignored();
         }
         if arguments.watch {
@@ -57,7 +57,10 @@ impl CrateLock {
         let Some(path) = self.taken_over().filter(|_| !self.is_settled) else {
             return Ok(());
         };
-        install::check_lock(&path)?;
+        // Only the lock of an install has a checksum.
+        if !path.ends_with(MODEL) {
+            install::check_lock(&path)?;
+        }
         let note = format!(
             "the new crate takes over the names and state upgrades of `{}`",
             path.display()
@@ -80,7 +83,7 @@ impl CrateLock {
         }
         let input = &arguments.input;
         let own = folder.join(MODEL);
-        let is_bypassed = arguments.no_lock || input.lock.is_some();
+        let is_bypassed = input.no_lock || input.lock.is_some();
         if is_bypassed
             && own.is_file()
             && !unused_lock::is_named(&own, input)
@@ -93,10 +96,11 @@ impl CrateLock {
         }
 
         let installed = ProjectLocks::of(input).find(&model.registry, &model.name);
-        if installed.len() > 1 && may_take_over(arguments) && !own.exists() {
+        let taken_over = self.taken_over();
+        if installed.len() > 1 && may_take_over(arguments) && !own.exists() && taken_over.is_none()
+        {
             report::message("warning", &ambiguity(&installed), input.format);
         }
-        let taken_over = self.taken_over();
         for path in &installed {
             if Some(path) != taken_over.as_ref()
                 && !unused_lock::is_named(path, input)
@@ -113,22 +117,26 @@ impl CrateLock {
 /// Whether no flag decides the lock, and `--out` has none.
 fn may_take_over(arguments: &ProviderArguments) -> bool {
     let has_own = (arguments.out.as_ref()).is_some_and(|folder| folder.join(MODEL).exists());
-    !has_own && !arguments.no_lock && arguments.input.lock.is_none() && arguments.model.is_none()
+    !has_own
+        && !arguments.input.no_lock
+        && arguments.input.lock.is_none()
+        && arguments.model.is_none()
 }
 
 fn of_crate_or_install(arguments: &ProviderArguments, taken_over: TakenOver) -> Lock {
-    let project = ProjectLocks::of(&arguments.input);
+    let of_project = project::first_lock(&arguments.input);
+    let installs = ProjectLocks::of(&arguments.input);
     let crates = Crates::of(&arguments.input);
     let out = arguments.out.clone();
     Lock::by_name(move |source, name| {
         let default = || crates.default_folder(name);
         let own = out.clone().unwrap_or_else(default).join(MODEL);
-        let installed = match own.exists() {
+        let other = match own.exists() {
             true => None,
-            false => project.only(source, name),
+            false => of_project(source, name).or_else(|| installs.only(source, name)),
         };
-        let path = installed.as_deref().map_or(own, unused_lock::link_target);
-        *taken_over.lock().ok()? = installed;
+        let path = other.as_deref().map_or(own, unused_lock::link_target);
+        *taken_over.lock().ok()? = other;
         Some(path)
     })
 }

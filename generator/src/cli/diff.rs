@@ -31,7 +31,8 @@ Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are break
     after_help = EXAMPLES,
     mut_arg("spec", |spec| spec.help("Instead of NEW: what regenerating OLD from this OpenAPI document would give")),
     mut_arg("format", |format| format.value_parser(formats(&["text", "json", "markdown"]))),
-    mut_arg("lock", |lock| lock.hide(true).conflicts_with("old")),
+    mut_arg("lock", |lock| lock.help("Another way to name OLD")),
+    mut_arg("no_lock", |flag| flag.help("Compare OLD with what `gen provider --no-lock` would give").conflicts_with("new")),
     mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
 )]
 pub struct DiffArguments {
@@ -51,6 +52,9 @@ pub struct DiffArguments {
 
 /// Without NEW, the project gives the new side, and without OLD or an old provider the lock is the old one.
 pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
+    if let (Some(old), Some(lock)) = (&arguments.old, &arguments.input.lock) {
+        return Err(two_old_sides(old, lock, arguments.input.format));
+    }
     if arguments.new.is_some() {
         return Ok(());
     }
@@ -75,6 +79,18 @@ pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
         arguments.old = Some(lock);
     }
     Ok(())
+}
+
+fn two_old_sides(old: &Path, lock: &Path, format: Format) -> u8 {
+    let (old, lock) = (report::shell_word(old), report::shell_word(lock));
+    let problem = Problem {
+        sentence: format!("both `{old}` and `--lock {lock}` name the earlier provider"),
+        help: format!(
+            "`gen diff {lock}` compares that lock with the document and the mapping, and `gen diff {lock} {old}` compares the two"
+        ),
+    };
+    report::problem(&problem, format);
+    USAGE
 }
 
 /// Prints the changes in the requested format, then the types that an old provider still serves, if one runs beside the
@@ -187,7 +203,11 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
     match old_side.transpose()? {
         Some(OldSide::Model(old)) => {
             let lock = Lock::preview(*old);
-            let new = load_new(arguments, &lock, reviews).ok_or(WRONG)?;
+            let kept = match &arguments.old {
+                Some(path) if input.no_lock => project::lock_at(path).ignored(),
+                _ => lock.clone(),
+            };
+            let new = load_new(arguments, &kept, reviews).ok_or(WRONG)?;
             let previous = lock.previous().ok_or(WRONG)?;
             let moves = new
                 .old
@@ -207,9 +227,10 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
             })
         }
         Some(OldSide::Schema(sources, number)) => {
-            let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
+            let new =
+                load_new(arguments, &project::lock_without_state(input), reviews).ok_or(WRONG)?;
             if arguments.new.is_none() {
-                project::mention_differences(input, &new.model);
+                project::mention_other_provider(input, &new.model);
             }
             let old = provider_schema::read(&sources.file(number).tree, number, |name| {
                 name == new.model.name
@@ -231,10 +252,13 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
             })
         }
         None => {
-            let new = load_new(arguments, &input::lock(input), reviews).ok_or(WRONG)?;
-            project::mention_differences(input, &new.model);
+            let new =
+                load_new(arguments, &project::lock_without_state(input), reviews).ok_or(WRONG)?;
+            project::mention_other_provider(input, &new.model);
             let Some(old) = &new.old else {
-                project::mention_missed_lock(input, &new.model);
+                if !project::follows_lock(input) {
+                    project::mention_missed_lock(input, &new.model);
+                }
                 return Err(nothing_to_compare(input));
             };
             Ok(Comparison {

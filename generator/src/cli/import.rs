@@ -51,7 +51,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     let Some((mut analysis, mut sink, old)) = input::analyse_beside(input) else {
         return WRONG;
     };
-    project::mention_differences(input, &analysis.model);
+    project::mention_other_provider(input, &analysis.model);
     let mut model = analysis.model_for_import();
     if let Some(old) = old {
         if let Some(variable) = super::beside::unread_endpoint_variable(&old, &model) {

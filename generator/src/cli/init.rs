@@ -32,6 +32,7 @@ Examples:
 #[command(
     after_help = EXAMPLES,
     mut_arg("mapping", |mapping| mapping.help("Where to write the draft [default: mapping.yaml beside the document]")),
+    mut_arg("no_lock", |flag| flag.hide(true)),
     mut_arg("strict", |strict| strict.help("Exit with 1 when anything cannot be carried over")),
 )]
 pub struct Arguments {
@@ -178,8 +179,9 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     }
     let mut next_options = Vec::new();
     if !arguments.print {
+        let replaces_mapping = path.exists();
         save(&draft, &path)?;
-        next_options = project::remember(input, &path);
+        next_options = project::remember(input, &path, replaces_mapping);
     }
     // The overview shows which resources have no delete.
     let mut warnings = Sink::default();

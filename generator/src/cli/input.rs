@@ -65,12 +65,18 @@ pub fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<Nam
     })
 }
 
-/// Builds the model, keeping the decisions of `--lock`. Adds the paths that it tried to `read`, for `--watch`. `None`
+/// Builds the model, keeping the decisions of the command's lock. Adds the paths that it tried to `read`, for `--watch`. `None`
 /// after errors, which it has printed.
 pub fn understand(input: &InputArguments, read: &mut Vec<PathBuf>) -> Option<Understood> {
-    let mut understood = run(input, &lock(input), read, |_, _| {}, &mut |_, _, _| {})?;
+    let mut understood = run(
+        input,
+        &project::lock(input),
+        read,
+        |_, _| {},
+        &mut |_, _, _| {},
+    )?;
     understood.warnings.print();
-    project::mention_differences(input, &understood.model);
+    project::mention_other_provider(input, &understood.model);
     Some(understood)
 }
 
@@ -181,6 +187,7 @@ fn run(
     }
     read.extend(sources.paths());
     report::hosts(&sources, input);
+    project::announce_lock(input);
     let (Ok(model), false) = (model, sink.has_errors()) else {
         report::diagnostics(&sink, &sources, input);
         return None;
@@ -224,7 +231,7 @@ type Analyse = fn(Sources, &Inputs, &mut Sink) -> (Sources, Result<Analysis, Sto
 
 pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
     let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
-    attempt(input, sources, &inputs, analyse).report_unlocked(input)
+    attempt(input, sources, &inputs, analyse).report_with_lock_notes(input)
 }
 
 /// Like [`analyse_by`], without printing its diagnostics. `None` for an input that cannot be read a second time.
@@ -251,15 +258,16 @@ struct Outcome {
 impl Outcome {
     fn report(self, input: &InputArguments) -> Option<(Analysis, Sink)> {
         report::hosts(&self.sources, input);
+        project::announce_lock(input);
         if self.analysis.is_err() || input.verbose || input.strict {
             report::diagnostics(&self.sink, &self.sources, input);
         }
         Some((self.analysis.ok()?, self.sink))
     }
 
-    fn report_unlocked(self, input: &InputArguments) -> Option<(Analysis, Sink)> {
+    fn report_with_lock_notes(self, input: &InputArguments) -> Option<(Analysis, Sink)> {
         let (analysis, sink) = self.report(input)?;
-        project::mention_differences(input, &analysis.model);
+        project::mention_other_provider(input, &analysis.model);
         Some((analysis, sink))
     }
 }
@@ -285,15 +293,6 @@ fn attempt(input: &InputArguments, sources: Sources, inputs: &Inputs, analyse: A
         sources,
         sink,
         analysis,
-    }
-}
-
-/// The lock that `--lock` names.
-pub fn lock(input: &InputArguments) -> Lock {
-    match &input.lock {
-        Some(folder) if folder.is_dir() => Lock::in_crate(folder),
-        Some(file) => super::unused_lock::in_file(file),
-        None => project::Crates::of(input).into_lock().ignored(),
     }
 }
 
@@ -381,7 +380,7 @@ pub fn open(
         mapping: mapping.flatten(),
         fallback_name: fallback_name(&sources.file(*document).path),
         name: input.name.clone(),
-        lock: in_project(lock(input), input),
+        lock: in_project(project::lock_without_state(input), input),
     };
     Some((sources, inputs))
 }

@@ -2,9 +2,12 @@
 
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, project, report};
+use crate::Inputs;
 use crate::diagnostic::Sink;
 use crate::files::Problem;
 use crate::mock_resources::Descriptions;
+use crate::model::Provider;
+use crate::source::Sources;
 use openapi_mock::{Document, Exchange, Faults, Mock, Options};
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -96,7 +99,8 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
     let loaded = crate::load(sources.clone(), &inputs, &mut sink);
     let document = loaded.ok().map(|(api, mapping)| {
         // A document that gives no provider can still be mocked.
-        let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
+        let draft = || crate::lower::lower(&api, &mapping, "api", &mut Sink::default()).0;
+        let model = locked_model(input, &sources, &inputs).unwrap_or_else(draft);
         let bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
         let mut bundle = Descriptions::of(&mapping, &model).add_to_bundle(bundle);
         // A mapping that reads a header implies that the API sends more than its document says.
@@ -107,8 +111,18 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
         (bundle, base_path(&api))
     });
     report::hosts(&sources, input);
+    project::announce_lock(input);
     report::diagnostics(&sink, &sources, input);
     document.filter(|_| !sink.has_errors())
+}
+
+/// The provider under the project's lock, if the command follows one.
+fn locked_model(input: &InputArguments, sources: &Sources, inputs: &Inputs) -> Option<Provider> {
+    if !project::follows_lock(input) || project::used_lock(input).is_none() {
+        return None;
+    }
+    let (_, model) = crate::understand(sources.clone(), inputs, &mut Sink::default());
+    model.ok()
 }
 
 /// A relative server URL, which a provider appends to an endpoint that has no path.

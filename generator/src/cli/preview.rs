@@ -26,7 +26,7 @@ The provider runs in this process, so its environment variables must be set here
 Examples:
   gen preview
   ACME_TOKEN=... gen preview --watch
-  gen preview --lock generated/terraform-provider-acme";
+  gen preview --no-lock    # the provider that the document and the mapping alone give";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]

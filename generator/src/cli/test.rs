@@ -34,7 +34,7 @@ Examples:
   gen test
   gen test pet --verbose    # with every request
   gen test pet --attributes
-  gen test --lock generated/terraform-provider-acme --record
+  gen test --record
   gen test --draft-overrides overrides.yaml
   ACME_TOKEN=... gen test --live http://127.0.0.1:3000 --quick --fix";
 
@@ -48,19 +48,18 @@ const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, mut_arg("strict", |flag| flag.help(STRICT)))]
-#[command(group = clap::ArgGroup::new("recorded").args(["lock", "live"]).multiple(true))]
 pub struct Arguments {
     /// The resources to test; the provider's prefix is optional [default: all]
     #[arg(value_name = "RESOURCE")]
     resources: Vec<String>,
 
-    /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`, or without `--spec` the `overrides.yaml` beside the mapping]
+    /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`; without `--spec`, else `overrides.yaml` beside the mapping, else that of the project's locked crate]
     #[arg(long, value_name = "FILE")]
     overrides: Option<PathBuf>,
 
-    /// Write the failures to `tests/known_failures.yaml` in the crate of `--lock`, whose `cargo test` then tolerates them;
+    /// Write the failures to `tests/known_failures.yaml` in the locked crate, whose `cargo test` then tolerates them;
     /// with `--live`, write all results to `live.record.yaml` beside the mapping, which later runs must keep
-    #[arg(long, requires = "recorded")]
+    #[arg(long)]
     record: bool,
 
     /// Also test each attribute on its own, down to DEPTH levels of nesting [default: 1]
@@ -86,17 +85,25 @@ type Found = BTreeMap<String, Vec<Entry>>;
 /// The arguments that no response shows, by type name.
 type NeverRead = BTreeMap<String, Vec<String>>;
 
-/// Why `--record` cannot write the failures on the mock.
-fn record_conflict(arguments: &Arguments) -> Option<&'static str> {
+/// Why `--record` cannot write the failures on the mock. `may_have_crate` is false once no crate can be the lock.
+fn record_conflict(arguments: &Arguments, may_have_crate: bool) -> Option<&'static str> {
     if !arguments.record || arguments.live.url.is_some() {
         None
     } else if !arguments.resources.is_empty() || arguments.attributes.is_some() {
         Some("without `--live`, `--record` cannot be used with resources or `--attributes`\n")
-    } else if project::locked_crate(&arguments.input).is_none() {
-        Some("without `--live`, `--record` writes into a crate: pass its folder as `--lock`\n")
+    } else if !may_have_crate {
+        Some(
+            "without `--live`, `--record` writes into a crate of `gen provider`: pass its folder as `--lock`\n",
+        )
     } else {
         None
     }
+}
+
+fn usage_error(message: &str) -> u8 {
+    let error = clap::Error::raw(clap::error::ErrorKind::ArgumentConflict, message);
+    report::err(&error.to_string());
+    u8::try_from(error.exit_code()).unwrap_or(WRONG)
 }
 
 /// Adds the project's inputs, overrides and journal to a command line that names no document.
@@ -123,10 +130,10 @@ pub(super) fn complete(arguments: &mut Arguments) -> Result<(), u8> {
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    if let Some(message) = record_conflict(arguments) {
-        let error = clap::Error::raw(clap::error::ErrorKind::ArgumentConflict, message);
-        report::err(&error.to_string());
-        return u8::try_from(error.exit_code()).unwrap_or(WRONG);
+    let has_crate = || project::locked_crate(input).is_some();
+    // The project's lock is found with the provider's name.
+    if let Some(message) = record_conflict(arguments, has_crate() || project::follows_lock(input)) {
+        return usage_error(message);
     }
     let analysed = match arguments.live.fix {
         true => input::analyse_by(input, gen_lower::analyse_draft),
@@ -135,6 +142,9 @@ pub fn run(arguments: &Arguments) -> u8 {
     let Some((analysis, sink)) = analysed else {
         return WRONG;
     };
+    if let Some(message) = record_conflict(arguments, has_crate()) {
+        return usage_error(message);
+    }
     let complete = report::is_complete(&sink, &analysis.model);
     hooks::connect(input, &analysis.model);
     warn_of_duplicate_overrides(arguments);

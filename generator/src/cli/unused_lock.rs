@@ -73,15 +73,24 @@ impl UnusedLock {
     }
 
     fn print(&self, help: String, input: &InputArguments) {
+        let sentence = self.losses(input);
+        report::message("warning", &Problem { sentence, help }, input.format);
+    }
+
+    /// Says what the run breaks.
+    pub fn losses(&self, input: &InputArguments) -> String {
         let path = self.path.display();
-        let sentence = match &self.breaking {
+        match &self.breaking {
             None => format!("this run does not use the lock `{path}`, which cannot be read"),
             Some(changes) => format!(
                 "this run does not use the lock `{path}`, and breaks its users:{}",
                 list(changes, report::skipped_limit(input.verbose))
             ),
-        };
-        report::message("warning", &Problem { sentence, help }, input.format);
+        }
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
     }
 }
 

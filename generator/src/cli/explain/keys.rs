@@ -1,6 +1,7 @@
-//! `gen explain wrap`: the meaning of a mapping key, an example, and the cookbook's recipes that use it.
+//! `gen explain wrap`: the meaning of a mapping key, and an example. It only names the topics that have more: the keys
+//! below it, and the cookbook's recipes that use it. JSON and `--verbose` have them all.
 
-use crate::cli::arguments::Format;
+use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::report;
 use crate::diagnostic::nearest;
 use crate::mapping::KeyHelp;
@@ -11,12 +12,18 @@ const COOKBOOK: &str = include_str!("../../../cookbook.md");
 /// Keys such as `attributes` are in most recipes.
 const MOST_RECIPES: usize = 3;
 
-pub fn explain(meanings: &[KeyHelp], format: Format) {
-    match format {
+/// The most keys below a key that are printed with their descriptions.
+const MOST_DESCRIBED: usize = 4;
+
+/// Before a key, it makes the topic of that key's recipes.
+pub const RECIPES: &str = "recipes.";
+
+pub fn explain(subject: &str, meanings: &[KeyHelp], input: &InputArguments) {
+    match input.format {
         Format::Json => {
             report::json(&json!({"meanings": Vec::from_iter(meanings.iter().map(as_json))}))
         }
-        _ => report::out(&Vec::from_iter(meanings.iter().map(as_text)).join("\n")),
+        _ => report::out(&as_text(subject, meanings, input.verbose)),
     }
 }
 
@@ -29,24 +36,83 @@ pub fn tip(subject: &str) -> String {
     })
 }
 
-pub fn as_text(help: &KeyHelp) -> String {
-    let mut text = format!(
-        "`{}` ({}): {}\nIt takes: {}\n",
-        help.name,
-        help.block.to_lowercase(),
-        help.description,
-        help.takes
-    );
-    text.extend(
-        help.keys
-            .iter()
-            .map(|(name, description)| format!("  {name}: {description}\n")),
-    );
-    text += &format!("\nExample:\n{}", indented(help.example));
-    for (title, recipe) in recipes(help) {
-        text += &format!("\nRecipe: {title}\n{}", indented(recipe));
+/// Each meaning with its example, and then the titles of the recipes. Meanings that share their keys or their example
+/// have them once.
+pub fn as_text(subject: &str, meanings: &[KeyHelp], is_verbose: bool) -> String {
+    let mut sections = Vec::new();
+    for (index, help) in meanings.iter().enumerate() {
+        let earlier = &meanings[..index];
+        let mut text = format!(
+            "`{}` ({}): {}\nIt takes: {}\n",
+            help.name,
+            help.block.to_lowercase(),
+            help.description,
+            help.takes
+        );
+        match earlier.iter().find(|other| other.keys == help.keys) {
+            _ if help.keys.is_empty() => {}
+            Some(other) => {
+                text += &format!(
+                    "Its keys: the same as in ({})\n",
+                    other.block.to_lowercase()
+                )
+            }
+            None => text += &inner_keys(help, is_verbose),
+        }
+        if earlier.iter().all(|other| other.example != help.example) {
+            text += &format!("\nExample:\n{}", indented(help.example));
+        }
+        sections.push(text);
     }
-    text
+    let titles = String::from_iter(
+        all_recipes(meanings)
+            .iter()
+            .map(|(title, _)| format!("Recipe: {title}\n")),
+    );
+    if is_verbose {
+        sections.extend(recipes_text(meanings));
+    } else if !titles.is_empty() {
+        sections.push(format!(
+            "{titles}To read them, run `gen explain {RECIPES}{subject}`.\n"
+        ));
+    }
+    sections.join("\n")
+}
+
+/// The keys that go below a key: a few with their descriptions, and many by name.
+fn inner_keys(help: &KeyHelp, is_verbose: bool) -> String {
+    if is_verbose || help.keys.len() <= MOST_DESCRIBED {
+        let lines = help
+            .keys
+            .iter()
+            .map(|(name, description)| format!("  {name}: {description}\n"));
+        return lines.collect();
+    }
+    let names = Vec::from_iter(help.keys.iter().map(|(name, _)| *name));
+    format!(
+        "Its keys: {}\n`gen explain {}.KEY` describes one.\n",
+        names.join(", "),
+        help.name
+    )
+}
+
+/// The whole recipes that use a key. `None` if there are none.
+pub fn recipes_text(meanings: &[KeyHelp]) -> Option<String> {
+    let all = all_recipes(meanings);
+    let texts = all
+        .iter()
+        .map(|(title, text)| format!("Recipe: {title}\n{}", indented(text)));
+    (!all.is_empty()).then(|| Vec::from_iter(texts).join("\n"))
+}
+
+fn all_recipes(meanings: &[KeyHelp]) -> Vec<(&'static str, &'static str)> {
+    let mut all = Vec::new();
+    for recipe in meanings.iter().flat_map(recipes) {
+        if !all.contains(&recipe) {
+            all.push(recipe);
+        }
+    }
+    all
 }
 
 fn as_json(help: &KeyHelp) -> serde_json::Value {

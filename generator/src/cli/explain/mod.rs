@@ -22,6 +22,8 @@ Examples:
   gen explain pet.owner.email
   gen explain data.acme_pets --format json
   gen explain soft_delete
+  gen explain wait.field
+  gen explain recipes.wait
   gen explain G403
   gen explain state.unawaited";
 
@@ -35,10 +37,6 @@ pub struct Arguments {
     /// Show the requests for a sample configuration, and where each attribute is read from. Nothing is sent
     #[arg(long, requires = "subject")]
     requests: bool,
-
-    /// Describe the provider that the document and the mapping give without the project's lock
-    #[arg(long, conflicts_with = "lock")]
-    no_lock: bool,
 
     #[command(flatten)]
     input: InputArguments,
@@ -59,7 +57,7 @@ pub fn run(mut arguments: Arguments) -> Result<u8, clap::Error> {
     }
     if !input.has_files() {
         let mapping = project::outline();
-        if !arguments.requests && explain_term(&subject, mapping.as_ref(), input.format) {
+        if !arguments.requests && explain_term(&subject, mapping.as_ref(), input) {
             return Ok(DONE);
         }
         if mapping.is_none() {
@@ -86,11 +84,12 @@ fn needs_document(subject: &str) -> clap::Error {
 
 /// Prints what needs no document, and returns whether there was any. A mapping key or a question takes precedence over
 /// a resource of the project's `mapping`, and that over a topic.
-fn explain_term(subject: &str, mapping: Option<&project::Outline>, format: Format) -> bool {
+fn explain_term(subject: &str, mapping: Option<&project::Outline>, input: &InputArguments) -> bool {
+    let format = input.format;
     let resource = subject.split('.').next().unwrap_or(subject);
     let listing = mapping.filter(|mapping| mapping.lists_resource(resource));
     let article = topics::article(subject);
-    if explain_key_or_question(subject, format) {
+    if explain_key_or_question(subject, input) {
         if let Some(mapping) = listing {
             let prefix = one_line(mapping.name().unwrap_or("PROVIDER"));
             report::note(
@@ -110,10 +109,11 @@ fn explain_term(subject: &str, mapping: Option<&project::Outline>, format: Forma
     true
 }
 
-fn explain_key_or_question(subject: &str, format: Format) -> bool {
+fn explain_key_or_question(subject: &str, input: &InputArguments) -> bool {
+    let format = input.format;
     let (meanings, question) = (KeyHelp::of(subject), questions::meaning(subject));
     if !meanings.is_empty() {
-        keys::explain(&meanings, format);
+        keys::explain(subject, &meanings, input);
         if let (Some(question), Format::Text) = (&question, format) {
             report::out(&format!("\n{question}"));
         }
@@ -125,12 +125,8 @@ fn explain_key_or_question(subject: &str, format: Format) -> bool {
 
 fn explain_type(subject: &str, arguments: &Arguments, code_if_unknown: u8) -> u8 {
     let input = &arguments.input;
-    let analysed = if arguments.no_lock {
-        input::analyse(input).map(Described::new)
-    } else {
-        let has_subject = |analysis: &Analysis| crate::report::explain(analysis, subject).is_ok();
-        input::analyse_locked(input, crate::analyse, &has_subject)
-    };
+    let has_subject = |analysis: &Analysis| crate::report::explain(analysis, subject).is_ok();
+    let analysed = input::analyse_locked(input, crate::analyse, &has_subject);
     let Some(Described {
         analysis,
         passes_strict,

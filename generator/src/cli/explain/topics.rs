@@ -44,12 +44,19 @@ const OVERRIDES: Topic = Topic {
 };
 
 /// The other kinds of subject.
-const FORMS: [(&str, &str); 5] = [
+const FORMS: [(&str, &str); 6] = [
     (
         "overrides.KEY",
         "One key of the overrides, such as `overrides.needs`",
     ),
-    ("KEY", "A mapping key with recipes, such as `soft_delete`"),
+    (
+        "KEY",
+        "A mapping key with an example, such as `soft_delete` or `wait.field`",
+    ),
+    (
+        "recipes.KEY",
+        "The cookbook's recipes that use a mapping key",
+    ),
     (
         "TYPE[.ATTRIBUTE]",
         "Why a type or an attribute of the project is as it is",
@@ -90,8 +97,8 @@ impl Topic {
 
     fn article(&self) -> Article {
         let mut text = format!("{}\n", self.section().join("\n").trim_end());
-        for help in self.key.map(KeyHelp::of).unwrap_or_default() {
-            text += &format!("\n{}", keys::as_text(&help));
+        if let Some(key) = self.key {
+            text += &format!("\n{}", keys::as_text(key, &KeyHelp::of(key), false));
         }
         Article {
             topic: self.name.to_owned(),
@@ -127,9 +134,20 @@ pub fn article(subject: &str) -> Option<Article> {
     }
     match subject.split_once('.') {
         Some(("overrides" | "rules", path)) => override_key(path.rsplit('.').next()?),
-        Some(_) => None,
+        Some(_) => recipes(&subject),
         None => override_key(&subject),
     }
+}
+
+/// `recipes.wait`
+fn recipes(subject: &str) -> Option<Article> {
+    let key = subject.strip_prefix(keys::RECIPES)?;
+    let meanings = KeyHelp::of(key);
+    let none = || format!("No recipe uses `{key}`; `gen explain {key}` has an example.\n");
+    (!meanings.is_empty()).then(|| Article {
+        topic: subject.to_owned(),
+        text: keys::recipes_text(&meanings).unwrap_or_else(none),
+    })
 }
 
 /// The rows of the manual's tables that have the key, and the lines of its examples.

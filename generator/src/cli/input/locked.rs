@@ -1,4 +1,4 @@
-//! Runs the pipeline under the project's lock, for the commands that describe the locked provider.
+//! Runs the pipeline for the commands that describe the locked provider also with `--spec`, or without `use_lock`.
 //!
 //! A command line that names its inputs must not fail because of a lock that it does not name. Where it would, the
 //! provider without the lock decides.
@@ -31,14 +31,14 @@ impl Described {
     }
 }
 
-/// Like [`analyse_by`], under the project's lock unless `--lock` names another. `has_subjects` returns whether a
+/// Like [`analyse_by`], under the project's lock unless a flag decides. `has_subjects` returns whether a
 /// provider has the types and attributes that the command line names.
 pub fn analyse_locked(
     input: &InputArguments,
     analyse: Analyse,
     has_subjects: &dyn Fn(&Analysis) -> bool,
 ) -> Option<Described> {
-    if input.lock.is_some() {
+    if input.lock.is_some() || input.no_lock || project::follows_lock(input) {
         return analyse_by(input, analyse).map(Described::new);
     }
     let (sources, unlocked_inputs) = open(input, project::mapping(input), &mut Vec::new())?;
@@ -53,7 +53,7 @@ pub fn analyse_locked(
         project::mention_missed_lock(input, &analysis.model);
     }
     let Some(path) = found.get() else {
-        return locked.report_unlocked(input).map(Described::new);
+        return locked.report_with_lock_notes(input).map(Described::new);
     };
 
     let names_inputs = input.project.is_none();

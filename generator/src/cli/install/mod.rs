@@ -6,6 +6,7 @@
 
 mod address;
 mod announcement;
+mod consent;
 mod edits;
 mod history;
 mod home;
@@ -28,6 +29,7 @@ use super::input::{self, Understood};
 use super::unused_lock::{self, UnusedLock};
 use super::{DIFFERS, DONE, WRONG, project, regenerate, report};
 use crate::declared;
+use crate::diagnostic::harmless;
 use crate::evolve::{Change, Lock};
 use crate::files::Problem;
 use crate::model::Provider;
@@ -52,11 +54,12 @@ Examples:
   gen install --out versions.tf    # into the home folder
   gen install --beside ./terraform-provider-acme_v2.7.0    # keep an old provider's types
 
-Exit codes: 0 installed, 1 errors, 2 usage, 3 `--locked` found differences";
+Exit codes: 0 installed, 1 errors or breaking changes declined, 2 usage, 3 `--locked` found differences";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("lock", |lock| lock.help("A generated crate, an installed package or a lock file whose decisions are kept [default: the project's lock]")))]
+#[command(mut_arg("no_lock", |flag| flag.help("Ignore the lock and the installed versions: for a provider that no state depends on; warns of what that breaks, and keeps a copy of the lock")))]
 pub struct Arguments {
     /// The filesystem mirror to write into [default: one in the home folder, which needs no configuration]
     #[arg(long, value_name = "FOLDER")]
@@ -66,9 +69,9 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 
-    /// Ignore the lock and the installed versions: for a provider that no state depends on; warns of what that breaks, and keeps a copy of the lock
-    #[arg(long, conflicts_with = "lock")]
-    no_lock: bool,
+    /// Install breaking changes without asking; `gen` asks only in a terminal, and `--strict` refuses them
+    #[arg(long, short)]
+    yes: bool,
 
     /// Install the version of the lock, and fail if the lock or the file of `--out` would change
     #[arg(long, conflicts_with_all = ["lock", "no_lock", "update"])]
@@ -105,7 +108,7 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         Address::parse(&model.registry)?,
         Package::of(&model, release, old.as_ref())?,
     );
-    let is_overridden = arguments.no_lock || input.lock.is_some();
+    let is_overridden = input.no_lock || input.lock.is_some();
     if let Some(former) = history
         .former_lock(&address, &model.name)
         .filter(|_| !is_overridden)
@@ -116,7 +119,9 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         Err(problem) if arguments.locked => return Ok(differs(&problem, input)),
         other => other?,
     };
-    let is_first = lock.previous().is_none();
+    // A first install may have taken over the lock of the project's crate.
+    let is_first = lock.previous().is_none()
+        || !is_overridden && history.model(&address, &model.name).is_none();
     let Some(changes) = regenerate::changes(lock, &model, old.as_ref(), input, "accept it") else {
         return Ok(WRONG);
     };
@@ -130,8 +135,15 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     {
         return Ok(differs(&problem, input));
     }
-    if is_overridden {
-        guard_unused_lock(input, &history, &address, &model, &changes)?;
+    let broken = is_overridden
+        .then(|| broken_install(input, &history, &address, &model, &changes))
+        .flatten();
+    confirm_breaking(arguments, &edits, &changes, broken.as_ref())?;
+    match broken {
+        // A package stays in its mirror.
+        Some(lock) if lock.path().ends_with(package::MODEL) => lock.warn("nothing is lost", input),
+        Some(lock) => lock.keep_copy(input)?,
+        None => {}
     }
     let installed = history.mirror.install(&address, &package, version)?;
     edits.write()?;
@@ -154,26 +166,41 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
     Ok(DONE)
 }
 
-/// Warns if `model` breaks the previous install, which `--lock` or `--no-lock` has set aside, and keeps a copy of its lock.
-fn guard_unused_lock(
+/// The previous install, if `--lock` or `--no-lock` has set it aside and `model` breaks it.
+fn broken_install(
     input: &InputArguments,
     history: &History,
     address: &Address,
     model: &Provider,
     reported: &[Change],
-) -> Result<(), Problem> {
+) -> Option<UnusedLock> {
     // A damaged lock has no model.
     let path = (history.model(address, &model.name)).unwrap_or_else(|| history.lock_path(address));
     if !path.is_file() || unused_lock::is_named(&path, input) {
+        return None;
+    }
+    UnusedLock::compare(&path, model, reported)
+}
+
+/// Asks before the lock gets breaking `changes`, which are printed already, or replaces a `broken` one.
+fn confirm_breaking(
+    arguments: &Arguments,
+    edits: &Edits,
+    changes: &[Change],
+    broken: Option<&UnusedLock>,
+) -> Result<(), Problem> {
+    let is_breaking = broken.is_some() || changes.iter().any(|change| change.breaking);
+    let may_ask = !arguments.yes && consent::is_interactive(&arguments.input);
+    if !is_breaking || edits.lock.is_none() || !may_ask {
         return Ok(());
     }
-    match UnusedLock::compare(&path, model, reported) {
-        // A package stays in its mirror.
-        Some(unused) if path.ends_with(package::MODEL) => unused.warn("nothing is lost", input),
-        Some(unused) => unused.keep_copy(input)?,
-        None => {}
+    if let Some(lock) = broken {
+        report::note(
+            &harmless(&lock.losses(&arguments.input)),
+            arguments.input.format,
+        );
     }
-    Ok(())
+    consent::confirm(&edits.lock_path)
 }
 
 fn differs(problem: &Problem, input: &InputArguments) -> u8 {
@@ -201,12 +228,15 @@ fn history(arguments: &Arguments) -> Result<History, Problem> {
 
 fn lock(arguments: &Arguments, history: &History) -> Lock {
     if arguments.input.lock.is_some() {
-        return input::lock(&arguments.input);
+        return project::lock(&arguments.input);
     }
     let history = history.clone();
-    let lock =
-        Lock::by_name(move |source, name| history.model(&Address::parse(source).ok()?, name));
-    match arguments.no_lock {
+    let of_project = project::first_lock(&arguments.input);
+    let lock = Lock::by_name(move |source, name| {
+        let own = history.model(&Address::parse(source).ok()?, name);
+        own.or_else(|| of_project(source, name))
+    });
+    match arguments.input.no_lock {
         true => lock.ignored(),
         false => lock,
     }

@@ -1,6 +1,6 @@
 //! Finds the generated crate of a project.
 
-use super::{Project, files, manifest, quoted, search};
+use super::{Project, files, locked_crate, manifest, quoted, search};
 use crate::cli::arguments::InputArguments;
 use crate::evolve::Lock;
 use crate::files::Problem;
@@ -150,12 +150,7 @@ fn provider_name(folder: &Path) -> Option<String> {
     Some(name.trim_matches(['"', '\'']).to_owned())
 }
 
-/// The folder that `--lock` names. A lock file has no hooks, overrides or tests.
-pub fn locked_crate(input: &InputArguments) -> Option<&PathBuf> {
-    input.lock.as_ref().filter(|path| path.is_dir())
-}
-
-/// The provider's crate: that of `--lock`, the root if it has handwritten files, or the default one.
+/// The provider's crate: that of its lock, the root if it has handwritten files, or the default one.
 pub fn crate_folder(input: &InputArguments, model: &Provider) -> PathBuf {
     let root = files::root(input);
     match locked_crate(input) {

@@ -2,7 +2,7 @@
 
 use super::crates::{Crates, MODEL};
 use super::remember::relative_folder;
-use super::{Outline, files, manifest, quoted};
+use super::{Outline, files, manifest, quoted, used_lock};
 use crate::cli::arguments::InputArguments;
 use crate::cli::install::ProjectLocks;
 use crate::cli::{report, unused_lock};
@@ -56,11 +56,19 @@ impl Locks {
 
     /// Only the pipeline knows the provider's name, so its search sets `found`.
     pub fn into_lock(self, found: Arc<OnceLock<PathBuf>>) -> Lock {
-        Lock::by_name(move |source, name| {
-            let path = self.only(source, name)?;
-            found.get_or_init(|| path.clone());
-            Some(unused_lock::link_target(&model_file(&path)))
-        })
+        Lock::by_name(move |source, name| self.model_file(source, name, &found))
+    }
+
+    /// The file with the model of the only lock, which it notes in `found`.
+    pub(super) fn model_file(
+        &self,
+        source: &str,
+        name: &str,
+        found: &OnceLock<PathBuf>,
+    ) -> Option<PathBuf> {
+        let path = self.only(source, name)?;
+        found.get_or_init(|| path.clone());
+        Some(unused_lock::link_target(&model_file(&path)))
     }
 }
 
@@ -75,6 +83,9 @@ pub fn lock_folders(input: &InputArguments) -> Vec<PathBuf> {
 
 /// The whole model in the lock of `--lock` or of the project. The pipeline reports a lock that cannot be read.
 pub fn locked_model(input: &InputArguments, model: &Provider) -> Option<Provider> {
+    if input.no_lock {
+        return None;
+    }
     let of_project = || Locks::of(input).only(&model.registry, &model.name);
     let path = model_file(&input.lock.clone().or_else(of_project)?);
     // A stream has been read already.
@@ -140,12 +151,10 @@ pub fn mention_other_name(input: &InputArguments, model: &Provider) {
     }
 }
 
-/// For a command that has built `model` without a lock, unless `--lock` names one.
+/// For a command that has built `model` without a lock.
 pub fn mention_differences(input: &InputArguments, model: &Provider) {
-    if input.lock.is_none() {
-        for lock in Locks::of(input).find(&model.registry, &model.name) {
-            mention(&lock, model, input);
-        }
+    for lock in Locks::of(input).find(&model.registry, &model.name) {
+        mention(&lock, model, input);
     }
 }
 
@@ -153,7 +162,9 @@ pub fn mention_differences(input: &InputArguments, model: &Provider) {
 pub fn mention_other_crate(input: &InputArguments, model: &Provider, own: Option<&Path>) {
     let crates = Crates::of(input).find(&model.name);
     let is_continued = |folder: &PathBuf| {
-        let mut continued = own.into_iter().chain(input.lock.as_deref());
+        let mut continued = own
+            .into_iter()
+            .chain(used_lock(input).map(PathBuf::as_path));
         continued.any(|path| files::is_same(path, folder))
     };
     if crates.iter().any(is_continued) {
@@ -177,7 +188,13 @@ pub fn mention_other_crate(input: &InputArguments, model: &Provider, own: Option
                 quoted(&project.root.join(manifest::FILE))
             ),
         };
-        report::message("note", &note, input.format);
+        // Those commands would silently mean a fresh provider.
+        let severity = if project.manifest.use_lock {
+            "warning"
+        } else {
+            "note"
+        };
+        report::message(severity, &note, input.format);
     }
 }
 
@@ -195,6 +212,11 @@ fn mention(path: &Path, model: &Provider, input: &InputArguments) {
     let Some(first) = entries.first() else {
         return;
     };
+    let uses_lock = (input.project.as_ref()).is_some_and(|project| project.manifest.use_lock);
+    let remedy = match uses_lock && input.no_lock {
+        true => "omit `--no-lock`".to_owned(),
+        false => format!("pass `--lock {}`", report::shell_word(path)),
+    };
     let note = Problem {
         sentence: format!(
             "this provider differs from the project's lock {} by {}, such as: {}",
@@ -202,10 +224,7 @@ fn mention(path: &Path, model: &Provider, input: &InputArguments) {
             report::count(changes.len(), "change"),
             first.sentence()
         ),
-        help: format!(
-            "to keep the lock's decisions, pass `--lock {}`",
-            report::shell_word(path)
-        ),
+        help: format!("to keep the lock's decisions, {remedy}"),
     };
     report::message("note", &note, input.format);
 }

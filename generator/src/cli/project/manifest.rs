@@ -26,6 +26,9 @@ pub struct Manifest {
     pub ref_root: Option<PathBuf>,
     #[serde(default, rename = "crate", skip_serializing_if = "Option::is_none")]
     pub crate_folder: Option<PathBuf>,
+    /// Whether every command means the locked provider.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub use_lock: bool,
 }
 
 impl Manifest {

@@ -2,8 +2,10 @@
 //!
 //! `gen init` notes its inputs in the `manifest`. A command line without a document is completed from the nearest one
 //! (`search`), and one with a document takes no input from it. `files` has the places of the mapping, the overrides and
-//! the records, `crates` and `locks` those of earlier generations, and `unread` warns of mappings that a run leaves out.
+//! the records, and `crates` and `locks` those of earlier generations. `choice` decides which lock a command uses, and
+//! `unread` warns of mappings that a run leaves out.
 
+mod choice;
 mod crates;
 mod files;
 mod locks;
@@ -13,11 +15,14 @@ mod remember;
 mod search;
 mod unread;
 
-pub use crates::{Crates, crate_folder, likely_name, locked_crate, subfolders};
+pub use choice::{
+    announce_lock, first_lock, follows_lock, lock, lock_at, lock_without_state, locked_crate,
+    mention_other_provider, used_lock,
+};
+pub use crates::{Crates, crate_folder, likely_name, subfolders};
 pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
 pub use locks::{
-    Locks, lock_folders, locked_model, mention_differences, mention_missed_lock,
-    mention_other_crate, mention_other_name,
+    Locks, lock_folders, locked_model, mention_missed_lock, mention_other_crate, mention_other_name,
 };
 pub use outline::Outline;
 pub use remember::remember;
@@ -34,9 +39,18 @@ pub struct Project {
     /// As seen from the current folder; empty for that folder itself.
     root: PathBuf,
     manifest: Manifest,
+    found: choice::Found,
 }
 
 impl Project {
+    fn new(root: PathBuf, manifest: Manifest) -> Self {
+        Self {
+            root,
+            manifest,
+            found: choice::Found::default(),
+        }
+    }
+
     /// A path of the manifest, as seen from the current folder.
     fn resolve(&self, path: &Path) -> PathBuf {
         if files::is_url(path) {
@@ -104,8 +118,9 @@ pub fn complete(input: &mut InputArguments) -> Result<(), u8> {
     Ok(())
 }
 
-/// Like [`complete`] for `gen init`, whose mapping need not exist.
+/// Like [`complete`] for `gen init`, whose mapping need not exist. A draft is fresh, unless `--lock` names a lock.
 pub fn complete_for_draft(input: &mut InputArguments) -> Result<(), u8> {
+    input.no_lock = input.lock.is_none();
     let names_mapping = input.mapping.is_some();
     add_inputs_for_draft(input).map_err(|problem| report::problem(&problem, input.format))?;
     if input.spec.is_empty() {

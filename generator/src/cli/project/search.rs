@@ -61,10 +61,7 @@ pub fn of_mapping(mapping: &Path) -> Option<Project> {
 
 pub fn declared(folder: &Path) -> Result<Option<Project>, Problem> {
     let manifest = Manifest::read(folder)?;
-    Ok(manifest.map(|manifest| Project {
-        root: folder.to_owned(),
-        manifest,
-    }))
+    Ok(manifest.map(|manifest| Project::new(folder.to_owned(), manifest)))
 }
 
 /// A project without a manifest: a mapping that names its documents, or has one with a usual name beside it.
@@ -98,7 +95,7 @@ fn undeclared(root: PathBuf, mapping: &str) -> Result<Option<Project>, Problem> 
         mapping: mapping.into(),
         ..Manifest::default()
     };
-    Ok(Some(Project { root, manifest }))
+    Ok(Some(Project::new(root, manifest)))
 }
 
 fn usual_documents(folder: &Path) -> Vec<PathBuf> {

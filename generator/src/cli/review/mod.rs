@@ -57,22 +57,14 @@ pub struct Arguments {
     #[arg(long)]
     check: bool,
 
-    /// Describe the provider that the document and the mapping give without the project's lock
-    #[arg(long, conflicts_with = "lock")]
-    no_lock: bool,
-
     #[command(flatten)]
     pub(super) input: InputArguments,
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let analysed = if arguments.no_lock {
-        input::analyse_by(input, gen_lower::analyse_draft).map(Described::new)
-    } else {
-        let has_subjects = |analysis: &Analysis| has_all(analysis, &arguments.names);
-        input::analyse_locked(input, gen_lower::analyse_draft, &has_subjects)
-    };
+    let has_subjects = |analysis: &Analysis| has_all(analysis, &arguments.names);
+    let analysed = input::analyse_locked(input, gen_lower::analyse_draft, &has_subjects);
     let Some(Described {
         analysis,
         sink,
@@ -100,7 +92,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     let _turn = arguments.accept.then(|| record_file::take_turn(&path));
     let record = record_file::read(&path)?.unwrap_or_default();
     let proven = proven(input, analysis);
-    let locked = if arguments.no_lock || arguments.accept {
+    let locked = if arguments.accept {
         None
     } else {
         project::locked_model(input, &analysis.model)
@@ -118,7 +110,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     if arguments.check {
         let named = (!arguments.names.is_empty()).then_some(&subjects[..]);
         let mut verdict = review.verdict(named);
-        if input.lock.is_none() && !arguments.no_lock {
+        if input.lock.is_none() && !input.no_lock {
             check::excuse_lock(&mut verdict, &record, input);
         }
         return Ok(check::print(&verdict, input.format));

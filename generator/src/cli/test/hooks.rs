@@ -1,4 +1,4 @@
-//! Connects `gen test` to the hooks in the crate of `--lock`, which is compiled only when a test needs them.
+//! Connects `gen test` to the hooks in the crate of its lock, which is compiled only when a test needs them.
 
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{project, report};
@@ -36,7 +36,9 @@ impl Crate {
             report::note(&harmless(&note), self.format);
             hook_process::build(&self.folder, &self.package).map_err(|output| Problem {
                 sentence: format!("the crate in `{folder}` does not compile"),
-                help: format!("correct it, or test without `--lock`; Cargo reports:\n\n{output}"),
+                help: format!(
+                    "correct it, or test without hooks by `--no-lock`; Cargo reports:\n\n{output}"
+                ),
             })
         });
         built.as_ref().map_err(Problem::clone)
@@ -57,7 +59,7 @@ impl Crate {
     }
 }
 
-/// Lets the providers of this process run the hooks of `model`, or warns why the crate of `--lock` cannot.
+/// Lets the providers of this process run the hooks of `model`, or warns why the crate of the lock cannot.
 pub fn connect(input: &InputArguments, model: &Provider) {
     let Some(folder) = project::locked_crate(input) else {
         return;
@@ -213,7 +215,7 @@ pub fn command(input: &InputArguments, model: &Provider) -> String {
         if let Some(position) = words.iter().position(|word| word == "--lock") {
             words.drain(position..words.len().min(position + 2));
         }
-        words.retain(|word| !word.to_string_lossy().starts_with("--lock="));
+        words.retain(|word| word != "--no-lock" && !word.to_string_lossy().starts_with("--lock="));
         let folders = [project::crate_folder(input, model), ".".into()];
         let found = folders
             .into_iter()
