@@ -84,9 +84,11 @@ pub(super) fn complete(arguments: &mut DiffArguments) -> Result<(), u8> {
 fn two_old_sides(old: &Path, lock: &Path, format: Format) -> u8 {
     let (old, lock) = (report::shell_word(old), report::shell_word(lock));
     let problem = Problem {
-        sentence: format!("both `{old}` and `--lock {lock}` name the earlier provider"),
+        sentence: format!(
+            "the earlier provider is named twice: as `{old}`, and as `--lock {lock}`"
+        ),
         help: format!(
-            "`gen diff {lock}` compares that lock with the document and the mapping, and `gen diff {lock} {old}` compares the two"
+            "`gen diff {lock}` compares that lock with the document and the mapping; `gen diff OLD NEW` compares two generated providers"
         ),
     };
     report::problem(&problem, format);

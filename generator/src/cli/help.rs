@@ -22,7 +22,7 @@ const SHORT_TEST_HELP: [(&str, &str); 10] = [
     ("overrides", "Your own values and skips"),
     (
         "lock",
-        "A crate whose decisions are kept and whose hooks run, or a lock file",
+        "The crate or lock file to test, if it is not the project's",
     ),
     ("verbose", "Print all messages and requests"),
     (

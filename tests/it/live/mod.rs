@@ -11,6 +11,7 @@ mod fix;
 mod hooks;
 mod kept_lines;
 mod leftovers;
+mod locked;
 mod nested_references;
 mod observed;
 mod obstacles;
