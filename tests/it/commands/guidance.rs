@@ -64,6 +64,29 @@ fn a_key_is_explained_with_an_example_and_a_recipe() {
 }
 
 #[test]
+fn a_key_names_the_topics_that_have_its_keys_and_recipes() {
+    let (inner, recipe) = ("Query parameters to send", "fails with 409");
+    let short = without_document(&["explain", "find"]);
+    assert_has(
+        &short,
+        &[
+            "query, ",
+            "`gen explain find.KEY`",
+            "`gen explain recipes.find`",
+        ],
+    );
+    assert!(!short.contains(inner) && !short.contains(recipe), "{short}");
+    assert_has(&without_document(&["explain", "find.query"]), &[inner]);
+    assert_has(&without_document(&["explain", "recipes.find"]), &[recipe]);
+    for whole in ["--verbose", "--format=json"] {
+        assert_has(
+            &without_document(&["explain", "find", whole]),
+            &[inner, recipe],
+        );
+    }
+}
+
+#[test]
 fn the_id_of_a_question_is_explained() {
     for (id, text) in [
         ("state.unawaited", "nothing waits"),

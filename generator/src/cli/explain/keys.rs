@@ -36,34 +36,11 @@ pub fn tip(subject: &str) -> String {
     })
 }
 
-/// Each meaning with its example, and then the titles of the recipes. Meanings that share their keys or their example
-/// have them once.
+/// Each meaning with its example, and then the titles of the recipes.
 pub fn as_text(subject: &str, meanings: &[KeyHelp], is_verbose: bool) -> String {
-    let mut sections = Vec::new();
-    for (index, help) in meanings.iter().enumerate() {
-        let earlier = &meanings[..index];
-        let mut text = format!(
-            "`{}` ({}): {}\nIt takes: {}\n",
-            help.name,
-            help.block.to_lowercase(),
-            help.description,
-            help.takes
-        );
-        match earlier.iter().find(|other| other.keys == help.keys) {
-            _ if help.keys.is_empty() => {}
-            Some(other) => {
-                text += &format!(
-                    "Its keys: the same as in ({})\n",
-                    other.block.to_lowercase()
-                )
-            }
-            None => text += &inner_keys(help, is_verbose),
-        }
-        if earlier.iter().all(|other| other.example != help.example) {
-            text += &format!("\nExample:\n{}", indented(help.example));
-        }
-        sections.push(text);
-    }
+    let texts = meanings.iter().enumerate();
+    let mut sections =
+        Vec::from_iter(texts.map(|(index, help)| meaning(help, &meanings[..index], is_verbose)));
     let titles = String::from_iter(
         all_recipes(meanings)
             .iter()
@@ -77,6 +54,30 @@ pub fn as_text(subject: &str, meanings: &[KeyHelp], is_verbose: bool) -> String 
         ));
     }
     sections.join("\n")
+}
+
+/// Does not repeat the keys or the example of an `earlier` meaning.
+fn meaning(help: &KeyHelp, earlier: &[KeyHelp], is_verbose: bool) -> String {
+    let mut text = format!(
+        "{}: {}\nIt takes: {}\n",
+        title(help),
+        help.description,
+        help.takes
+    );
+    match earlier.iter().find(|other| other.keys == help.keys) {
+        _ if help.keys.is_empty() => {}
+        Some(other) => text += &format!("It has the same keys as {}.\n", title(other)),
+        None => text += &inner_keys(help, is_verbose),
+    }
+    if earlier.iter().all(|other| other.example != help.example) {
+        text += &format!("\nExample:\n{}", indented(help.example));
+    }
+    text
+}
+
+/// "`wait` (resource)"
+fn title(help: &KeyHelp) -> String {
+    format!("`{}` ({})", help.name, help.block.to_lowercase())
 }
 
 /// The keys that go below a key: a few with their descriptions, and many by name.

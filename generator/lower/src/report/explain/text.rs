@@ -2,11 +2,14 @@
 
 use super::{Explanation, Location};
 use crate::report::one_line;
+use std::collections::BTreeSet;
 use std::fmt;
 
 impl fmt::Display for Explanation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(out, "{}: {}\n", self.subject, self.summary)?;
+        // Most decisions about a resource rest on the same few operations.
+        let mut shown = BTreeSet::new();
         for (number, decision) in (1..).zip(&self.decisions) {
             writeln!(
                 out,
@@ -15,7 +18,9 @@ impl fmt::Display for Explanation {
                 one_line(&decision.because)
             )?;
             for location in &decision.document {
-                writeln!(out, "    document  {location}")?;
+                if shown.insert(location.to_string()) {
+                    writeln!(out, "    document  {location}")?;
+                }
             }
             if let Some(location) = &decision.mapping {
                 writeln!(out, "    mapping   {location}")?;
