@@ -24,6 +24,8 @@ Read only what the next step needs:
 
 - This file has all of `gen guide review`. Read `gen guide` once, and `gen guide live` only when you have a server.
 - Name the resources that you are working on, as in `gen review pet owner` and `gen test pet owner`.
+- Accept a sheet before you correct its resource: `gen review NAME` then prints only what your edit has changed.
+- Write all the lines that a dry run or a report asks for before you run it again, and then name only the types that have not passed.
 - Ask `gen explain` for the narrowest subject, such as `wait.field` or `pet.owner`. Its answer names the topics that have more.
 - Use `--verbose`, `--full`, `--format json` and `gen model` only when the short output lacks something: they print many times as much.
 ";
