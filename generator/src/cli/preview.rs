@@ -167,10 +167,7 @@ impl Loader {
                 "not_served": missing,
             }));
         }
-        report::err(&report::summary(
-            model,
-            report::skipped_limit(self.input.verbose),
-        ));
+        report::err(&report::short_summary(model, &self.input));
         if !missing.is_empty() {
             let missing = missing.join("\n  ");
             report::err(&format!(

@@ -2,7 +2,7 @@
 
 use super::WRONG;
 use super::arguments::{Format, InputArguments};
-use super::overview::Unused;
+use super::overview::{self, Unused};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::diagnostic::{Severity, Sink, Style, digest, harmless, locate_all, to_json};
 use crate::files::Problem;
@@ -177,6 +177,21 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
         );
     }
     text + &unused.list(how_many)
+}
+
+/// Like [`summary`], for a command whose result is not about them: only `--verbose` lists the unused operations.
+pub fn short_summary(model: &Provider, input: &InputArguments) -> String {
+    if input.verbose {
+        return summary(model, usize::MAX);
+    }
+    let mut text = summary(model, 0);
+    if Unused::of(model).counts().is_some() {
+        text += &format!(
+            "  to see why, run `gen coverage{}`\n",
+            harmless(&overview::options(input))
+        );
+    }
+    text
 }
 
 /// How many skipped items [`summary`] should list.

@@ -188,6 +188,7 @@ pub fn run(arguments: &Arguments) -> u8 {
         report::out(&text::table(&reports, &questions));
         report::out(&text::unverified(&never_read));
         report::out(&text::statements(&reports));
+        report::out(&text::untested(&reports));
         report::out(&text::details(&reports, &causes, input.verbose));
         report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&examples.text());

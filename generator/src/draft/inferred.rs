@@ -45,7 +45,7 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
 
 fn data_sources(root: &mut Node, analysis: &Analysis) {
     let section = root.entry("data_sources");
-    section.introduce("Reads of neither a resource nor a catalogue. Uncomment those that you want as data sources.");
+    section.introduce("These reads have no data source yet. Uncomment those that you want.");
     for (name, read) in analysis.opt_in_data_sources() {
         section.suggest(&format!("{name}: {}", scalar(&read.call())));
     }

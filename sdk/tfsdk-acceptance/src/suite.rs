@@ -163,7 +163,9 @@ impl<'a> Suite<'a> {
         }
         assert_passed(type_name, "the harness", &report);
         for line in report.followed() {
-            announce(&format!("{type_name}: on the mapping's word: {line}"));
+            announce(&format!(
+                "{type_name}: assumes the mapping is right: {line}"
+            ));
         }
         for remark in remarks {
             announce(&format!("{type_name}: {remark}"));

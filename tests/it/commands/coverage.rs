@@ -51,3 +51,19 @@ fn text_of_the_document_stays_text_in_every_format() {
     assert_eq!(page.matches("</script").count(), 2);
     assert!(!page.contains("<img") && !page.contains("://"));
 }
+
+#[test]
+fn an_unused_delete_has_its_effect_in_text_and_its_stored_reason_in_json() {
+    let document = crate::inference::conventions::document(
+        "post /beds name Bed=id,name
+        get /beds/{id} - Bed=id,name
+        delete /beds/{id} - -
+        delete /beds/{id}/weeds - -",
+    );
+    let project = Project::new(&document.to_string());
+    assert_has(&project.text("coverage"), &["/weeds: no destroy sends it"]);
+    assert_has(
+        &project.text("coverage --format json"),
+        &["no resource uses this DELETE"],
+    );
+}

@@ -66,6 +66,18 @@ fn both_commands_name_the_types_the_decisions_and_one_next_command() {
 }
 
 #[test]
+fn questions_beyond_the_fifth_lead_to_their_sheet() {
+    let mut document = with_paths(&["/orders"]);
+    for letter in 'a'..='g' {
+        document["components"]["schemas"]["Crate"]["properties"][format!("note_{letter}")] = json!({"type": "string", "description": "Contains the secret password of the account."});
+    }
+    assert_has(
+        &Project::new(&document.to_string()).text("init"),
+        &["  6. 2 more questions, about acme_order.\n     gen review order\n"],
+    );
+}
+
+#[test]
 fn a_name_that_is_only_a_fallback_is_the_first_decision() {
     let mut document = with_paths(&["/crates"]);
     document["info"]["title"] = json!("FastAPI");

@@ -101,7 +101,7 @@ fn only_a_pass_that_rests_on_the_mapping_says_so() {
     assert_has(
         &mill(FROM).text("test"),
         &[
-            "on the mapping's word",
+            "assumes the mapping is right",
             "from: responses have `sails` at `/rigging/count`",
             "1 passed, 0 failed, 0 skipped",
         ],

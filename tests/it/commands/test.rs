@@ -1,6 +1,6 @@
 //! `gen test`, and the test files of `gen provider`.
 
-use super::Project;
+use super::{Project, assert_has};
 use crate::acceptance::FARM;
 
 #[test]
@@ -41,7 +41,7 @@ fn each_attribute_gets_a_test_that_finds_what_the_small_configuration_misses() {
     );
     project.text("test barn");
     let output = project.output("test barn --attributes=2", 1);
-    super::assert_has(
+    assert_has(
         &String::from_utf8_lossy(&output.stdout),
         &[
             "farm_barn.roof.pitch\n  create: invalid-request",
@@ -198,7 +198,7 @@ fn a_corrected_schema_needs_a_live_test_and_a_converted_type_does_not() {
         );
     };
     barn("rights: {type: map(set(string)), required: true}");
-    super::assert_has(
+    assert_has(
         &project.text("test barn"),
         &["needs a live test", "1 skipped"],
     );
@@ -218,7 +218,7 @@ fn only_a_failure_that_a_statement_about_the_server_explains_needs_a_live_test()
         "mapping.yaml",
         "resources: {barn: {attributes: {name: {optional: true}}}}",
     );
-    super::assert_has(
+    assert_has(
         &project.text(command),
         &[
             "needs a live test",
@@ -243,11 +243,24 @@ fn overrides_have_the_encodings_and_limits_of_a_mapping() {
     let text = "\u{feff}resources:\r\n  club_team:\r\n    create: {name: wide}\r\n";
     let bytes = Vec::from_iter(text.encode_utf16().flat_map(u16::to_be_bytes));
     std::fs::write(project.0.path().join("own.yaml"), bytes).unwrap();
-    super::assert_has(
+    assert_has(
         &project.text("test team --overrides own.yaml"),
         &["1 passed"],
     );
     project.write("own.yaml", &format!("resources: {}", "[".repeat(100_000)));
     let error = project.error("test --overrides own.yaml");
-    super::assert_has(&error, &["`own.yaml`, line 1", "too deep"]);
+    assert_has(&error, &["`own.yaml`, line 1", "too deep"]);
+}
+
+#[test]
+fn steps_that_are_untested_for_one_reason_share_a_line() {
+    let document = crate::inference::conventions::document(
+        "post /beds name Bed=id,name
+        get /beds/{id} - Bed=id,name
+        delete /beds/{id} - -",
+    );
+    assert_has(
+        &Project::new(&document.to_string()).text("test"),
+        &["`update`, `drift` in 1 test: the resource has no update operation"],
+    );
 }

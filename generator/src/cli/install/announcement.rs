@@ -118,10 +118,7 @@ impl Announcement<'_> {
     }
 
     fn result(&self) -> String {
-        let mut text = report::summary(
-            self.model,
-            report::skipped_limit(self.arguments.input.verbose),
-        );
+        let mut text = report::short_summary(self.model, &self.arguments.input);
         if !self.changes.is_empty() {
             text += &format!(
                 "since the previous version: {}\n",

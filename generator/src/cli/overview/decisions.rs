@@ -1,6 +1,7 @@
 //! Lists what the author must decide before a release, each with the command or the mapping key that helps.
 
 use super::{Overview, first_of, short, types};
+use crate::cli::report;
 use crate::diagnostic::brief;
 use crate::model::{Fact, OnDestroy, Resource};
 use crate::naming;
@@ -69,14 +70,29 @@ fn questions(overview: &Overview<'_>) -> Vec<Decision> {
     };
     let shown = overview.questions.iter().take(most);
     let mut all = Vec::from_iter(shown.map(|entry| question(overview, entry)));
-    let hidden = overview.questions.len() - all.len();
-    if hidden > 0 {
-        all.push(Decision {
-            text: format!("Further questions: {hidden}."),
-            help: format!("gen coverage --verbose{}", overview.options),
-        });
-    }
+    all.extend(more_questions(overview, &overview.questions[all.len()..]));
     all
+}
+
+/// Names the resources of the `hidden` questions, whose sheets have them.
+fn more_questions(overview: &Overview<'_>, hidden: &[Entry]) -> Option<Decision> {
+    let first = hidden.first()?;
+    let mut names = Vec::new();
+    for entry in hidden {
+        let name = entry.resources.first();
+        let name = name.map_or("the provider", String::as_str);
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    Some(Decision {
+        text: format!(
+            "{}, about {}.",
+            report::count(hidden.len(), "more question"),
+            first_of(&names, MOST_NAMES)
+        ),
+        help: review(overview, first.resources.first().map(String::as_str)),
+    })
 }
 
 /// Resources that share a question each have their own words, so the message is given to the first alone.
@@ -89,7 +105,7 @@ fn question(overview: &Overview<'_>, entry: &Entry) -> Decision {
         [only] => format!("{only}: {message}{end}"),
         [first, others @ ..] => {
             let others = first_of(others, MOST_NAMES);
-            format!("{first}: {message}{end} Likewise {others}.")
+            format!("{first}: {message}{end} The same applies to {others}.")
         }
     };
     Decision {

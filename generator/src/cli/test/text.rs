@@ -37,7 +37,7 @@ pub fn table(reports: &Reports, found: &Found) -> String {
         } else if test.statements.iter().any(|one| one.obstacle.is_some()) {
             reasons.push("mapping not confirmed".to_owned());
         } else if !test.statements.is_empty() {
-            reasons.push("on the mapping's word".to_owned());
+            reasons.push("assumes the mapping is right".to_owned());
         }
         if let Some(own @ [worst, ..]) = found.get(name).map(Vec::as_slice) {
             reasons.push(format!(
@@ -77,7 +77,7 @@ pub fn statements(reports: &Reports) -> String {
     }
     let sections = [
         (
-            "These passes rest on the mapping's word. The document's schemas allow what it states, and \
+            "These passes assume that the API behaves as the mapping states. The document allows that, and \
              only a live test (`--live`) can confirm it:",
             followed,
         ),
@@ -101,26 +101,46 @@ fn block(name: &str, lines: &[String]) -> String {
     text
 }
 
-/// Why steps do not apply, counted by reason, and then each failure and skip.
-pub fn details(reports: &Reports, causes: &Causes, verbose: bool) -> String {
-    let mut reasons = BTreeMap::<_, usize>::new();
-    for (step, verdict) in reports.values().flat_map(Report::verdicts) {
-        if let Verdict::NotApplicable(reason) = verdict {
-            *reasons.entry((step, reason)).or_default() += 1;
-        }
+/// Why steps show `n/a`, counted by reason: "`update`, `drift` in 2 tests: the resource has no update operation".
+pub fn untested(reports: &Reports) -> String {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for group in reports.values().flat_map(untested_steps) {
+        *counts.entry(group).or_default() += 1;
     }
-    let mut text = String::from(if reasons.is_empty() {
-        ""
-    } else {
-        "\nThese steps have nothing to test, which is not a failure and needs no action:\n"
-    });
-    for ((step, reason), count) in reasons {
+    let mut text = String::new();
+    if !counts.is_empty() {
+        text += "\nThese steps are untested (n/a), which is not a failure:\n";
+    }
+    for ((reason, steps), count) in counts {
         text += &format!(
-            "`{step}` does not apply to {}: {}\n",
+            "  `{}` in {}: {}\n",
+            steps.join("`, `"),
             report::count(count, "test"),
             one_line(reason)
         );
     }
+    text
+}
+
+/// The steps that do not apply, by reason. The step `drift` reverts the update, so without one it has the same reason.
+fn untested_steps(test: &Report) -> BTreeMap<&str, Vec<String>> {
+    let mut steps = BTreeMap::<&str, Vec<String>>::new();
+    for (step, mut verdict) in test.verdicts() {
+        if step == Step::Drift.to_string()
+            && let Some(update @ Verdict::NotApplicable(_)) = test.outcome.steps.get(&Step::Update)
+        {
+            verdict = update;
+        }
+        if let Verdict::NotApplicable(reason) = verdict {
+            steps.entry(reason).or_default().push(step);
+        }
+    }
+    steps
+}
+
+/// Each failure and skip.
+pub fn details(reports: &Reports, causes: &Causes, verbose: bool) -> String {
+    let mut text = String::new();
     for (name, test) in reports {
         if verbose || test.outcome.skipped.is_some() || test.failure().is_some() {
             text += &format!("\n{name}\n");

@@ -149,11 +149,13 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
         (Method::Post, _) if !at_item => {
             "no resource uses this POST; the mapping can make it the create of one, or an action".to_owned()
         }
-        (method, _) => format!(
-            "no resource uses this {}; the mapping can assign it to one",
-            method.as_str()
-        ),
+        (method, _) => why_unassigned(method.as_str()),
     }
+}
+
+/// The reason that the model stores for a write that nothing else explains.
+pub fn why_unassigned(method: &str) -> String {
+    format!("no resource uses this {method}; the mapping can assign it to one")
 }
 
 fn unused_read(api: &Api, read: &openapi::Operation) -> String {

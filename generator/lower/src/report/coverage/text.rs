@@ -1,6 +1,7 @@
 //! Prints the coverage report for a terminal, or as Markdown for a pull request.
 
-use super::{Counts, Coverage, Status};
+use super::{Counts, Coverage, Operation, Status};
+use crate::lower::lint::unused_operations::why_unassigned;
 use crate::model::Confidence;
 use crate::report::one_line;
 
@@ -58,7 +59,7 @@ impl Coverage {
         text
     }
 
-    fn headline(&self) -> [String; 2] {
+    fn headline(&self) -> Vec<String> {
         let Counts {
             used,
             ignored,
@@ -70,19 +71,25 @@ impl Coverage {
                 .filter(|one| one.confidence == Some(level))
                 .count()
         };
-        [
+        let mut lines = vec![
             format!(
                 "{used} of {} operations used, {ignored} ignored, {unused} unused",
                 self.operations.len()
             ),
             format!(
-                "resources by confidence: {} high, {} medium, {} low; {} not generated",
+                "confidence that a resource is inferred correctly: {} high, {} medium, {} low",
                 count(Confidence::High),
                 count(Confidence::Medium),
                 count(Confidence::Low),
-                self.candidates.len()
             ),
-        ]
+        ];
+        if !self.candidates.is_empty() {
+            lines.push(format!(
+                "possible resources that are not generated until the mapping lists them: {}",
+                self.candidates.len()
+            ));
+        }
+        lines
     }
 
     fn lists(&self, all: bool, pages: Vec<String>) -> Vec<(String, Vec<String>)> {
@@ -108,7 +115,8 @@ impl Coverage {
             let mut shown: Vec<_> = lines.iter().take(most).map(|line| one_line(line)).collect();
             match lines.len().saturating_sub(most) {
                 0 => {}
-                _ if shown.is_empty() => shown.push("`--verbose` lists them".to_owned()),
+                _ if shown.is_empty() => shown
+                    .push("`--verbose` lists what the provider's documentation lacks".to_owned()),
                 more => shown.push(format!("and {more} more: `--verbose` lists all")),
             }
             (format!("{title} ({})", lines.len()), shown)
@@ -124,11 +132,26 @@ impl Coverage {
             let uses = operation.used_by.iter();
             let uses = Vec::from_iter(uses.map(|by| format!("{} of {}", by.role, by.address)));
             let text = match candidate {
-                Some(name) => format!("it belongs to the candidate `{name}`"),
+                Some(name) => format!("its resource `{name}` is not generated"),
+                None if let Some(advice) = advice_for_write(operation) => advice.to_owned(),
                 None => format!("{}{}", operation.reason, uses.join(", ")),
             };
             format!("{} {}: {text}", operation.method, operation.path)
         });
         lines.collect()
+    }
+}
+
+/// What an unused update or delete means for users. The model and JSON have a reason that names no effect.
+fn advice_for_write(operation: &Operation) -> Option<&'static str> {
+    if operation.reason != why_unassigned(operation.method) {
+        return None;
+    }
+    match operation.method {
+        "PUT" | "PATCH" => {
+            Some("no apply sends it; to use it, name it under a resource's `update` or `then`")
+        }
+        "DELETE" => Some("no destroy sends it; to use it, name it under a resource's `delete`"),
+        _ => None,
     }
 }
