@@ -2,6 +2,7 @@
 //! and merges their responses into the object.
 
 mod built_object;
+mod only_element;
 
 use super::{pagination, request};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -156,6 +157,9 @@ fn add<'a>(
     let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
     let (unwraps, position) = envelope::response(api, response, &noun.into(), Some(entry));
     let schema = infer::flat(api, &position);
+    if !matches!(schema.shape, Shape::Array(Some(_))) {
+        only_element::report(subject.context, (call, response), entry, &unwraps, sink);
+    }
     let into = read.into.clone().or_else(|| {
         let envelope = json_pointer::steps(&unwraps).pop();
         let called = envelope.as_deref().unwrap_or(noun);
