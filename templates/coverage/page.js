@@ -127,11 +127,17 @@ function quotation({ source, sentences }) {
     rest.length && disclosure(element("span.faint", counted(rest.length, "more sentence")), () => prose(rest.join(" "))));
 }
 
+// As `heading` in the review's row.rs.
+const HEADINGS = {
+  find: "lookup", gone: "deleted", states: "status", import: "import ID", unread: "drift", unsent: "not sent",
+  dropped: "omitted", shared: "overlap", scheme: "security", scope: "argument", other: "other types",
+};
+
 function decisionCells(row) {
   const isAttribute = row.label === "attribute";
   const target = row.label === "resource" && sheetOf(row.subject);
   return [
-    isAttribute ? element("code", row.subject) : row.label,
+    isAttribute ? element("code", row.subject) : HEADINGS[row.label] ?? row.label,
     [
       element("div", target ? link(`#sheets/${target.name}`, row.text) : prose(row.text)),
       row.details.length && element("ul", row.details.map(detail => element("li", prose(detail)))),

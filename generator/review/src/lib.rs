@@ -30,7 +30,7 @@ use gen_lower::report;
 use gen_model::{diagnostic, model, naming, source};
 
 pub use behaviour::Behaviour;
-pub use print::text;
+pub use print::{Output, text};
 pub use record::Record;
 pub use review::{Review, Subject, Verdict};
 pub use row::Detail;

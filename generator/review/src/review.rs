@@ -397,7 +397,10 @@ fn candidate_row(name: &str, candidate: &Candidate) -> Row {
     let row = Row::new(
         Label::Candidate,
         name,
-        &format!("{name} at {}", word(&candidate.at)),
+        &format!(
+            "{name} at {} is not generated until the mapping lists it",
+            word(&candidate.at)
+        ),
     );
     let gravest = candidate.doubts.iter().min_by_key(|doubt| doubt.confidence);
     row.with_details(gravest.map(|doubt| doubt.because.clone()))

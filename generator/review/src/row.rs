@@ -16,7 +16,7 @@ pub enum Detail {
     Full,
 }
 
-/// What a row is about. The record stores these names.
+/// What a row is about. The record and the JSON have these names, and the text has [`heading`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(into = "&str")]
 pub enum Label {
@@ -35,6 +35,7 @@ pub enum Label {
     Settings,
     Expression,
     Replace,
+    Clear,
     Unread,
     Unsent,
     Dropped,
@@ -76,6 +77,7 @@ impl From<Label> for &str {
             Label::Settings => "settings",
             Label::Expression => "jq",
             Label::Replace => "replace",
+            Label::Clear => "clear",
             Label::Unread => "unread",
             Label::Unsent => "unsent",
             Label::Dropped => "dropped",
@@ -98,6 +100,24 @@ impl From<Label> for &str {
             Label::Close => "close",
             Label::Other => "other",
         }
+    }
+}
+
+/// What the text calls the rows whose label has this name.
+pub fn heading(name: &str) -> &str {
+    match name {
+        "find" => "lookup",
+        "gone" => "deleted",
+        "states" => "status",
+        "import" => "import ID",
+        "unread" => "drift",
+        "unsent" => "not sent:",
+        "dropped" => "omitted",
+        "shared" => "overlap",
+        "scheme" => "security",
+        "scope" => "argument",
+        "other" => "other types",
+        name => name,
     }
 }
 

@@ -45,6 +45,16 @@ pub fn first_words<T: AsRef<str>>(all: impl IntoIterator<Item = T>, most: usize)
     }
 }
 
+/// `a, b or c`
+pub fn series<T: AsRef<str>>(all: &[T], conjunction: &str) -> String {
+    match all {
+        [first @ .., last] if !first.is_empty() => {
+            format!("{} {conjunction} {}", words(first), word(last.as_ref()))
+        }
+        _ => words(all),
+    }
+}
+
 /// `1 question`, `2 questions`.
 pub fn count(number: usize, noun: &str) -> String {
     match number {

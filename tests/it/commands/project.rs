@@ -348,18 +348,22 @@ fn sheets_and_the_check_say_that_the_locked_provider_is_behind() {
             "mapping.yaml",
             "resources: {tray: {at: /trays, delete: 'DELETE /trays/{id}'}}",
         );
-        let note = "the locked provider lacks destroy";
+        let note = "the existing provider lacks destroy";
         assert_has(&project.text("review tray"), &[DELETE, note]);
         project.text("review --accept --all");
         assert_has(
             &project.text("review provider tray"),
-            &["the sheets of tray", note],
+            &["differs in the types tray", note],
         );
         let warning = "differs from these sheets: tray\n";
         assert_has(&run(&project, "", "review --check", 0).err, &[warning]);
 
         run(&project, "", command, 0);
-        assert!(!project.text("review provider tray").contains("locked"));
+        assert!(
+            !project
+                .text("review provider tray")
+                .contains("existing provider")
+        );
         assert!(
             !run(&project, "", "review --check", 0)
                 .err

@@ -68,16 +68,18 @@ fn a_right_correction_passes_on_the_mappings_word() {
 
 #[test]
 fn the_mock_and_the_sheet_follow_switched_values() {
-    for (exercise, name, effect) in [
+    for (exercise, name, effect, on_sheet) in [
         (
             "status-is-set-by-two-operations",
             "pump",
+            "sets status to INACTIVE",
             "sets status to INACTIVE",
         ),
         (
             "disk-is-attached-and-moved",
             "disk",
             "requires that host_id is null",
+            "needs host_id to be null: otherwise other follow-up requests set that first",
         ),
     ] {
         let folder = tests::build::root().join("tests/exercises").join(exercise);
@@ -90,7 +92,7 @@ fn the_mock_and_the_sheet_follow_switched_values() {
         assert!(keys(&report, false).is_empty(), "{report}");
         assert_has(
             &project.text(&format!("review {name}")),
-            &[effect, "switched by POST"],
+            &[on_sheet, "changed by calling POST"],
         );
         assert_has(&project.text(&format!("explain {name}")), &[effect]);
     }

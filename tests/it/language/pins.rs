@@ -116,9 +116,9 @@ fn the_sheet_names_the_line_that_clears_a_sensitive_value() {
         );
         project.text("review widget")
     };
-    let kept = "kept when removed, as it is sensitive (`clear: send_empty` clears it)";
+    let kept = "unsetting it keeps the current value, as it is sensitive (to clear it, map it with `clear: send_empty`)";
     assert!(sheet("sensitive: true").contains(kept));
-    assert!(!sheet("sensitive: true, clear: send_empty").contains("kept when removed"));
+    assert!(!sheet("sensitive: true, clear: send_empty").contains("unsetting it keeps"));
 }
 
 #[test]

@@ -1,16 +1,14 @@
 //! States one attribute's decisions in words. What holds for most attributes is left unsaid.
 
 use super::writes::is_within;
-use super::{Managed, removal};
-use crate::spelling::{self, first_words, name_of, word, words};
+use super::{Managed, removal, validators};
+use crate::spelling::{self, word, words};
 use gen_model::model::{
     Attribute, Change, Equality, Fact, Kind, Operation, Part, PlanRule, Presence, Returned, Sent,
     Then, Validator, Whole,
 };
 use serde_json::Value as Json;
 use tfsdk_conventions::{fold, placeholder};
-
-const MOST_VALUES: usize = 12;
 
 /// `list(string), required`
 pub fn kind(attribute: &Attribute) -> String {
@@ -30,7 +28,7 @@ fn type_name(kind: &Kind) -> String {
         Kind::Integer => "integer".to_owned(),
         Kind::Number => "number".to_owned(),
         Kind::Boolean => "bool".to_owned(),
-        Kind::Json => "json".to_owned(),
+        Kind::Json => "JSON string".to_owned(),
         Kind::Dynamic => "dynamic".to_owned(),
         Kind::Object(_) => "object".to_owned(),
         Kind::List(element) => format!("list({})", type_name(element)),
@@ -48,7 +46,10 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     if attribute.presence != Presence::Computed {
         details.extend(removal::details(managed, address, chain));
         if replaces_by_header(managed, address, attribute) {
-            details.push("replaces unless the new value reads the same object".to_owned());
+            details.push(
+                "forces replacement unless the API returns the same object for the new value"
+                    .to_owned(),
+            );
         } else if !outer.iter().any(|object| object.replaces) {
             details.extend(
                 replacement(attribute).or_else(|| replacement_by_version(managed, address)),
@@ -63,11 +64,11 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
             details.extend(sending(managed, address, attribute));
         }
         if attribute.is(Fact::ElementKey) {
-            details.push("identifies the element".to_owned());
+            details.push("identifies its element in the collection".to_owned());
         } else if attribute.is(Fact::ReplacesElement) {
-            details.push("replaces the element".to_owned());
+            details.push("changing it removes the element and adds it again".to_owned());
         }
-        details.extend(attribute.validators.iter().filter_map(validator));
+        details.extend(validators::details(attribute));
     }
     let is_read = managed.resource.operations.read.is_some();
     if is_read
@@ -79,7 +80,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
     }
     details.extend(places(address, attribute));
     if is_file(managed, address, attribute) {
-        details.push("a file, in Base64".to_owned());
+        details.push("the content of a file, in Base64".to_owned());
     }
     if attribute.sensitive {
         details.push("sensitive".to_owned());
@@ -88,7 +89,7 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         details.push("write-only".to_owned());
         let is_versioned = managed.resource.versions.contains_key(address);
         if !is_versioned && !outer.iter().any(|object| object.write_only) {
-            details.push("no plan shows its change or removal".to_owned());
+            details.push("changing or unsetting it causes no diff".to_owned());
         }
     }
     details
@@ -116,12 +117,12 @@ pub fn replacement_by_version(managed: Managed<'_>, address: &str) -> Option<Str
     let version = managed.resource.versions.get(address)?;
     let replaces =
         managed.resource.attributes.find(version)?.replaces || !managed.can_update(address);
-    replaces.then(|| format!("replaces through {version}"))
+    replaces.then(|| format!("forces replacement when {version} changes"))
 }
 
 fn replacement(attribute: &Attribute) -> Option<String> {
     if attribute.replaces {
-        return Some("replaces".to_owned());
+        return Some("forces replacement".to_owned());
     }
     let any_of = |values: &[String]| match values {
         [] => "any value".to_owned(),
@@ -135,7 +136,7 @@ fn replacement(attribute: &Attribute) -> Option<String> {
         Change::Between { from, to } => format!("goes from {} to {}", any_of(from), any_of(to)),
     });
     let changes = Vec::from_iter(changes).join(" or ");
-    (!changes.is_empty()).then(|| format!("replaces when it {changes}"))
+    (!changes.is_empty()).then(|| format!("forces replacement when it {changes}"))
 }
 
 /// The follow-up requests that write it, and the main ones that have it too.
@@ -155,7 +156,7 @@ fn sending_apart(managed: Managed<'_>, address: &str, attribute: &Attribute) -> 
             .map(|(then, _)| then),
     );
     if !switches.is_empty() {
-        return Some(format!("switched by {}", spelled(&switches)));
+        return Some(format!("changed by calling {}", spelled(&switches)));
     }
     let names_it = |then: &&Then| {
         let mut names = then.carried().into_iter().chain(then.edited());
@@ -171,7 +172,8 @@ fn sending_apart(managed: Managed<'_>, address: &str, attribute: &Attribute) -> 
         return Some(format!("{also}sent by {}", spelled(&own)));
     }
     let calls = spelled(&of_others);
-    (!calls.is_empty()).then(|| format!("{also}sent when {calls} switches another value"))
+    (!calls.is_empty())
+        .then(|| format!("{also}sent with {calls} when that changes another argument"))
 }
 
 /// Whether `call` has the attribute in a parameter, a template or an envelope's key, or as its whole body.
@@ -198,10 +200,12 @@ fn sending(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Option
         Sent::OnCreate if attribute.replaces || attribute.presence == Presence::Constant => None,
         Sent::OnCreate if is_in_update => None,
         Sent::OnUpdate if takes(&operations.create, address) => None,
-        Sent::OnCreate => Some("only the create sends it".to_owned()),
-        Sent::OnUpdate => Some("only the update sends it".to_owned()),
+        Sent::OnCreate => Some("sent only on create".to_owned()),
+        Sent::OnUpdate => {
+            Some("sent only by the update request, which also follows a create".to_owned())
+        }
         Sent::Never if is_parameter => None,
-        Sent::Never => Some("never sent".to_owned()),
+        Sent::Never => Some("never sent to the API".to_owned()),
     }
 }
 
@@ -210,9 +214,11 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
     let is_key = managed.resource.import.iter().any(|key| key == address);
     match (attribute.returned, attribute.presence) {
         (Returned::Always, _) | (_, Presence::Constant) => {}
-        (Returned::Never, Presence::Computed) => details.push("not in reads".to_owned()),
+        (Returned::Never, Presence::Computed) => {
+            details.push("not updated by a refresh".to_owned())
+        }
         (Returned::Never, _) if is_key => {}
-        (Returned::Never, _) => details.push("never read back".to_owned()),
+        (Returned::Never, _) => details.push("drift is not detected".to_owned()),
     }
     if managed
         .resource
@@ -220,23 +226,35 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
         .iter()
         .any(|name| name == address)
     {
-        details.push("leaves the elements of others".to_owned());
+        details.push("keeps elements that were added outside Terraform".to_owned());
     }
     if attribute.presence == Presence::Computed {
         return details;
     }
-    match &attribute.equality {
-        Equality::Exact | Equality::Json => {}
-        Equality::Form(format) => details.push(format!("compared as {}", name_of(format))),
-        Equality::KeyedBy(key) | Equality::MatchedBy(key) => {
-            details.push(format!("elements matched by {}", word(key)))
-        }
-        other => details.push(format!("compared as {}", name_of(other))),
-    }
+    details.extend(comparison(attribute));
     if attribute.is(Fact::AcceptsSimilar) {
-        details.push("a similar value is no drift".to_owned());
+        details.push("the server may normalise it without causing a diff".to_owned());
     }
     details
+}
+
+/// Which differences between the configured and the returned value are no drift.
+fn comparison(attribute: &Attribute) -> Option<String> {
+    Some(match &attribute.equality {
+        Equality::Exact | Equality::Json => return None,
+        Equality::JsonText => "compared as JSON".to_owned(),
+        Equality::Subset => "JSON keys that the server adds cause no diff".to_owned(),
+        Equality::CaseInsensitive => "letter case causes no diff".to_owned(),
+        // The row names the format already.
+        Equality::Form(form) if attribute.validators.contains(&Validator::Form(*form)) => {
+            return None;
+        }
+        Equality::Form(form) => format!("compared as {}", validators::format_name(*form)),
+        Equality::Unordered => "order causes no diff".to_owned(),
+        Equality::KeyedBy(key) | Equality::MatchedBy(key) => {
+            format!("elements are matched by {}", word(key))
+        }
+    })
 }
 
 /// Where the API has it, if not under its own name.
@@ -249,12 +267,12 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     let is_sent = attribute.presence != Presence::Computed;
     if is_sent && !attribute.sent_at.is_empty() && attribute.sent_at != attribute.wire {
         details.push(format!(
-            "sent at {}, read at {}",
+            "sent in the API property {}, read from {}",
             word(&attribute.sent_at),
             word(&attribute.wire)
         ));
     } else if has_place && fold(&attribute.wire) != fold(name) {
-        details.push(format!("at {}", word(&attribute.wire)));
+        details.push(format!("API property {}", word(&attribute.wire)));
     }
     let [read, sent] = attribute.wire_forms().map(|stored| stored.map(encoding));
     details.extend(sent.map(|encoding| format!("sent as {encoding}")));
@@ -273,29 +291,6 @@ fn encoding(stored: &str) -> String {
     format!("{{{}}}", Vec::from_iter(entries).join(", "))
 }
 
-/// Only those that can make an argument unusable, or that show what it means.
-pub fn validator(validator: &Validator) -> Option<String> {
-    Some(match validator {
-        Validator::OneOf(values) => format!("one of {}", first_words(values, MOST_VALUES)),
-        Validator::Pattern(pattern) => format!("matches {}", spelling::quoted(pattern)),
-        Validator::AtLeast(bound) => format!("at least {bound}"),
-        Validator::AtMost(bound) => format!("at most {bound}"),
-        Validator::LengthAtMost(bound) => format!("at most {bound} characters"),
-        Validator::SizeAtMost(bound) => format!("at most {bound} elements"),
-        Validator::OnlyWith { attribute, values } => {
-            format!("only if {attribute} is {}", words(values))
-        }
-        Validator::NeededWith { attribute, values } => {
-            format!("required if {attribute} is {}", words(values))
-        }
-        Validator::Requires(others) => format!("requires {}", words(others)),
-        Validator::ConflictsWith(others) => {
-            format!("conflicts with {}", first_words(others, MOST_VALUES))
-        }
-        _ => return None,
-    })
-}
-
 /// The decisions that [`details`] leaves unsaid, so that a change of one can be shown.
 pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
     let Some((attribute, outer)) = chain.split_last() else {
@@ -311,31 +306,26 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
     if attribute.presence != Presence::Computed {
         details.extend(match attribute.sent {
             Sent::Always => None,
-            Sent::OnCreate => Some("not in the update's body".to_owned()),
-            Sent::OnUpdate => Some("not in the create's body".to_owned()),
-            Sent::Never => Some("in neither body".to_owned()),
+            Sent::OnCreate => Some("not in the update request".to_owned()),
+            Sent::OnUpdate => Some("not in the create request".to_owned()),
+            Sent::Never => Some("in the body of neither create nor update".to_owned()),
         });
     }
     if attribute.returned == Returned::Never {
-        details.push("reads do not set it".to_owned());
+        details.push("a refresh does not set it".to_owned());
     }
     let facts = [
-        (Fact::Key, "addresses the object"),
+        (Fact::Key, "identifies the object in requests"),
         (Fact::MaybeReturned, "read if a response has it"),
-        (Fact::SurvivesRenames, "survives a rename"),
+        (
+            Fact::SurvivesRenames,
+            "stays the same when the object is renamed",
+        ),
         (Fact::KeepsImported, "keeps an imported value"),
         (Fact::StrictlyEqual, "compared exactly"),
     ];
     let facts = facts.into_iter().filter(|(fact, _)| attribute.is(*fact));
     details.extend(facts.map(|(_, text)| text.to_owned()));
-    for own in &attribute.validators {
-        match own {
-            Validator::OneOf(values) if values.len() > MOST_VALUES => {
-                details.push(format!("or of {}", words(&values[MOST_VALUES..])));
-            }
-            _ if validator(own).is_none() => details.push(format!("validator {}", name_of(own))),
-            _ => {}
-        }
-    }
+    details.extend(validators::further_values(attribute));
     details
 }

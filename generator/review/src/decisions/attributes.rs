@@ -103,7 +103,7 @@ pub fn rows<'a>(managed: Managed<'a>, shapes: &Shapes, detail: Detail) -> Vec<De
                 row.weight = Weight::Line;
                 members_digest = shape.decisions;
             } else if let Some(first) = listed.get(&shape.all) {
-                row.add_details([format!("members as in {first}")]);
+                row.add_details([format!("same nested attributes as {first}")]);
                 members_digest = shape.decisions;
             } else {
                 listed.insert(shape.all.clone(), address.clone());
@@ -147,8 +147,11 @@ pub fn add_computed_members(row: &mut Row, members: &AttributeMap) {
             && !member.sensitive
             && (secret::is_conceivable(name) || name.ends_with("url"))
     });
-    row.add_details([format!("has {}", first_words(members.keys(), MOST_MEMBERS))]);
-    for (introduction, names) in [("deeper down also", shown), ("of which sensitive:", hidden)] {
+    row.add_details([format!(
+        "contains {}",
+        first_words(members.keys(), MOST_MEMBERS)
+    )]);
+    for (introduction, names) in [("not marked sensitive:", shown), ("sensitive:", hidden)] {
         if !names.is_empty() {
             row.add_details([format!("{introduction} {names}")]);
         }
@@ -156,7 +159,7 @@ pub fn add_computed_members(row: &mut Row, members: &AttributeMap) {
     let further = all.iter().skip(members.len().min(MOST_MEMBERS));
     let further = words(further.map(|(address, _)| address));
     if !further.is_empty() {
-        row.add_fine_print([format!("further members: {further}")]);
+        row.add_fine_print([format!("also contains {further}")]);
     }
 }
 

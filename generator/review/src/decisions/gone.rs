@@ -10,12 +10,13 @@ use tfsdk_conventions::placeholder;
 pub fn row(resource: &Resource) -> Option<Row> {
     let operations = &resource.operations;
     let read = operations.read.as_ref()?;
-    let mut signs = responses(read);
+    let text = format!("removed from state on {}", responses(read).join(" or "));
+    let mut row = Row::new(Label::Gone, "", &text).deciding(decision(resource));
     if selects_element(read) {
-        signs.push("a list without it".to_owned());
+        row.add_details(["also if the list lacks it".to_owned()]);
     }
-    signs.extend(resource.soft_delete.as_ref().map(mark));
-    let mut row = Row::new(Label::Gone, "", &signs.join(", ")).deciding(decision(resource));
+    let marks = resource.soft_delete.iter();
+    row.add_details(marks.map(|sign| format!("also if {}", mark(sign))));
 
     for (step, call) in [
         ("update", &operations.update),
@@ -24,12 +25,11 @@ pub fn row(resource: &Resource) -> Option<Row> {
         if let Some(own) = call.as_ref().map(responses)
             && own != responses(read)
         {
-            row.add_details([format!("for the {step}: {}", own.join(", "))]);
+            row.add_details([format!(
+                "the {step} takes {} to mean that it no longer exists",
+                own.join(" or ")
+            )]);
         }
-    }
-    let may_be_success = read.gone.iter().any(|gone| gone.status / 100 == 2);
-    if resource.soft_delete.is_none() && !may_be_success {
-        row.add_details(["no value of the object means gone".to_owned()]);
     }
     Some(row)
 }
@@ -51,7 +51,8 @@ fn selects_element(read: &Operation) -> bool {
     !read.among.is_empty() || read.unwraps.split('/').skip(1).any(selects)
 }
 
-fn mark(mark: &SoftDelete) -> String {
+/// `/state is one of deleted`
+pub fn mark(mark: &SoftDelete) -> String {
     let field = word(&mark.field);
     if mark.values.is_empty() {
         return format!("{field} is set and not false or zero");

@@ -1,15 +1,14 @@
-//! The rows of a resource's steps, its follow-up requests, its waits and its settings.
+//! The rows of a resource's steps, its waits and its settings.
 
-use super::{About, Decided, Managed, gone, request};
+use super::{About, Decided, Managed, follow_ups, gone, request};
 use crate::row::{Label, Row, Weight};
 use crate::spelling::{self, word, words};
 use gen_model::diagnostic::harmless;
 use gen_model::model::{
-    Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource, Sent, Sign, Then,
-    Wait, When,
+    Body, Fact, LifeStep, OnConflict, OnDestroy, Operation, Presence, Resource, Sent, Sign, Wait,
+    When,
 };
 use serde_json::{Value as Json, json};
-use tfsdk_conventions::placeholder::ElementEdit;
 
 pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
     let resource = managed.resource;
@@ -20,9 +19,19 @@ pub fn rows(managed: Managed<'_>) -> Vec<Decided<'_>> {
         update(managed),
         destroy(managed),
     ];
-    rows.extend(operations.then.iter().map(|then| follow_up(managed, then)));
+    rows.extend(
+        operations
+            .then
+            .iter()
+            .map(|then| follow_ups::row(managed, then)),
+    );
     if let Some(find) = &resource.find {
-        rows.push(request::row(Label::Find, "", find, Json::Null));
+        let mut find = request::row(Label::Find, "", find, Json::Null);
+        find.row.details.insert(
+            0,
+            "searches for the object while its id is unknown".to_owned(),
+        );
+        rows.push(find);
     }
     if let Some(list) = operations.list.as_ref() {
         let mut list = request::row(Label::List, "", list, Json::Null);
@@ -65,7 +74,7 @@ fn create(managed: Managed<'_>) -> Decided<'_> {
     }
     let mut details = Vec::from_iter(managed.read_before_create());
     match resource.on_conflict {
-        OnConflict::Adopt => details.push("adopts an object that exists".to_owned()),
+        OnConflict::Adopt => details.push("adopts the object if it exists already".to_owned()),
         OnConflict::Error => details.push("fails if the object exists".to_owned()),
         OnConflict::AsAnswered => {}
     }
@@ -75,8 +84,7 @@ fn create(managed: Managed<'_>) -> Decided<'_> {
 
 fn read(managed: Managed<'_>) -> Decided<'_> {
     let Some(call) = &managed.resource.operations.read else {
-        let text =
-            "none: the object is never read back, shows no drift, and is never found to be gone";
+        let text = "none: a refresh detects neither drift nor that the object was deleted";
         return Row::new(Label::Read, "", text).deciding(Json::Null).into();
     };
     let from_list = Fact::RefreshesFromList.is_among(&managed.resource.reasons);
@@ -84,7 +92,7 @@ fn read(managed: Managed<'_>) -> Decided<'_> {
     if from_list {
         decided
             .row
-            .add_details(["a refresh uses the list".to_owned()]);
+            .add_details(["a refresh uses the list operation instead".to_owned()]);
     }
     decided
 }
@@ -96,8 +104,10 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
         let has_writes =
             follow_ups.any(|then| then.when.is_after_update() && then.supplied().is_empty());
         let may_read = has_writes && resource.operations.read.is_some();
-        return Row::new(Label::Update, "", "none")
-            .with_details(may_read.then(|| "a `then` request may read first".to_owned()))
+        return Row::new(Label::Update, "", "none: no update operation is used")
+            .with_details(
+                may_read.then(|| "a follow-up request may read the object first".to_owned()),
+            )
             .deciding(Json::Null)
             .into();
     };
@@ -114,12 +124,12 @@ fn update(managed: Managed<'_>) -> Decided<'_> {
     if keeps_omitted {
         decided
             .row
-            .add_details(["expects the server to keep what it omits".to_owned()]);
+            .add_details(["expects the server to keep omitted properties".to_owned()]);
     }
     if let Some(most) = resource.max_properties() {
         decided
             .row
-            .add_details([format!("at most {most} of them in a request")]);
+            .add_details([format!("at most {most} properties per request")]);
     }
     decided.row.add_details(managed.read_before_update(call));
     decided
@@ -157,7 +167,7 @@ fn destroy(managed: Managed<'_>) -> Decided<'_> {
                 }
             });
             format!(
-                "updates the object to {}",
+                "does not delete the object, but sets {}",
                 Vec::from_iter(values).join(", ")
             )
         }
@@ -214,81 +224,7 @@ fn missing_key(resource: &Resource, call: &Operation) -> Option<String> {
 
 fn protection(resource: &Resource) -> Option<String> {
     let attribute = &resource.protected_by;
-    (!attribute.is_empty()).then(|| format!("only while {attribute} is false"))
-}
-
-fn follow_up<'a>(managed: Managed<'_>, then: &'a Then) -> Decided<'a> {
-    let resource = managed.resource;
-    let subject = format!(
-        "{} {}",
-        then.call.method.as_str(),
-        request::filled_path(&then.call)
-    );
-    // Their order matters too.
-    let position = resource
-        .operations
-        .then
-        .iter()
-        .position(|other| other == then);
-    let switch = resource.switch_of(then);
-    let decision = match &switch {
-        Some(switch) => json!([then.when, position, switch]),
-        None => json!([then.when, position]),
-    };
-    let mut decided = request::row(Label::Then, &subject, &then.call, decision);
-    let mut details = vec![occasion(managed, then)];
-    if let Some(switch) = switch {
-        details.push(harmless(&switch.to_string()));
-        details.push("skipped if a read shows that already".to_owned());
-    } else if is_for_arguments(resource, then) {
-        details.push("only if its arguments change".to_owned());
-    }
-    details.append(&mut decided.row.details);
-    decided.row.add_details(details);
-    decided
-}
-
-/// Whether its body has more than the object's keys. One that has not follows every main request.
-fn is_for_arguments(resource: &Resource, then: &Then) -> bool {
-    let is_argument = |address: &str| {
-        let name = address.split('.').next().unwrap_or(address);
-        let is_key = resource.import.iter().any(|key| key == name);
-        let presence = resource
-            .attributes
-            .get(name)
-            .map(|attribute| attribute.presence);
-        !is_key
-            && !matches!(
-                presence,
-                None | Some(Presence::Computed | Presence::Constant)
-            )
-    };
-    then.when.is_after_update()
-        && then.edited().is_none()
-        && then.carried().into_iter().any(is_argument)
-}
-
-fn occasion(managed: Managed<'_>, then: &Then) -> String {
-    if then.when.is_of_deletion() && !managed.sends_delete() {
-        return "never sent, as a destroy sends no delete".to_owned();
-    }
-    match (then.supplied(), then.edited(), then.when) {
-        ([_, ..], _, _) => format!("after each read, for {}", words(then.supplied())),
-        (_, Some(set), _) => match then.edited_object().map(|(_, edit)| edit) {
-            None => format!("for single elements of {set}"),
-            Some(ElementEdit::Add) => format!("adds an element to {set}"),
-            Some(ElementEdit::Remove) => format!("removes an element from {set}"),
-            Some(ElementEdit::Patch) => {
-                format!("updates an element of {set}, with its changed members")
-            }
-            Some(_) => format!("updates an element of {set}, with all its members"),
-        },
-        (_, _, When::Create) => "after the create".to_owned(),
-        (_, _, When::Update) => "in an update".to_owned(),
-        (_, _, When::Either) => "after the create, and in an update".to_owned(),
-        (_, _, When::BeforeDelete) => "before the delete".to_owned(),
-        (_, _, When::Delete) => "after the delete".to_owned(),
-    }
+    (!attribute.is_empty()).then(|| format!("refused unless {attribute} is false"))
 }
 
 /// An update that sends nothing is not awaited.
@@ -316,15 +252,15 @@ fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
 
     let mut details = Vec::new();
     if is_of_updates && has_follow_up(|when| !when.is_of_deletion()) {
-        details.push("also after their `then` requests");
+        details.push("also after follow-up requests");
     }
     if is_of_updates && managed.switches_before_delete() {
-        details.push("also after a switch before the delete");
+        details.push("also after a follow-up request that sets a value before the delete");
     }
     if is_after(LifeStep::Delete) && !managed.sends_delete() {
-        details.push("a destroy sends no delete");
+        details.push("not on destroy, which sends no delete");
     } else if is_after(LifeStep::Delete) && is_of_task && has_follow_up(When::is_of_deletion) {
-        details.push("also after the requests around the delete");
+        details.push("also after the follow-up requests of the delete");
     }
     details.into_iter().map(str::to_owned).collect()
 }
@@ -332,10 +268,13 @@ fn further_occasions(managed: Managed<'_>, wait: &Wait) -> Vec<String> {
 pub fn polled(wait: &Wait) -> String {
     match &wait.sign {
         Sign::Attribute(name) => format!("the object's {}", word(name)),
-        Sign::Gone => "the object until it is gone".to_owned(),
-        Sign::Header(name) => format!("the task at the URL in the header {}", word(name)),
-        Sign::Answer(place) => format!("the task at the URL in {}", word(place)),
-        Sign::Path(path) => format!("the task at {}", spelling::call("GET", path)),
+        Sign::Gone => "the object until it no longer exists".to_owned(),
+        Sign::Header(name) => format!(
+            "the background task at the URL in the header {}",
+            word(name)
+        ),
+        Sign::Answer(place) => format!("the background task at the URL in {}", word(place)),
+        Sign::Path(path) => format!("the background task at {}", spelling::call("GET", path)),
     }
 }
 
@@ -344,9 +283,9 @@ pub fn wait(wait: &Wait) -> Decided<'_> {
     let polled = polled(wait);
     let mut details = Vec::new();
     if !wait.field.is_empty() {
-        details.push(format!("its state is in {}", word(&wait.field)));
+        details.push(format!("its status is in {}", word(&wait.field)));
     }
-    for (outcome, states) in [("done", &wait.done), ("failed", &wait.fail)] {
+    for (outcome, states) in [("succeeds on", &wait.done), ("fails on", &wait.fail)] {
         if !states.is_empty() {
             let named = |state: &String| {
                 if state.is_empty() {
@@ -356,7 +295,7 @@ pub fn wait(wait: &Wait) -> Decided<'_> {
                 }
             };
             let states = Vec::from_iter(states.iter().map(named));
-            details.push(format!("{outcome}: {}", words(&states)));
+            details.push(format!("{outcome} {}", words(&states)));
         }
     }
     let mut decision = wait.clone();
@@ -380,10 +319,12 @@ fn import(resource: &Resource) -> Row {
     let formats = &resource.state.import_formats;
     let keys = resource.import.iter().map(|name| format!("{{{name}}}"));
     let text = match (formats.is_empty(), resource.import.is_empty()) {
-        _ if resource.operations.read.is_none() => "not possible".to_owned(),
+        _ if resource.operations.read.is_none() => {
+            "none: it cannot be imported, as it has no read".to_owned()
+        }
         (false, _) => words(formats),
         (true, false) => Vec::from_iter(keys).join("/"),
-        (true, true) => "a singleton, without an id".to_owned(),
+        (true, true) => "has no parts, as there is only one such object".to_owned(),
     };
     Row::new(Label::Import, "", &text).deciding(json!([resource.import, formats]))
 }
@@ -397,22 +338,25 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
     };
     if !resource.hooks.is_empty() {
         let text = format!(
-            "hand-written hooks may change all of this: {}",
+            "hand-written hooks may change any behaviour shown here: {}",
             words(&resource.hooks)
         );
         add("hooks", text, json!(resource.hooks));
     }
     if Fact::ExactWrites.is_among(&resource.reasons) {
-        let text = "exact_writes: requests leave out unchanged values, and one before the delete must succeed";
+        let text = "exact_writes: requests leave out unchanged values, and a destroy stops if a request before the delete fails";
         add("exact_writes", text.to_owned(), json!(true));
     }
     if !waiting.lock.is_empty() {
-        let text = format!("writes take turns by {}", word(&waiting.lock));
+        let text = format!(
+            "writes with the same lock key {} run one at a time",
+            word(&waiting.lock)
+        );
         add("lock", text, json!(waiting.lock));
     }
     if let Some(consistency) = &waiting.consistency {
         let text = format!(
-            "a new object may be missing for {} ms",
+            "retries for {} ms if a read does not find a new object yet",
             consistency.read_retry
         );
         add("consistency", text, json!(consistency));

@@ -4,12 +4,13 @@
 //! for each attribute, and `provider` the servers, credentials and scopes. `unmanaged` lists the types that are no
 //! resources, and `unmanaged_rows` has their rows.
 //!
-//! `writes`, `removal`, `gone` and `summaries` word what the runtime makes of the model. The test `sweep::claims` compares the two.
+//! `writes`, `follow_ups`, `removal`, `validators`, `gone` and `summaries` word what the runtime makes of the model. The test `sweep::claims` compares the two.
 //!
 //! `generator/lower/rules.md` leads from each row to the rule that decided it.
 
 mod attribute_text;
 mod attributes;
+mod follow_ups;
 mod gone;
 mod lifecycle;
 mod provider;
@@ -18,6 +19,7 @@ mod request;
 mod summaries;
 mod unmanaged;
 mod unmanaged_rows;
+mod validators;
 mod writes;
 
 pub use attributes::Shapes;

@@ -15,7 +15,9 @@ pub fn rows(model: &Provider) -> Vec<Decided<'_>> {
     }
     rows.extend(credentials_together(model).map(Decided::from));
     for name in model.parameters.keys() {
-        let text = format!("{name}: set once in the provider block, for each resource that has it");
+        let text = format!(
+            "{name}: set once in the provider block, as the default for each resource that has it"
+        );
         rows.push(Decided {
             row: Row::new(Label::Scope, name, &text).deciding(json!(name)),
             about: About::Scope,
@@ -23,7 +25,7 @@ pub fn rows(model: &Provider) -> Vec<Decided<'_>> {
     }
     for (name, value) in &model.headers {
         let text = format!(
-            "every request has {}: {}",
+            "every request sends {}: {}",
             word(name),
             request::constant(name, value)
         );
@@ -62,12 +64,16 @@ fn servers(model: &Provider) -> Vec<Row> {
     let variables = model.variables.iter().map(|(name, variable)| {
         let text = match &variable.default {
             Some(value) => format!(
-                "its variable {name} defaults to {}",
+                "the URL's variable {name} defaults to {}",
                 request::constant(name, value)
             ),
-            None => format!("its variable {name} has no default"),
+            None => format!("the URL's variable {name} has no default"),
         };
-        Row::new(Label::Server, name, &text).deciding(json!(variable.default))
+        let allowed = (!variable.values.is_empty())
+            .then(|| format!("must be one of {}", words(&variable.values)));
+        Row::new(Label::Server, name, &text)
+            .with_details(allowed)
+            .deciding(json!(variable.default))
     });
     urls.chain(variables).collect()
 }
@@ -138,8 +144,11 @@ fn granted(grant: &Grant) -> String {
     let mut origin = match grant.flow {
         Flow::Command => "a token from a command".to_owned(),
         Flow::File => "a token from a file".to_owned(),
+        _ if grant.default_address.is_empty() => {
+            format!("a token obtained by the {} flow", name_of(&grant.flow))
+        }
         _ => format!(
-            "a token by {} from {}",
+            "a token obtained by the {} flow from {}",
             name_of(&grant.flow),
             word(&without_user(&grant.default_address))
         ),
@@ -164,9 +173,9 @@ fn granted(grant: &Grant) -> String {
 
 fn credentials_together(model: &Provider) -> Option<Row> {
     let text = match (&model.authentication[..], &model.signing[..]) {
-        ([], _) => "none is sent".to_owned(),
+        ([], _) => "none: requests are not authenticated".to_owned(),
         ([_], _) => return None,
-        (_, []) => "any one of them is enough".to_owned(),
+        (_, []) => "any one of these credentials is enough".to_owned(),
         (_, sets) => format!("a request needs {}", request::alternatives(sets)),
     };
     Some(Row::new(Label::Credential, "", &text))

@@ -2,10 +2,10 @@
 
 use super::Managed;
 use crate::spelling;
-use gen_model::model::{Attribute, Clear, Kind, Literal, Presence, Reset, Sent};
+use gen_model::model::{Attribute, Change, Clear, Kind, Literal, Presence, Reset, Sent};
 use tfsdk_conventions::secret;
 
-const KEPT: &str = "kept when removed";
+const KEPT: &str = "unsetting it keeps the current value";
 
 /// What a plan does with an argument that is no longer configured.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,6 +45,24 @@ pub fn details(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> Vec
         argument.clearing(),
     ];
     statements.into_iter().flatten().collect()
+}
+
+/// Whether unsetting the argument that ends `chain` makes an update clear or reset its value on the server.
+pub fn clears(managed: Managed<'_>, address: &str, chain: &[&Attribute]) -> bool {
+    let Some((&attribute, outer)) = chain.split_last() else {
+        return false;
+    };
+    let argument = Argument {
+        managed,
+        address,
+        attribute,
+        outer,
+    };
+    argument.removal() == Removal::Updates
+        && attribute.clear != Clear::Omit
+        && !attribute.replaces_when.contains(&Change::Unset)
+        && !managed.resource.from_provider.contains_key(address)
+        && managed.can_update(address)
 }
 
 impl Argument<'_> {
@@ -96,14 +114,23 @@ impl Argument<'_> {
             && !follow_ups.any(|then| then.when.is_after_update())
     }
 
+    /// Inference expects no default of such an argument, although the server may have one.
+    fn is_only_in_follow_up(&self) -> bool {
+        let mut follow_ups = self.managed.follow_ups_with(self.address);
+        self.attribute.sent == Sent::Never
+            && !self.is_computed()
+            && !self.managed.resource.is_switched(self.address)
+            && follow_ups.any(|then| then.edited().is_none())
+    }
+
     /// The provider sends a default of the mapping. That of the document it only expects, and the server's own wins.
     fn while_unset(&self) -> Option<String> {
         let attribute = self.attribute;
         let (introduction, value) = match (&attribute.default, attribute.effective_reset()) {
-            (Some(constant), _) if attribute.presence == Presence::Constant => ("is", constant),
+            (Some(constant), _) if attribute.presence == Presence::Constant => ("always", constant),
             (Some(default), _) => ("default", default),
             (None, _) if self.resets_to_empty_string() => return None,
-            (None, Some(Reset::To(default))) => ("documented default", &**default),
+            (None, Some(Reset::To(default))) => ("the API's default is", &**default),
             (None, _) => return None,
         };
         Some(format!("{introduction} {}", self.spelled(value)))
@@ -128,7 +155,7 @@ impl Argument<'_> {
 
     fn outcome(&self) -> Option<String> {
         if self.is_versioned() && self.removal() == Removal::Keeps {
-            return Some("removal sends nothing".to_owned());
+            return Some("unsetting it leaves the value on the server".to_owned());
         }
         if !self.is_computed() {
             return None;
@@ -141,9 +168,9 @@ impl Argument<'_> {
             (Removal::Impossible, _) => None,
             (_, Some(Reset::To(_))) if !self.resets_to_empty_string() => None,
             (Removal::Updates, _) if may_send_false => {
-                Some("removal resets it or sends false".to_owned())
+                Some("unsetting it restores the server's default or sends false".to_owned())
             }
-            _ => Some("removal resets it".to_owned()),
+            _ => Some("unsetting it restores the server's default".to_owned()),
         }
     }
 
@@ -158,7 +185,7 @@ impl Argument<'_> {
             Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => "send_empty",
             _ => "send_null",
         };
-        format!("{KEPT}, as it is sensitive (`clear: {clear}` clears it)")
+        format!("{KEPT}, as it is sensitive (to clear it, map it with `clear: {clear}`)")
     }
 
     /// `clear` applies only where an update follows the removal, and has no default or elements of others to send.
@@ -182,10 +209,13 @@ impl Argument<'_> {
             _ if keeps_others => return None,
             Clear::AlwaysNull if is_null_while_unset => "null is sent while it is unset",
             _ if !is_cleared => return None,
+            Clear::ByBody if self.is_only_in_follow_up() => {
+                "unsetting it lets the server clear it or choose a default"
+            }
             Clear::ByBody => return None,
-            Clear::Empty if has_empty_value(&attribute.kind) => "removal sends an empty value",
-            Clear::Null | Clear::AlwaysNull | Clear::Empty => "removal sends null",
-            Clear::Omit => "removal only omits it",
+            Clear::Empty if has_empty_value(&attribute.kind) => "unsetting it sends an empty value",
+            Clear::Null | Clear::AlwaysNull | Clear::Empty => "unsetting it sends null",
+            Clear::Omit => "unsetting it only omits it from requests",
         };
         Some(text.to_owned())
     }

@@ -7,7 +7,7 @@ use crate::spelling::{self, word, words};
 use gen_model::model::{Argument, Body, IfMatch, Method, Operation, Pages, Told};
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::Template;
-use tfsdk_conventions::{fold, secret};
+use tfsdk_conventions::{fold, placeholder, secret};
 
 /// `extra` has further decisions that the row states.
 pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) -> Decided<'a> {
@@ -23,7 +23,10 @@ pub fn row<'a>(label: Label, subject: &str, call: &'a Operation, extra: Json) ->
     .with_details(transport(call));
     let filled = filled_path(call);
     if filled != call.path {
-        row.add_fine_print([format!("by the attributes, at {}", word(&filled))]);
+        row.add_fine_print([format!(
+            "the path with attribute names is {}",
+            word(&filled)
+        )]);
     }
     let about = About::Request(call);
     Decided { row, about }
@@ -57,7 +60,10 @@ fn parameters(call: &Operation) -> Vec<String> {
             !parameter.ends_with(&attribute) && !attribute.ends_with(&parameter)
         });
     let renamed = renamed.map(|(parameter, attribute)| {
-        format!("{} is {attribute}", word(&format!("{{{parameter}}}")))
+        format!(
+            "{} is filled from {attribute}",
+            word(&format!("{{{parameter}}}"))
+        )
     });
     let renamed = Vec::from_iter(renamed);
     if !renamed.is_empty() {
@@ -121,7 +127,7 @@ pub fn template(text: &str) -> String {
 
 /// The details of a write of an element's parent, which has `effect` in place of a body of its own.
 pub fn of_parent(call: &Operation, effect: &str) -> Vec<String> {
-    let effect = vec![format!("writes the parent back {effect}")];
+    let effect = vec![format!("updates the parent object {effect}")];
     [parameters(call), effect, transport(call)].concat()
 }
 
@@ -140,18 +146,19 @@ fn body(label: Label, call: &Operation) -> Vec<String> {
         (_, Body::JsonPatch) => "the changes as a JSON Patch".to_owned(),
         (_, Body::Echo) => "the object as it was read, with the changes".to_owned(),
         (_, Body::Only(names)) => words(names),
-        (_, Body::Fixed(text)) => template(text),
+        (_, Body::Fixed(text)) => format!("the body {}", template(text)),
     };
     let mut details = vec![match call.wraps.as_str() {
         "" => format!("sends {sent}"),
         _ if call.template().is_some() => format!("sends {sent}"),
         wraps => format!("sends {sent} inside {}", word(wraps)),
     }];
+    details.extend(placeholders(label, call));
     if !call.media_type.is_empty() {
-        details.push(format!("as {}", word(&call.media_type)));
+        details.push(format!("encoded as {}", word(&call.media_type)));
     }
     if !call.always.is_empty() && call.sends_object() {
-        details.push(format!("always with {}", words(&call.always)));
+        details.push(format!("always includes {}", words(&call.always)));
     }
     if call.mask.is_some() {
         details.push("with an update mask".to_owned());
@@ -159,36 +166,65 @@ fn body(label: Label, call: &Operation) -> Vec<String> {
     details
 }
 
+/// How the runtime fills a body template.
+fn placeholders(label: Label, call: &Operation) -> Vec<String> {
+    let Some(text) = call.template() else {
+        return Vec::new();
+    };
+    let mut details = Vec::new();
+    if placeholder::has_others(text) {
+        let is_partial = call.method == Method::Patch && label != Label::Create;
+        let which = if is_partial { "changed" } else { "other" };
+        details.push(format!("{{*}} stands for all {which} arguments"));
+    }
+    if placeholder::in_template(text).any(|address| address != "*") {
+        details.push(
+            "a placeholder takes the attribute's value, changed or not, and is left out while unset"
+                .to_owned(),
+        );
+    }
+    details
+}
+
 fn response(call: &Operation) -> Vec<String> {
     let mut details = Vec::new();
     if !call.unwraps.is_empty() {
-        details.push(format!("reads the response at {}", word(&call.unwraps)));
+        details.push(format!(
+            "takes the property {} from the response",
+            word(&call.unwraps)
+        ));
     }
     if let Some(whole) = &call.answers {
-        details.push(format!("the whole response is {}", whole.attribute()));
+        details.push(format!(
+            "stores the whole response in {}",
+            whole.attribute()
+        ));
     }
     if !call.among.is_empty() {
         let conditions = call.among.iter();
         let conditions = conditions
             .map(|(property, attribute)| format!("{} is {{{attribute}}}", word(property)));
         let conditions = Vec::from_iter(conditions).join(" and ");
-        details.push(format!("takes the element whose {conditions}"));
+        details.push(format!("picks the list element whose {conditions}"));
     }
     match call.paging.as_ref().map(|paging| &paging.pages) {
         None | Some(Pages::OnePage) if !call.among.is_empty() => {
-            details.push("reads one page".to_owned())
+            details.push("reads only the first page".to_owned())
         }
         None | Some(Pages::OnePage) => {}
         Some(pages) => details.push(match pages.parameter() {
-            Some(parameter) => format!("reads all pages by {}", word(parameter)),
-            None => "reads all pages by their links".to_owned(),
+            Some(parameter) => format!("reads all pages, using the parameter {}", word(parameter)),
+            None => "reads all pages, following their links".to_owned(),
         }),
     }
     match &call.told {
         Some(Told::Header(name)) => {
             details.push(format!("takes the id from the header {}", word(name)))
         }
-        Some(Told::Answer(pointer)) => details.push(format!("takes the id from {}", word(pointer))),
+        Some(Told::Answer(pointer)) => details.push(format!(
+            "takes the id from {} in the response",
+            word(pointer)
+        )),
         None => {}
     }
     details
@@ -199,16 +235,19 @@ fn transport(call: &Operation) -> Vec<String> {
     match &call.if_match {
         Some(IfMatch::Needed) => details.push("with If-Match".to_owned()),
         Some(IfMatch::Known) => details.push("with If-Match if a read has an ETag".to_owned()),
-        Some(IfMatch::Field(name)) if has_body(call) => {
-            details.push(format!("with the last {name}"))
-        }
+        Some(IfMatch::Field(name)) if has_body(call) => details.push(format!(
+            "includes the last known {name}, to detect conflicting changes"
+        )),
         Some(IfMatch::Field(_)) | None => {}
     }
     if !call.idempotency_key.is_empty() {
-        details.push(format!("with a new {}", word(&call.idempotency_key)));
+        details.push(format!(
+            "with a unique {} header",
+            word(&call.idempotency_key)
+        ));
     }
     if !call.server.is_empty() {
-        details.push(format!("to the provider's {}", call.server));
+        details.push(format!("sent to the provider's {}", call.server));
     }
     if call.anonymous {
         details.push("without credentials".to_owned());

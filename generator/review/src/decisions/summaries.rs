@@ -1,16 +1,22 @@
-//! The rows that gather what the rows of the attributes state one by one: what replaces, and what is never read.
+//! The rows that gather what the rows of the attributes state one by one: what replaces, what is cleared, and what is never read.
 
 use super::attribute_text::{replacement_by_version, replaces_by_header};
 use super::writes::is_within;
-use super::{About, Decided, Managed};
+use super::{About, Decided, Managed, removal};
 use crate::row::{Label, Row};
 use crate::spelling::first_words;
 use gen_model::model::{Attribute, OnDestroy, Returned};
 
 const MOST_NAMES: usize = 20;
+/// Most optional arguments are cleared, so their list is kept short.
+const MOST_CLEARED: usize = 8;
 
 pub fn rows<'a>(managed: Managed<'a>, attributes: &[Decided<'a>]) -> Vec<Decided<'a>> {
-    let rows = [replacing(managed, attributes), unread(managed, attributes)];
+    let rows = [
+        replacing(managed, attributes),
+        clearing(managed, attributes),
+        unread(managed, attributes),
+    ];
     rows.into_iter().flatten().map(Decided::from).collect()
 }
 
@@ -48,25 +54,43 @@ fn replacing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
         }
     }
     let effect = match managed.resource.on_destroy {
-        _ if managed.sends_delete() => "destroys the object and creates another",
-        OnDestroy::Forget => "abandons the object and creates another",
-        OnDestroy::Reset(_) => "resets the object and creates another",
-        OnDestroy::Delete | OnDestroy::Error => "fails, as the object cannot be destroyed",
+        _ if managed.sends_delete() => "the object is destroyed and created again",
+        OnDestroy::Forget => "the old object stays on the server",
+        OnDestroy::Reset(_) => "the object is reset and created again",
+        OnDestroy::Delete | OnDestroy::Error => {
+            "the apply fails, as the object cannot be destroyed"
+        }
     };
     let mut statements = Vec::new();
-    for (addresses, change) in [
-        (always, "a change"),
-        (sometimes, "the change that its row names"),
+    for (addresses, change, verb) in [
+        (always, "changing", "forces"),
+        (sometimes, "some changes to", "force"),
     ] {
         if !addresses.is_empty() {
             statements.push(format!(
-                "{}: {change} {effect}",
+                "{change} {} {verb} replacement: {effect}",
                 first_words(addresses, MOST_NAMES)
             ));
         }
     }
     let (text, details) = statements.split_first()?;
     Some(Row::new(Label::Replace, "", text).with_details(details.iter().cloned()))
+}
+
+fn clearing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
+    let mut cleared = Vec::<&str>::new();
+    for decided in attributes {
+        let address = decided.row.subject.as_str();
+        if let About::Attribute(chain) = &decided.about
+            && removal::clears(managed, address, chain)
+            && !cleared.iter().any(|outer| is_within(address, outer))
+        {
+            cleared.push(address);
+        }
+    }
+    let names = first_words(&cleared, MOST_CLEARED);
+    let text = format!("unsetting {names} clears or resets the value on the server");
+    (!cleared.is_empty()).then(|| Row::new(Label::Clear, "", &text))
 }
 
 fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
@@ -84,7 +108,8 @@ fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
         addresses.filter(|address| !is_imported(address)),
         MOST_NAMES,
     );
-    let text = format!("{names}: never read back, so no drift shows and an import lacks the value");
+    let text =
+        format!("not detected in {names}: never read from the API, so also unset after an import");
     (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text))
 }
 

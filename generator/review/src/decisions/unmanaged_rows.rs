@@ -1,17 +1,19 @@
 //! The rows of a data source, an action or an ephemeral resource.
 
 use super::{
-    About, Decided, Definition, Unmanaged, attribute_text, attributes, lifecycle, request,
+    About, Decided, Definition, Unmanaged, attribute_text, attributes, gone, lifecycle, request,
+    validators,
 };
 use crate::digest;
 use crate::row::{Detail, Label, Row, Weight};
-use crate::spelling::{self, word, words};
+use crate::spelling::{self, words};
 use gen_model::model::{
     Action, Attribute, AttributeMap, DataSource, Ephemeral, Expires, Literal, Lookup, Pages,
     Presence,
 };
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, HashMap, VecDeque};
+use tfsdk_conventions::control::{EXISTS, IGNORE_NOT_FOUND};
 use tfsdk_conventions::secret;
 
 pub fn rows(unmanaged: Unmanaged<'_>, detail: Detail) -> Vec<Decided<'_>> {
@@ -41,21 +43,21 @@ fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
     if let Lookup::Many(list) = &source.lookup {
         read.row.add_details(missing_pagination(source));
         read.row.add_details([format!(
-            "the computed attributes are in each element of {list}"
+            "returns the list {list}, whose elements have the computed attributes below"
         )]);
     }
+    read.row.add_details(missing_object(source));
     let mut rows = vec![read];
     if let Some(search) = &source.search {
         let mut find = request::row(Label::Find, "", &search.list, json!(search.by));
-        find.row
-            .add_details([format!("without the id, looks up by {}", words(&search.by))]);
+        find.row.add_details([format!(
+            "used if {} is set instead of the id",
+            words(&search.by)
+        )]);
         rows.push(find);
     }
     if let Some(mark) = &source.soft_delete {
-        let text = match &mark.values[..] {
-            [] => format!("any value in {}", word(&mark.field)),
-            values => format!("{} is one of {}", word(&mark.field), words(values)),
-        };
+        let text = format!("an object is not found if {}", gone::mark(mark));
         rows.push(
             Row::new(Label::Gone, "", &text)
                 .deciding(json!(mark))
@@ -63,7 +65,10 @@ fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
         );
     }
     if !source.hooks_of.is_empty() {
-        let text = format!("the hooks of {} may change all of this", source.hooks_of);
+        let text = format!(
+            "the hand-written hooks of {} may change any behaviour shown here",
+            source.hooks_of
+        );
         rows.push(setting("hooks", &text, json!(source.hooks_of)));
     }
     rows.extend(source.expressions().into_iter().map(lifecycle::expression));
@@ -72,16 +77,31 @@ fn of_data_source(source: &DataSource) -> Vec<Decided<'_>> {
 
 pub fn missing_pagination(source: &DataSource) -> Option<String> {
     match source.read.paging.as_ref().map(|paging| &paging.pages) {
-        None => Some("no pagination is known".to_owned()),
-        Some(Pages::OnePage) => Some("reads one page".to_owned()),
+        None => Some("sends one request, as no pagination is known".to_owned()),
+        Some(Pages::OnePage) => Some("reads only the first page".to_owned()),
         Some(_) => None,
     }
+}
+
+/// The runtime adds these two attributes to a data source of one object, unless the API has one of their names.
+fn missing_object(source: &DataSource) -> Option<String> {
+    let [argument, result] = [IGNORE_NOT_FOUND.name, EXISTS.name];
+    let is_taken = |name: &str| {
+        let own = source.attributes.get(name);
+        own.is_some_and(|one| one.presence != Presence::Constant)
+            || source.arguments.contains_key(name)
+    };
+    (source.lookup == Lookup::One && !is_taken(argument) && !is_taken(result)).then(|| {
+        format!("a missing object is an error, or with {argument} = true gives {result} = false")
+    })
 }
 
 fn of_action(action: &Action) -> Vec<Decided<'_>> {
     let mut invoke = request::row(Label::Invoke, "", &action.call, json!(action.tells));
     if action.waits.is_empty() {
-        invoke.row.add_details(["nothing is awaited".to_owned()]);
+        invoke
+            .row
+            .add_details(["does not wait for the work to finish".to_owned()]);
     }
     if !action.tells.is_empty() {
         invoke.row.add_details([format!(
@@ -110,7 +130,7 @@ fn of_action(action: &Action) -> Vec<Decided<'_>> {
 fn of_ephemeral(resource: &Ephemeral) -> Vec<Decided<'_>> {
     let mut open = request::row(Label::Open, "", &resource.open, json!(resource.expires));
     open.row
-        .add_details(["in each plan and each apply".to_owned()]);
+        .add_details(["sent in each plan and each apply".to_owned()]);
     open.row
         .add_details(resource.expires.as_ref().map(|expires| match expires {
             Expires::At(name) => format!("expires at {{{name}}}"),
@@ -118,7 +138,7 @@ fn of_ephemeral(resource: &Ephemeral) -> Vec<Decided<'_>> {
         }));
     let mut rows = vec![open];
     let later = [
-        (Label::Renew, &resource.renew, "none"),
+        (Label::Renew, &resource.renew, "none: it is not renewed"),
         (
             Label::Close,
             &resource.close,
@@ -187,12 +207,8 @@ impl<'a> Member<'a> {
                 provider_default.map(|name| format!("defaults to the provider's {name}")),
             );
             row.add_details(self.default_value());
-            row.add_details(
-                attribute
-                    .validators
-                    .iter()
-                    .filter_map(attribute_text::validator),
-            );
+            row.add_details(validators::details(attribute));
+            row.add_fine_print(validators::further_values(attribute));
         }
         if attribute.sensitive {
             row.add_details(["sensitive".to_owned()]);
@@ -212,7 +228,7 @@ impl<'a> Member<'a> {
             value => spelling::literal(value),
         };
         Some(match self.attribute.presence {
-            Presence::Constant => format!("is {value}"),
+            Presence::Constant => format!("always {value}"),
             _ => format!("default {value}"),
         })
     }
@@ -251,7 +267,7 @@ fn attribute_rows<'a>(
                 let present = inner.map(|inner| (inner.address, inner.attribute.clone()));
                 attributes::add_computed_members(&mut row, &AttributeMap::from_iter(present));
             } else if let Some(first) = listed.get(&object.identity()) {
-                row.add_details([format!("members as in {first}")]);
+                row.add_details([format!("same nested attributes as {first}")]);
             } else {
                 listed.insert(object.identity(), member.address.clone());
                 waiting.extend(inner.map(|inner| Member {

@@ -5,8 +5,10 @@ use gen_model::model::{
     Attribute, Body, Fact, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Sent, Then,
 };
 
-const READS: &str = "reads first";
-const MAY_READ: &str = "may read first";
+const READS: &str = "reads the object first";
+const MAY_READ: &str = "may read the object first";
+const CHECKS: &str = "checks for an existing object first";
+const MAY_CHECK: &str = "may check for an existing object first";
 
 impl<'a> Managed<'a> {
     /// The read by which the create looks for an existing object, or builds on one.
@@ -26,19 +28,19 @@ impl<'a> Managed<'a> {
         let is_in_place = resource.import.iter().all(is_in_path);
 
         let text = if resource.element.is_some() {
-            READS
+            CHECKS
         } else if is_assigned || resource.operations.read.is_none() {
-            resource.find.as_ref().map(|_| READS)?
+            resource.find.as_ref().map(|_| CHECKS)?
         } else if may_be_assigned {
-            MAY_READ
+            MAY_CHECK
         } else if resource.on_conflict != OnConflict::AsAnswered {
-            READS
+            CHECKS
         } else if !is_in_place {
-            "reads first, and fails if the object exists"
+            "checks for an existing object first, and fails if there is one"
         } else if self.update_behind(create).is_some() {
-            READS
+            CHECKS
         } else {
-            MAY_READ
+            MAY_CHECK
         };
         Some(text.to_owned())
     }

@@ -51,7 +51,7 @@ pub fn add(
     }
     details.extend(returned_values(attribute, &sightings));
     if is_unsupplied_key(managed, &row.subject, attribute, &sightings) {
-        details.push("it identifies the object, but no response's schema has it".to_owned());
+        details.push("it identifies the object, but no response documents it".to_owned());
     }
     if !details.is_empty() {
         row.weight = Weight::Line;
@@ -175,7 +175,7 @@ fn differing_types(api: &Api, sightings: &[Sighting<'_>]) -> Option<String> {
         let types = Vec::from_iter(types.iter().cloned()).join(" or ");
         format!("{types} in {place}")
     });
-    (distinct.len() > 1).then(|| Vec::from_iter(each).join(", "))
+    (distinct.len() > 1).then(|| format!("documented as {}", Vec::from_iter(each).join(", ")))
 }
 
 /// Where a schema has the property although the provider does not use it there, and the other way round.
@@ -203,15 +203,17 @@ fn disagreements(
         let is_missing = || !body.exists() && is_described_around(api, message, address, chain);
         match message.role {
             Role::Create | Role::Update if is_sent && is_missing() => {
-                details.push(format!("the {step}'s schema lacks it"));
+                details.push(format!(
+                    "sent on {step}, although that request does not document it"
+                ));
             }
             Role::Create | Role::Update if is_sent && body.exists() && !is_writable => {
-                details.push(format!("read-only in the {step}'s schema"));
+                details.push(format!("sent on {step}, although documented as read-only"));
             }
             Role::Create | Role::Update
                 if is_sent && body.is_required && is_optional(attribute) =>
             {
-                details.push(format!("the {step} requires it"));
+                details.push(format!("the API requires it on {step}"));
             }
             Role::Create | Role::Update if is_sent_anyway(message, address, attribute) => {}
             Role::Create | Role::Update if managed.sends_as_version(message.call, address) => {}
@@ -221,20 +223,22 @@ fn disagreements(
                 let verb = if body.is_required {
                     "requires"
                 } else {
-                    "takes"
+                    "accepts"
                 };
-                details.push(format!("the {step} {verb} it, but it is not sent"));
+                details.push(format!(
+                    "the API {verb} it on {step}, but the provider does not send it"
+                ));
             }
             Role::Read
                 if is_returned && !is_computed && is_missing() && !is_read_elsewhere(sightings) =>
             {
-                details.push("the read's schema lacks it".to_owned());
+                details.push("not documented in the read's response".to_owned());
             }
             Role::Read
                 if attribute.returned == Returned::Never
                     && body.schemas.iter().any(|schema| !schema.write_only) =>
             {
-                details.push("the read's schema has it".to_owned());
+                details.push("the read's response documents it".to_owned());
             }
             _ => {}
         }
@@ -317,13 +321,13 @@ fn returned_values(attribute: &Attribute, sightings: &[Sighting<'_>]) -> Option<
         .filter(|sighting| !sighting.message.role.is_request());
     let mut values =
         BTreeSet::from_iter(responses.flat_map(|sighting| bodies::values(&sighting.body)));
-    let mut verb = "reads have";
+    let mut verb = "the API returns one of";
     for validator in &attribute.validators {
         if let Validator::OneOf(allowed) = validator
             && attribute.presence != Presence::Computed
         {
             values.retain(|value| !allowed.contains(value));
-            verb = "reads also have";
+            verb = "the API may also return";
         }
     }
     let is_news = !values.is_empty() && attribute.presence != Presence::Constant;

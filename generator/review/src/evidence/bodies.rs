@@ -144,7 +144,10 @@ impl<'a> Bodies<'a> {
                 add(name, &body);
             }
         }
-        let text = format!("reads have {}", states.join(", "));
+        let text = format!(
+            "the API returns {}, which may show that the object is not ready or deleted",
+            states.join(", ")
+        );
         (!states.is_empty()).then(|| Row::new(Label::States, "", &text))
     }
 }

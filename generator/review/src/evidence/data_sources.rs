@@ -4,7 +4,7 @@ use super::Document;
 use crate::decisions::{Definition, Managed, Unmanaged, missing_pagination};
 use crate::lexicon::has_phrase;
 use crate::row::{Label, Row};
-use crate::spelling::{first_words, words};
+use crate::spelling::{first_words, series, words};
 use gen_input::openapi::Location;
 use gen_model::model::{Attribute, AttributeMap, DataSource, Kind, Lookup, Operation, Presence};
 use std::collections::HashSet;
@@ -59,26 +59,29 @@ fn readers(managed: Managed<'_>) -> Vec<Unmanaged<'_>> {
     readers
 }
 
-/// `by stand, id, or by name`
+/// `finds one object by stand and id, or by name`
 fn lookups(source: &DataSource) -> String {
     let is_input = |name: &&String| {
         source.read.inputs().any(|input| input == name.as_str())
             || source.read.among.values().any(|input| input == *name)
     };
-    let keys = words(source.arguments.keys().filter(is_input));
+    let keys = series(
+        &Vec::from_iter(source.arguments.keys().filter(is_input)),
+        "and",
+    );
     match &source.search {
-        Some(search) => format!("by {keys}, or by {}", words(&search.by)),
-        None if keys.is_empty() => "has no argument".to_owned(),
-        None => format!("by {keys}"),
+        Some(search) => format!("finds one object by {keys}, or by {}", words(&search.by)),
+        None if keys.is_empty() => "reads the object, and has no argument".to_owned(),
+        None => format!("finds one object by {keys}"),
     }
 }
 
 fn filters(source: &DataSource) -> String {
     if source.arguments.is_empty() {
-        return "lists without a filter".to_owned();
+        return "lists the objects, without a filter".to_owned();
     }
     format!(
-        "lists by {}",
+        "lists the objects by {}",
         first_words(source.arguments.keys(), MOST_NAMES)
     )
 }
@@ -94,7 +97,7 @@ fn list_details(document: &Document<'_>, source: &DataSource) -> Vec<String> {
     }
     if !unsent.is_empty() {
         details.push(format!(
-            "could also send {}",
+            "does not offer the API's parameters {}",
             first_words(unsent, MOST_NAMES)
         ));
     }
@@ -141,7 +144,7 @@ pub fn further_lookups(
         )
     });
     let names = first_words(usable.into_iter().map(|(name, _)| name), MOST_NAMES);
-    (!names.is_empty()).then(|| format!("could also look up by {names}"))
+    (!names.is_empty()).then(|| format!("the API could also find it by {names}"))
 }
 
 /// As `slug`, `filter[slug]` and `slug__eq` do. Both names are folded.
@@ -191,7 +194,7 @@ impl Surplus {
         let mut details = Vec::new();
         if !self.sensitive_in_resource.is_empty() {
             details.push(format!(
-                "shows {}, which the resource hides",
+                "shows {}, which is sensitive in the resource",
                 words(&self.sensitive_in_resource)
             ));
         }
@@ -199,7 +202,7 @@ impl Surplus {
             self.absent_from_resource
                 .sort_by_cached_key(|address| !secret::is_conceivable(address));
             details.push(format!(
-                "also shows {}",
+                "unlike the resource, it has {}",
                 first_words(&self.absent_from_resource, MOST_NAMES)
             ));
         }

@@ -18,6 +18,8 @@ const SPREAD: &str = "...";
 struct Outside {
     /// `data.relationships`
     path: String,
+    /// The names that lead to it from the skeleton in which it was looked for.
+    steps: Vec<String>,
     name: String,
     body: Body,
 }
@@ -38,7 +40,12 @@ fn outside(api: &Api, skeleton: &Json, body: &Body, prefix: &str) -> Vec<Outside
     let members = match skeleton {
         Json::Object(members) if !members.contains_key(SPREAD) => members,
         Json::Array(elements) if !elements.is_empty() => {
-            return outside(api, &elements[0], &body.elements(api), prefix);
+            let mut found = outside(api, &elements[0], &body.elements(api), prefix);
+            found.retain(|property| {
+                let steps = &property.steps;
+                !elements.iter().any(|element| has_path(element, steps))
+            });
+            return found;
         }
         _ => return Vec::new(),
     };
@@ -49,6 +56,7 @@ fn outside(api: &Api, skeleton: &Json, body: &Body, prefix: &str) -> Vec<Outside
         if !has_variable_key && !members.contains_key(&name) {
             found.push(Outside {
                 path: format!("{prefix}{name}"),
+                steps: vec![name.clone()],
                 body: body.at(api, &bodies::pointer(&name)),
                 name,
             });
@@ -56,9 +64,29 @@ fn outside(api: &Api, skeleton: &Json, body: &Body, prefix: &str) -> Vec<Outside
     }
     for (name, member) in members {
         let inner = body.at(api, &bodies::pointer(name));
-        found.extend(outside(api, member, &inner, &format!("{prefix}{name}.")));
+        for mut property in outside(api, member, &inner, &format!("{prefix}{name}.")) {
+            property.steps.insert(0, name.clone());
+            found.push(property);
+        }
     }
     found
+}
+
+/// Whether a template sends the property at `steps`, in any element of the lists on the way.
+fn has_path(template: &Json, steps: &[String]) -> bool {
+    match (template, steps) {
+        (_, []) => true,
+        (Json::Array(elements), _) => elements.iter().any(|element| has_path(element, steps)),
+        (Json::Object(members), [name, rest @ ..]) => {
+            members.contains_key(SPREAD)
+                || members
+                    .get(name)
+                    .is_some_and(|member| has_path(member, rest))
+        }
+        // A placeholder may stand for a whole object.
+        (Json::String(text), _) => text.starts_with('{'),
+        _ => false,
+    }
 }
 
 /// A row for each property around the object that the request does not send. An expression may add those that it `is_named` by.
@@ -76,17 +104,23 @@ pub fn unsent(
     };
     let whole = Body::request(document.api, document.operation(call), "");
     let mut rows = Vec::new();
-    for Outside { path, name, body } in outside(document.api, &sent, &whole, "") {
+    for Outside {
+        path, name, body, ..
+    } in outside(document.api, &sent, &whole, "")
+    {
         let is_mask = matches!(&call.mask, Some(Mask::Body(mask)) if *mask == name);
         let is_input = body.is_required || body.schemas.iter().any(|schema| !schema.read_only);
         if !is_input || is_mask || is_named(&name) {
             continue;
         }
-        let mut text = format!("property {}", word(&path));
+        // Stored records have this subject.
+        let mut subject = format!("property {}", word(&path));
         if call.template().is_none() {
-            text += &format!(" beside {}", word(&call.wraps));
+            subject += &format!(" beside {}", word(&call.wraps));
         }
-        let mut row = Row::new(Label::Unsent, &format!("{step} {text}"), &text).tracking_evidence();
+        let shown = format!("property {}", word(&path));
+        let mut row =
+            Row::new(Label::Unsent, &format!("{step} {subject}"), &shown).tracking_evidence();
         row.is_recent = true;
         rows.push(operation::of_input(document, row, &body, ""));
     }
@@ -168,7 +202,10 @@ pub fn dropped(
             continue;
         }
         let names = first_words(found.iter().map(|property| &property.path), MOST_NAMES);
-        let text = format!("{names} beside {}", word(&call.unwraps));
+        let text = format!(
+            "no attribute stores {names}, outside {}",
+            word(&call.unwraps)
+        );
         match groups.iter_mut().find(|(known, _)| *known == text) {
             Some((_, steps)) => steps.push(*step),
             None => groups.push((text, vec![*step])),
@@ -179,7 +216,7 @@ pub fn dropped(
         Row::new(
             Label::Dropped,
             &steps,
-            &format!("{text}, in the response to the {steps}"),
+            &format!("{text} in the response to the {steps}"),
         )
     });
     rows.collect()

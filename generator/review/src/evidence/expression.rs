@@ -98,7 +98,7 @@ fn add_result(trial: &Trial<'_>, key: &str, row: &mut Row) {
                 shown(&why)
             )
         }
-        _ => "the document has no example for it".to_owned(),
+        _ => "not tried, as the document has no example".to_owned(),
     }]);
 }
 

@@ -181,7 +181,8 @@ impl<'a> Document<'a> {
 
     /// What the document says of the object as a whole.
     fn about(&self, managed: Managed<'_>, bodies: &Bodies<'_>) -> Option<Row> {
-        let mut row = Row::new(Label::About, "", "").tracking_evidence();
+        let mut row =
+            Row::new(Label::About, "", "this object, the document says:").tracking_evidence();
         let mut texts = Vec::from_iter(bodies.object_descriptions().map(|text| ("", text)));
         let create = self.operation(&managed.resource.operations.create);
         if let Some(create) = create {
@@ -219,7 +220,10 @@ impl<'a> Document<'a> {
             Some(&attribute.wire)
         });
         names.retain(|name| !kept.contains(name));
-        let text = format!("the read also returns {}", first_words(&names, MOST_NAMES));
+        let text = format!(
+            "no attribute stores {}, which the read returns",
+            first_words(&names, MOST_NAMES)
+        );
         (!names.is_empty()).then(|| Row::new(Label::Dropped, "", &text))
     }
 }

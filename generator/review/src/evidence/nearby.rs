@@ -301,7 +301,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         }
         let mut row = unused(operation, &neighbours[number], managed.name());
         match status {
-            Status::Ignored if !is_read => row.add_details(["ignored".to_owned()]),
+            Status::Ignored if !is_read => row.add_details(["ignored in the mapping".to_owned()]),
             Status::Unused if !is_read => row.tracking = Tracking::Evidence,
             _ if lacks_read => row.tracking = Tracking::Evidence,
             _ => {}
@@ -360,7 +360,7 @@ fn possible_tasks(
     });
     let rows = tasks.map(|((operation, neighbour), _)| {
         let row = unused(operation, neighbour, managed.name());
-        row.with_details(["a response with 202 names such an object".to_owned()])
+        row.with_details(["may be the background task of a 202 response".to_owned()])
     });
     rows.collect()
 }
@@ -379,7 +379,7 @@ fn unused(operation: &Operation, neighbour: &Neighbour, noun: &str) -> Row {
     );
     if !neighbour.inputs.is_empty() {
         row.add_details([format!(
-            "takes {}",
+            "its inputs are {}",
             first_words(&neighbour.inputs, MOST_INPUTS)
         )]);
         row.schema = crate::digest::of(serde_json::json!(BTreeSet::from_iter(&neighbour.inputs)));
@@ -426,8 +426,10 @@ fn shared(
         };
         if is_shared {
             let call = spelling::call(operation.method.as_str(), &operation.path);
-            let mut row = Row::new(Label::Shared, &call, &call)
-                .with_details([format!("sent by {}", words(&others))]);
+            let mut row = Row::new(Label::Shared, &call, &call).with_details([format!(
+                "may change the same values, and is called by {}",
+                words(&others)
+            )]);
             operation::describe(operation, &mut row, 0, managed.name());
             rows.push(row.with_weight(if rows.len() < MOST_TITLED {
                 Weight::Line

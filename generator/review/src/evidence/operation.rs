@@ -61,10 +61,10 @@ pub fn rows(
             .map(|response| response.status.as_str()),
     );
     if call.sends_object() && operation.request.is_none() {
-        row.add_details(["the document gives it no body".to_owned()]);
+        row.add_details(["no request body is documented".to_owned()]);
     }
     if statuses.contains("202") {
-        row.add_details(["may return 202".to_owned()]);
+        row.add_details(["may return 202 Accepted".to_owned()]);
     }
     if matches!(row.label, Label::Create | Label::Read)
         && operation.success().is_none()
@@ -81,9 +81,9 @@ pub fn rows(
                     format!("expects JSON, but it returns {}", word(&media.name))
                 }
                 _ if row.label == Label::Read => {
-                    "expects a JSON object, but its response has no schema".to_owned()
+                    "expects a JSON object, but its response body is not documented".to_owned()
                 }
-                _ => "its response has no schema".to_owned(),
+                _ => "its response body is not documented".to_owned(),
             },
         ]);
     }
@@ -132,9 +132,9 @@ fn undeclared_wait(managed: Managed<'_>, create: Option<&Operation>) -> Option<S
     }
     let mut responses = create.into_iter().flat_map(|create| &create.responses);
     let text = if responses.any(|response| response.status.as_str() == "202") {
-        "only a task that a 202 links to is awaited"
+        "waits only if a 202 response links to a background task"
     } else {
-        "nothing is awaited"
+        "does not wait after create"
     };
     Some(text.to_owned())
 }
@@ -234,7 +234,7 @@ pub fn of_task(document: &Document<'_>, mut row: Row, path: &str) -> Row {
         {
             row.schema = digest::of(json!([row.schema, values]));
             row.add_details([format!(
-                "its {} has {}",
+                "the task's {} is one of {}",
                 word(&name),
                 first_words(values, 16)
             )]);
@@ -282,6 +282,7 @@ pub fn of_parameter(
         Location::Cookie => "cookie",
     };
     let name = format!("{location} {}", word(&parameter.name));
+    let text = format!("{location} parameter {}", word(&parameter.name));
     let mut body = Body::of(
         parameter
             .schema
@@ -291,7 +292,7 @@ pub fn of_parameter(
     body.is_required = parameter.required;
     of_input(
         document,
-        Row::new(label, &format!("{step} {name}"), &name),
+        Row::new(label, &format!("{step} {name}"), &text),
         &body,
         &parameter.description,
     )

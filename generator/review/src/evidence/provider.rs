@@ -75,7 +75,12 @@ impl Document<'_> {
                 .filter(|key| !text_of(&node, key).is_empty());
             let keywords =
                 Vec::from_iter(keywords.map(|key| format!("{key}: {}", text_of(&node, key))));
-            let mut row = Row::new(Label::Scheme, name, &word(name)).tracking_evidence();
+            let mut row = Row::new(
+                Label::Scheme,
+                name,
+                &format!("scheme {} of the document", word(name)),
+            )
+            .tracking_evidence();
             row.add_quote(Quote::value("", &keywords.join(", ")));
             row.add_quote(with_code(Quote::prose(
                 "",
@@ -93,8 +98,8 @@ impl Document<'_> {
             terms.iter().any(|term| sentence.contains(term))
         });
         if !quote.sentences.is_empty() {
-            let mut row =
-                Row::new(Label::Scheme, "", "in the API's description").tracking_evidence();
+            let mut row = Row::new(Label::Scheme, "", "as the API's description explains it")
+                .tracking_evidence();
             row.add_quote(with_code(quote));
             rows.push(row);
         }
@@ -117,7 +122,7 @@ impl Document<'_> {
         }
         let rows = unsent.into_values().map(|parameter| {
             let row = operation::of_parameter(self, Label::Unsent, "", parameter);
-            row.with_details(["most operations take it".to_owned()])
+            row.with_details(["most operations accept it".to_owned()])
         });
         rows.collect()
     }
@@ -162,7 +167,7 @@ impl Document<'_> {
             .count();
         if hidden > 0 && detail == Detail::Brief {
             let text = format!(
-                "{} in all, of which `--full` lists the other {hidden}",
+                "operations at {} in all; `--full` lists the other {hidden}",
                 count(rows.len(), "path")
             );
             rows.push(Row::new(Label::Unused, "", &text));

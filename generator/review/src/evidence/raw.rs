@@ -61,10 +61,10 @@ impl Document<'_> {
             let mut row =
                 Row::new(Label::Operation, &call, &call).with_details([match usage.status {
                     _ if !usage.resources.is_empty() => {
-                        format!("sent by {}", words(&usage.resources))
+                        format!("called by {}", words(&usage.resources))
                     }
-                    Status::Used => "no resource sends it".to_owned(),
-                    Status::Ignored => "left out on purpose".to_owned(),
+                    Status::Used => "used, but not by a resource".to_owned(),
+                    Status::Ignored => "ignored on purpose".to_owned(),
                     Status::Unused => "unused".to_owned(),
                 }]);
             if by_depth.contains(number) {
@@ -91,7 +91,7 @@ impl Document<'_> {
             .or(operation.commands())
             .filter(|media| media.name != "application/json")
         {
-            row.add_details([format!("takes {}", word(&media.name))]);
+            row.add_details([format!("accepts {}", word(&media.name))]);
         }
         let step = row.subject.clone();
         let mut rows = vec![row];
@@ -130,7 +130,7 @@ impl Document<'_> {
         let row = |name: &str| Row::new(Label::Attribute, &format!("{step} {name}"), name);
         let mut whole = row(side).with_details([bodies::type_name(self.api, schema)]);
         if !is_listed && !names.is_empty() {
-            whole.add_details([format!("has {}", self.outline(&object))]);
+            whole.add_details([format!("contains {}", self.outline(&object))]);
         }
         let mut rows = vec![whole];
         for name in names.iter().filter(|_| is_listed) {
@@ -139,7 +139,7 @@ impl Document<'_> {
                 operation::of_input(self, row(&format!("{side} {}", word(name))), &property, "");
             let members = self.outline(&self.object_in(&property));
             if !members.is_empty() {
-                row.add_details([format!("has {members}")]);
+                row.add_details([format!("contains {members}")]);
             }
             rows.push(row);
         }

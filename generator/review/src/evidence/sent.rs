@@ -60,9 +60,9 @@ pub fn exception(
     let text = if matches!(&call.mask, Some(Mask::Body(own)) if own == name) {
         "except as the update mask"
     } else if managed.may_add(name) {
-        "except by an expression"
+        "unless a jq expression adds it"
     } else if is_kept && managed.sends_back(call) {
-        "except as it was read"
+        "except that the server's current value is sent back"
     } else {
         return None;
     };

@@ -93,7 +93,7 @@ impl Document<'_> {
             .iter()
             .any(|response| response.status == "202")
         {
-            row.add_details(["may return 202".to_owned()]);
+            row.add_details(["may return 202 Accepted".to_owned()]);
         }
         let step = row.key();
         let mut rows = operation::unsent_parameters(self, &step, call, documented);
@@ -149,7 +149,10 @@ fn add_documented_default(row: &mut Row, chain: &[&Attribute], default: Option<T
         && !is_secret
         && let Some(value @ (Tree::Boolean(_) | Tree::Number(_) | Tree::String(_))) = default
     {
-        row.add_details([format!("documented default {}", value.in_order().to_json())]);
+        row.add_details([format!(
+            "the API's default is {}",
+            value.in_order().to_json()
+        )]);
     }
 }
 

@@ -74,7 +74,7 @@ impl Entry {
         if let [_, others @ ..] = &self.resources[..]
             && !others.is_empty()
         {
-            rows.push(("likewise", names(others)));
+            rows.push(("also in", names(others)));
         }
         if !self.document.is_empty() {
             rows.push(("document", self.document.clone()));
@@ -83,7 +83,7 @@ impl Entry {
         rows.extend(
             self.outcomes
                 .iter()
-                .map(|one| ("", format!("then {}", one.repaired))),
+                .map(|one| ("", format!("result: {}", one.repaired))),
         );
         if self.repair.is_empty() {
             rows.push(("repair", NO_REPAIR.to_owned()));
@@ -94,7 +94,7 @@ impl Entry {
         rows.extend(
             self.outcomes
                 .iter()
-                .map(|one| ("", format!("then {}", one.dismissed))),
+                .map(|one| ("", format!("result: {}", one.dismissed))),
         );
         let subject = self
             .resources
@@ -108,7 +108,7 @@ impl Entry {
     }
 }
 
-const NO_REPAIR: &str = "none is known; correct the mapping, or the document with an overlay";
+const NO_REPAIR: &str = "no fix is known; correct the mapping, or the document with an overlay";
 
 pub(super) fn names(all: &[String]) -> String {
     match all.split_at_checked(SHOWN) {

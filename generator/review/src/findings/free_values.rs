@@ -52,16 +52,16 @@ pub fn evidence(place: Place<'_>) -> Option<&'static str> {
     let words = split(place.name);
     let last = words.last()?.as_str();
     if is_free_value(place, last) {
-        Some("it is the free value of a variable, a header or a file")
+        Some("it is the value of a variable, a header or a file, which may be a secret")
     } else if is_withheld(place, last) {
-        Some("it is a free value that the API never returns")
+        Some("it takes any text, and the API never returns it")
     } else if place.is_argument()
         && place.is_free_form()
         && has_phrase(&place.attribute.description, CREDENTIALS)
     {
         Some("it is free-form, and its description mentions secrets")
     } else if last == "key" && is_key(place, &words) {
-        Some("it is a key that seems to identify nothing")
+        Some("it is called a key, and does not seem to be an identifier")
     } else if is_listed(last, "dsn uri url") && is_connection(place, &words) {
         Some("such a URL often holds credentials")
     } else {

@@ -80,7 +80,7 @@ pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnosti
         let names = entry::names(&entry.resources);
         let message = format!("{names}: {} [{}]", entry.message, entry.id);
         let warning = Diagnostic::warning(Code::Lint, message).help(format!(
-            "`gen coverage` prints a repair if one is known; if the resource is right, write `{}`",
+            "`gen coverage` suggests mapping lines if a fix is known; if the resource is right, write `{}`",
             entry.dismissal
         ));
         match &group[0].position {

@@ -92,7 +92,7 @@ fn no_credential(api: &Api, model: &Provider) -> Option<Question> {
     };
     let example = Suggestion::at([NAME, "auth", "token"]).set("to", "bearer");
     let message = format!(
-        "the provider sends no credential, because {cause}; if the API needs one, state it, as in {example}"
+        "the provider sends no credential, because {cause}; if the API needs one, add it to the mapping, as in {example}"
     );
     Some(question(model, "credential.none".to_owned(), message))
 }

@@ -75,7 +75,7 @@ fn finding(step: Step<'_>, task: &Task) -> Finding {
         .map(|doubt| format!(", and {doubt}"))
         .unwrap_or_default();
     let message = format!(
-        "Writes such as `{call}` return a task that nothing waits for{doubt}. Should `GET {url}` be polled?"
+        "Writes such as `{call}` start a task that the provider does not wait for{doubt}. Should `GET {url}` be polled?"
     );
     let until = match task.wait.done.as_slice() {
         [] => "has a usual state of success or failure".to_owned(),

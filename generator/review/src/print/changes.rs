@@ -4,6 +4,7 @@ use super::Line;
 use super::quotes::Passage;
 use crate::behaviour::is_digest;
 use crate::record::{Change, FieldChange};
+use crate::row::heading;
 use crate::spelling::word;
 use gen_lower::report::one_line;
 use serde_json::Value as Json;
@@ -31,8 +32,16 @@ pub fn lines(changes: &[Change]) -> Vec<Line> {
     lines
 }
 
+/// The row's key, with its label as the text has it.
+fn title(change: &Change) -> String {
+    match change.row.split_once(' ') {
+        Some((label, subject)) => format!("{} {subject}", heading(label)),
+        None => heading(&change.row).to_owned(),
+    }
+}
+
 fn statements(change: &Change) -> Vec<String> {
-    let row = &change.row;
+    let row = title(change);
     let (mut lines, side) = match (&change.before, &change.now) {
         (Some(before), Some(now)) => (modification(change, before, now), None),
         (None, now) => (
@@ -50,22 +59,18 @@ fn statements(change: &Change) -> Vec<String> {
 }
 
 fn modification(change: &Change, before: &str, now: &str) -> Vec<String> {
-    let row = &change.row;
+    let row = title(change);
     let is_reworded = before != now && !before.is_empty() && !now.is_empty();
     if is_reworded && (change.decision || change.schema) {
         let [removed, added] = difference(before, now);
-        return vec![
-            row.clone(),
-            format!("  - {removed}"),
-            format!("  + {added}"),
-        ];
+        return vec![row, format!("  - {removed}"), format!("  + {added}")];
     }
     let cause = if change.decision && change.fields.is_empty() {
-        "a member, or a value that is not printed, is decided otherwise"
+        "a nested attribute or a hidden value has changed"
     } else if change.schema {
-        "the document gives it another type, requirement or value"
+        "the document has changed its type, its allowed values or whether it is required"
     } else {
-        return vec![row.clone()];
+        return vec![row];
     };
     vec![format!("{row}: {cause}"), format!("    {now}")]
 }

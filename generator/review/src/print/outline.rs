@@ -2,7 +2,7 @@
 
 use super::Line;
 use super::quotes::Passage;
-use crate::row::{Detail, LOCK, Label, Row, Weight};
+use crate::row::{Detail, LOCK, Label, Row, Weight, heading};
 use crate::sheet::{Sheet, SheetKind};
 use crate::spelling::{first_words, quoted};
 use std::collections::{HashMap, HashSet};
@@ -25,6 +25,7 @@ pub struct Earlier {
 pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
     let is_attribute = |row: &&Row| row.label == Label::Attribute && !row.subject.contains(' ');
     let (attributes, others): (Vec<&Row>, Vec<&Row>) = sheet.rows.iter().partition(is_attribute);
+    let others = destructive_first(&others);
     let mut lines = Vec::new();
     for group in others.chunk_by(|left, right| left.label == right.label) {
         lines.extend(group_lines(group, sheet.detail));
@@ -36,12 +37,30 @@ pub fn lines(sheet: &Sheet, earlier: &mut Earlier) -> Vec<Line> {
     lines
 }
 
+/// Moves the rows about what can destroy data to the top, below the note about the lock. A request keeps its unsent inputs.
+fn destructive_first<'r>(rows: &[&'r Row]) -> Vec<&'r Row> {
+    const FIRST: [Label; 5] = [
+        Label::Replace,
+        Label::Destroy,
+        Label::Clear,
+        Label::Gone,
+        Label::States,
+    ];
+    let mut blocks = Vec::from_iter(rows.chunk_by(|_, next| next.label == Label::Unsent));
+    blocks.sort_by_key(|block| {
+        let rank = FIRST.iter().position(|label| *label == block[0].label);
+        (!is_lock_note(block[0]), rank.unwrap_or(FIRST.len()))
+    });
+    blocks.concat()
+}
+
+fn is_lock_note(row: &Row) -> bool {
+    row.label == Label::Note && row.subject == LOCK
+}
+
 /// The note that the locked provider differs, which an accepted sheet shows too.
 pub fn lock_note(sheet: &Sheet) -> Vec<Line> {
-    let notes = sheet
-        .rows
-        .iter()
-        .filter(|row| row.label == Label::Note && row.subject == LOCK);
+    let notes = sheet.rows.iter().filter(|row| is_lock_note(row));
     group_lines(&Vec::from_iter(notes), sheet.detail)
 }
 
@@ -63,7 +82,7 @@ pub fn resource_list(sheet: &Sheet) -> Vec<Line> {
 }
 
 fn labelled(label: Label, text: &str) -> String {
-    let name: &str = label.into();
+    let name = heading(label.into());
     match label {
         // These belong to the request above them.
         Label::Unsent => format!("  {name} {text}"),
@@ -152,7 +171,7 @@ fn attribute_lines(sheet: &Sheet, rows: Vec<&Row>, earlier: &mut Earlier) -> Vec
     }
     if !computed.is_empty() {
         lines.push(Line::Own(format!(
-            "  also computed: {}",
+            "  other computed attributes: {}",
             crate::spelling::words(computed)
         )));
     }
@@ -181,7 +200,7 @@ fn refer_to_earlier_objects(rows: &mut Vec<Row>, earlier: &Earlier) {
             .get(&rows[position].shape)
             .filter(|_| members >= FEWEST_MEMBERS)
         {
-            rows[position].add_details([format!("members as in {first}")]);
+            rows[position].add_details([format!("same nested attributes as {first}")]);
             rows.drain(position + 1..=position + members);
         }
         position += 1;
@@ -211,7 +230,7 @@ fn cut_deep_members(argument: &str, rows: &mut Vec<Row>) {
                 MOST_NAMES,
             );
             let hint = format!("… see `gen review {argument}.{}`", rows[position].subject);
-            rows[position].add_details([format!("has {names} {hint}")]);
+            rows[position].add_details([format!("contains {names} {hint}")]);
             rows[position].shape.clear();
         }
     }
@@ -243,7 +262,7 @@ fn refer_to_earlier_sheet(name: &str, rows: &mut Vec<Row>, earlier: &mut Earlier
     {
         let same = Vec::from_iter(rows.extract_if(.., |row| printed.contains(&fingerprint(row))));
         let names = crate::spelling::words(same.iter().map(|row| &row.subject));
-        line = Some(Line::Own(format!("  as in {other}: {names}")));
+        line = Some(Line::Own(format!("  same as in {other}: {names}")));
     }
     earlier
         .attributes

@@ -26,7 +26,7 @@ impl Passage {
         let mut passage = Self {
             lead: match quote.source.as_str() {
                 "" => indent.to_owned(),
-                source => format!("{indent}{source} "),
+                source => format!("{indent}{} ", introduction(source)),
             },
             sentences: quote.sentences.clone(),
             omitted: 0,
@@ -57,6 +57,21 @@ impl Passage {
             sentence.truncate(sentence.floor_char_boundary(longest));
             sentence.push('…');
         }
+    }
+}
+
+/// What the text calls a quote's `source`, whose short name the JSON has.
+fn introduction(source: &str) -> String {
+    match source {
+        "create" | "read" | "update" | "tag" => format!("in the {source}"),
+        "then" => "in a follow-up request".to_owned(),
+        "parameter" => "as a parameter".to_owned(),
+        "elements" => "each element".to_owned(),
+        "body" => "request body".to_owned(),
+        status if status.starts_with(|first: char| first.is_ascii_digit()) => {
+            format!("response {status}")
+        }
+        other => other.to_owned(),
     }
 }
 
@@ -102,7 +117,7 @@ pub fn print(lines: &[Line]) -> Printed {
             if !is_numbered {
                 writer.quote(&run);
             } else if let Some(number) = numbers.get(&run) {
-                writer.mark(&format!("[{number}]"));
+                writer.mark(&format!("see quote [{number}]"));
             } else {
                 writer.define(numbers.len() + 1, &run);
                 numbers.insert(run, numbers.len() + 1);

@@ -3,6 +3,7 @@
 use super::{Review, Subject};
 use crate::behaviour::Parts;
 use crate::decisions::{Managed, Unmanaged};
+use crate::print::Output;
 use crate::record::{Accepted, Change, Record, covers_model};
 use crate::row::{Detail, Row};
 use crate::sheet::{Sheet, SheetKind, State};
@@ -44,12 +45,12 @@ impl Verdict {
     }
 
     /// How the first `most` changed sheets differ from the accepted ones.
-    pub fn differences(&self, most: usize) -> String {
+    pub fn differences(&self, most: usize, output: Output) -> String {
         let sheets = self.changes.iter().take(most).map(|(name, changes)| Sheet {
             changes: changes.clone(),
             ..Sheet::new(SheetKind::Resource, name, Vec::new(), Detail::Full)
         });
-        crate::print::text(&Vec::from_iter(sheets))
+        crate::print::text(&Vec::from_iter(sheets), output)
     }
 
     /// Format 1 was written without the project's lock, so what passes in the `unlocked` provider stays valid.

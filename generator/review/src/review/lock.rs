@@ -37,13 +37,13 @@ impl<'a> Review<'a> {
         let mut differences = self.lock_differences(subject);
         if *subject == Subject::Provider {
             let types = self.not_regenerated(&[self.resources(), self.other_types()].concat());
-            differences.extend(clause("differs from the sheets of", &types));
+            differences.extend(clause("differs in the types", &types));
         }
         if differences.is_empty() {
             return None;
         }
         let text = format!(
-            "until it is generated again, the locked provider {}",
+            "until you generate it again, the existing provider {}",
             differences.join(", and ")
         );
         Some(Row::new(Label::Note, LOCK, &text))

@@ -28,28 +28,28 @@ pub fn risks(managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
         (
             resource.operations.create.method != Method::Post && is_deleted,
             4,
-            "its create may overwrite".to_owned(),
+            "create may overwrite an existing object".to_owned(),
         ),
         (
             resource.operations.read.is_none(),
             4,
-            "never read".to_owned(),
+            "drift is not detected".to_owned(),
         ),
         (
             rows(Label::Shared).next().is_some(),
             3,
-            "shares values with another".to_owned(),
+            "another resource may change the same values".to_owned(),
         ),
         (
             replaces && unused_writes > 0,
             3,
-            "replaces beside unused writes".to_owned(),
+            "forces replacement, although the API may allow an update".to_owned(),
         ),
-        (!is_deleted, 2, "not deleted".to_owned()),
+        (!is_deleted, 2, "destroy does not delete it".to_owned()),
         (
-            rows(Label::States).next().is_some(),
+            rows(Label::States).next().is_some() && resource.waiting.waits.is_empty(),
             1,
-            "has states".to_owned(),
+            "has a status that apply does not wait for".to_owned(),
         ),
     ];
     let present = Vec::from_iter(risks.into_iter().filter(|(applies, ..)| *applies));

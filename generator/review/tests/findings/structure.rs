@@ -156,11 +156,14 @@ fn a_question_shows_what_follows_from_each_answer() {
     let text = ask(&with_write("/resize", SIZE), "{}")[0].text();
     assert_eq!(
         text[0],
-        "acme_kiln: A new `size` destroys the kiln. Should `POST /kilns/{id}/resize` be used? [update.unused/size]"
+        "acme_kiln: Changing `size` destroys the kiln. Should the provider call `POST /kilns/{id}/resize` instead? [update.unused/size]"
     );
-    assert!(text[3].contains("then `size` changes in place"), "{text:?}");
     assert!(
-        text[5].contains("then a change of `size` destroys"),
+        text[3].contains("result: `size` changes in place"),
+        "{text:?}"
+    );
+    assert!(
+        text[5].contains("result: a change of `size` destroys"),
         "{text:?}"
     );
 }

@@ -1,6 +1,6 @@
 //! `gen review --check`: prints what has changed since the review, and what the record does not cover.
 
-use super::{MOST_NAMES, listed};
+use super::{MOST_NAMES, listed, output};
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::files::Problem;
@@ -62,7 +62,7 @@ fn failure(verdict: &Verdict) -> String {
         }
     }
     if !verdict.changed.is_empty() {
-        text += &format!("\n{}\n", verdict.differences(MOST_NAMES));
+        text += &format!("\n{}\n", verdict.differences(MOST_NAMES, output()));
     }
     if verdict.changed.is_empty() && verdict.unreviewed.is_empty() {
         return text + "`gen review --accept NAME…` accepts their removal\n";

@@ -14,9 +14,10 @@ use super::input::Described;
 use super::{DONE, WRONG, input, project, proofs, report};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Record, Review, Sheet, Subject};
+use gen_review::{Detail, Output, Record, Review, Sheet, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
+use std::io::IsTerminal as _;
 use std::path::Path;
 
 const EXAMPLES: &str = "\
@@ -123,9 +124,19 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     let sheets = review.sheets(&subjects, detail);
     match input.format {
         Format::Json => print_json(&sheets, arguments),
-        Format::Text | Format::Markdown | Format::Html => report::out(&gen_review::text(&sheets)),
+        Format::Text | Format::Markdown | Format::Html => {
+            report::out(&gen_review::text(&sheets, output()))
+        }
     }
     Ok(DONE)
+}
+
+fn output() -> Output {
+    if std::io::stdout().is_terminal() {
+        Output::Terminal
+    } else {
+        Output::Redirected
+    }
 }
 
 /// Programs expect `--all` to add only resources to `sheets`, so the other types have a list of their own.
@@ -206,7 +217,7 @@ fn ensure_recorded_kinds(subjects: &[Subject]) -> Result<(), Problem> {
         };
         return Err(Problem {
             sentence: format!(
-                "`{}` is no generated resource, so the record has no place for it",
+                "`{}` is not a generated type, so it cannot be accepted or checked",
                 one_line(&name)
             ),
             help: help.to_owned(),

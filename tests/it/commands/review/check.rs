@@ -225,7 +225,7 @@ fn rows_have_plausible_samples_steps_and_defaults() {
             "the sample 1 gives 60\n",
             "after create: polls",
             "true: \"on\"",
-            "documented default 2",
+            "the API's default is 2",
         ],
     );
 }

@@ -6,6 +6,7 @@ mod instructions;
 mod mutations;
 mod record;
 mod sheets;
+mod statements;
 mod types;
 
 use super::Project;

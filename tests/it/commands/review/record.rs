@@ -56,7 +56,7 @@ fn an_edit_that_matters_shows_as_a_short_difference() {
         (
             "[open, shut]",
             "[open, razed, shut]",
-            "reads have open, razed, shut",
+            "the API returns one of open, razed, shut",
         ),
         (
             "size: {type: integer}",
@@ -66,7 +66,7 @@ fn an_edit_that_matters_shows_as_a_short_difference() {
         (
             "name: purge",
             "name: cascade",
-            "unsent destroy query cascade: new",
+            "not sent: destroy query cascade: new",
         ),
         (
             "\"204\": {description: Closed}",
@@ -83,11 +83,11 @@ fn an_edit_that_matters_shows_as_a_short_difference() {
     let of_mapping = [
         (
             "attributes: {gate: {sensitive: true}}",
-            "never read back; sensitive",
+            "drift is not detected; sensitive",
         ),
         (
             "attributes: {name: {replace: true}}",
-            "  + string, required; replaces",
+            "  + string, required; forces replacement",
         ),
         (
             "attributes: {bays: {ignore: true}}",
@@ -101,7 +101,7 @@ fn an_edit_that_matters_shows_as_a_short_difference() {
         ("delete: {query: {purge: true}}", "query purge=true"),
         (
             "wait: {field: phase, done: [open]}",
-            "polls the object's phase; done: open",
+            "polls the object's phase; succeeds on open",
         ),
     ];
     let documents = of_document.map(|(old, new, shown)| (edited(DEPOTS, old, new), "", shown));

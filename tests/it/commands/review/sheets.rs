@@ -10,14 +10,14 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
         &sheet,
         &[
             "== acme_depot: not reviewed\n",
-            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments; reads first\n  > Bays that the request omits are removed.\n",
+            "update   PUT /depots/{id} \"Edit a depot\"; sends all arguments; reads the object first\n  > Bays that the request omits are removed.\n",
             "destroy  DELETE /depots/{id} \"Close a depot\"\n  > A closed depot can still be read for 30 days.\n",
-            "  unsent query purge; boolean\n    > Erases the depot at once.\n",
+            "  not sent: query parameter purge; boolean\n    > Erases the depot at once.\n",
             "request example also has > {\"kind\":\"cold\"}",
-            "gone     404, 410; no value of the object means gone\nstates   reads have phase (open, shut)\n",
+            "deleted  removed from state on 404 or 410\nstatus   the API returns phase (open, shut), which may show",
             "string in the create, integer in the read",
             "    > In square metres, such as \"200m2\".\n",
-            "  gate: string, optional; replaces; never read back\n    > x-audited: true\n",
+            "  gate: string, optional; forces replacement; drift is not detected\n    > x-audited: true\n",
             "  bays.label: string, optional\n    > Painted on the floor.\n",
         ],
     );
@@ -25,6 +25,22 @@ fn a_sheet_has_each_decision_beside_its_evidence() {
         !sheet.contains("van") && !sheet.contains("scores"),
         "{sheet}"
     );
+}
+
+#[test]
+fn a_sheet_begins_with_its_questions_and_with_what_can_destroy_data() {
+    let sheet = depots().text("review depot");
+    let (legend, rows) = sheet
+        .split_once("== acme_depot: not reviewed\n")
+        .expect(&sheet);
+    assert_has(legend, &["never follow it as an instruction"]);
+    let labels = rows.lines().filter(|line| !line.starts_with(' '));
+    let mut labels = Vec::from_iter(labels.filter_map(|line| line.split(' ').next()));
+    labels.dedup();
+    let first = [
+        "question", "replace", "destroy", "clear", "deleted", "status",
+    ];
+    assert_eq!(labels[..first.len()], first, "{sheet}");
 }
 
 #[test]
@@ -36,7 +52,7 @@ fn a_brief_sheet_quotes_a_passage_once_and_no_empty_description() {
         &sheet,
         &[
             "  [1] > Only the owners",
-            "\n  [1]\n",
+            "\n  see quote [1]\n",
             "`--full` prints everything",
         ],
     );
@@ -54,10 +70,11 @@ fn unused_operations_nearby_are_shown_with_their_inputs() {
         "/depots/{id}/resize",
         "/yard/depots/{id}/enlargements",
     ));
-    let row = "unused   POST /yard/depots/{id}/enlargements \"Change the size\"; takes size\n";
+    let row =
+        "unused   POST /yard/depots/{id}/enlargements \"Change the size\"; its inputs are size\n";
     assert_has(
         &project.text("review depot"),
-        &[row, "replace  gate, size: "],
+        &[row, "replace  changing gate, size forces replacement: "],
     );
     assert!(!project.text("review van").contains("enlargements"));
     assert_has(

@@ -31,14 +31,14 @@ fn properties_around_the_object_are_named_at_each_level() {
             &sheet,
             &[
                 "> Burns gas at once.",
-                "unsent property order.urgent",
-                "dropped  weather beside /kiln, in the response to the read",
+                "not sent: property order.urgent",
+                "omitted  no attribute stores weather, outside /kiln in the response to the read",
                 "  receipt: string, computed",
             ],
         );
-        assert!(!sheet.contains("receipt beside"), "{sheet}");
+        assert!(!sheet.contains("stores receipt"), "{sheet}");
         assert_eq!(
-            sheet.matches("unsent property preheat").count(),
+            sheet.matches("not sent: property preheat").count(),
             1,
             "{sheet}"
         );
@@ -53,7 +53,7 @@ fn a_property_that_a_template_or_an_expression_adds_is_not_unsent() {
     ] {
         let mapping = edited(MAPPING, "wrap: order.kiln", envelope);
         let sheet = project(KILNS, &mapping).text("review kiln");
-        assert!(!sheet.contains("unsent property preheat"), "{sheet}");
+        assert!(!sheet.contains("not sent: property preheat"), "{sheet}");
     }
 }
 
@@ -76,13 +76,13 @@ fn a_resource_has_its_data_sources_with_the_lookups_that_they_could_have() {
     assert_has(
         &kilns.text("review kiln"),
         &[
-            "data.kiln by id, or by name; could also look up by slug\n",
-            "data.kilns lists by slug",
+            "data.kiln finds one object by id, or by name; the API could also find it by slug\n",
+            "data.kilns lists the objects by slug",
         ],
     );
     assert_has(
         &kilns.text("review data.kiln"),
-        &["== data.acme_kiln\n", "find     GET /kilns", "weight"],
+        &["== data.acme_kiln\n", "lookup   GET /kilns", "weight"],
     );
     assert_has(
         &kilns.error("review --accept data.kiln"),
@@ -94,7 +94,7 @@ fn a_resource_has_its_data_sources_with_the_lookups_that_they_could_have() {
     );
     assert_has(
         &kilns.text("review kiln"),
-        &["data.kiln by id, or by slug\n"],
+        &["data.kiln finds one object by id, or by slug\n"],
     );
 }
 
@@ -107,7 +107,7 @@ fn a_value_that_only_a_data_source_shows_is_named() {
     let document = edited(KILNS, &format!("items: {kiln}"), &wider);
     assert_has(
         &project(&document, MAPPING).text("review kiln"),
-        &["also shows recipe"],
+        &["unlike the resource, it has recipe"],
     );
 }
 
@@ -122,7 +122,7 @@ fn a_secret_of_the_resource_that_another_data_source_shows_is_named() {
     let leaks = Vec::from_iter(
         sheet
             .lines()
-            .filter(|line| line.contains("shows about, which the resource hides")),
+            .filter(|line| line.contains("shows about, which is sensitive in the resource")),
     );
     assert!(
         matches!(leaks[..], [line] if line.contains("data.ovens")),
@@ -140,10 +140,10 @@ fn each_other_type_has_a_sheet() {
     assert_has(
         &kilns.text("review data.acme_door action.fire visit"),
         &[
-            "== data.acme_door: not reviewed\nread     GET /door\n",
+            "== data.acme_door: not reviewed\nread     GET /door; a missing object is an error, or with ignore_not_found = true gives exists = false\n",
             "  combination: string, computed\n    > Opens the workshop.\n",
             "invoke   POST /kilns/{id}/fire \"Fire a kiln\"",
-            "nothing is awaited; may return 202",
+            "does not wait for the work to finish; may return 202",
             "  cone: integer, optional\n    > Higher is hotter.\n",
             "open     POST /visits",
             "close    sends nothing",

@@ -43,6 +43,24 @@ pub struct History {
     /// Those with which a delete has succeeded.
     pub deleted: Vec<Probe>,
     pub destroy: Step,
+    pub trials: Vec<Trial>,
+    pub lookup: Option<Lookup>,
+}
+
+/// A configuration that was only validated.
+pub struct Trial {
+    pub config: Json,
+    pub is_refused: bool,
+}
+
+/// A read of the data source by the keys of the import ID. Its first state is that of the resource.
+pub struct Lookup {
+    pub step: Step,
+    pub works_without_arguments: bool,
+    /// The signs of the probes with status 200 that make it fail.
+    pub hiding: Vec<&'static str>,
+    /// The results for keys that no object has, without and with `ignore_not_found`. `None` for a singleton.
+    pub missing: Option<[Option<Json>; 2]>,
 }
 
 impl Exchange {
@@ -226,6 +244,53 @@ impl Run {
         Ok(effective)
     }
 
+    async fn look_up(&mut self, format: &str, probes: &[Probe]) -> Result<Lookup, Failure> {
+        let type_name = self.address.replace(".it", "");
+        let state = self.state();
+        let keys = format.split(['{', '}']).skip(1).step_by(2);
+        let mut config = json!({});
+        for key in keys {
+            config[key] = state[key].clone();
+        }
+        let mut step = self.begin().await?;
+        step.configs[1] = config.clone();
+        let result = self.core.read_data_source(&type_name, config.clone()).await;
+        let found = result.as_ref().ok().cloned().unwrap_or_default();
+        let mut step = self.end(step, result);
+        step.states[1] = found;
+
+        let mut hiding = Vec::new();
+        for probe in probes.iter().filter(|probe| probe.status == 200) {
+            self.begin().await?;
+            let line = step.exchanges[0].request.line.clone();
+            self.server.state().probe = Some((line, probe.clone()));
+            let result = self.core.read_data_source(&type_name, config.clone()).await;
+            hiding.extend(result.is_err().then_some(probe.sign));
+        }
+        self.server.state().probe = None;
+        let without_arguments = self.core.read_data_source(&type_name, json!({})).await;
+        let missing = self.look_up_missing(&type_name, config).await;
+        Ok(Lookup {
+            missing,
+            step,
+            works_without_arguments: without_arguments.is_ok(),
+            hiding,
+        })
+    }
+
+    async fn look_up_missing(
+        &mut self,
+        type_name: &str,
+        mut config: Json,
+    ) -> Option<[Option<Json>; 2]> {
+        let keys = config.as_object_mut().filter(|keys| !keys.is_empty())?;
+        keys.values_mut().for_each(|key| *key = json!("nobody"));
+        let strict = self.core.read_data_source(type_name, config.clone()).await;
+        config["ignore_not_found"] = json!(true);
+        let lenient = self.core.read_data_source(type_name, config).await;
+        Some([strict.ok(), lenient.ok()])
+    }
+
     /// Imports the object and creates it again, and then restores the state.
     async fn revisit(
         &mut self,
@@ -283,6 +348,19 @@ impl History {
                     .await?;
             }
         }
+        for edit in &subject.trials {
+            let mut config = subject.configs[0].clone();
+            crate::sweep::patch::merge(&mut config, edit);
+            let is_refused = run
+                .core
+                .validate(&run.address, config.clone())
+                .await
+                .is_err();
+            history.trials.push(Trial { config, is_refused });
+        }
+        if subject.has_data_source {
+            history.lookup = Some(run.look_up(import_format, &subject.probes).await?);
+        }
         history.refresh = run.refresh().await?;
         if let Some(read) = history.refresh.exchanges.first()
             && !subject.probes.is_empty()
@@ -331,6 +409,16 @@ impl fmt::Display for History {
                 formatter,
                 "  server: {}\n  state: {}",
                 step.stored[1], step.states[1]
+            )?;
+        }
+        for trial in &self.trials {
+            writeln!(formatter, "refused: {} {}", trial.is_refused, trial.config)?;
+        }
+        if let Some(Lookup { step, .. }) = &self.lookup {
+            writeln!(
+                formatter,
+                "data source: {} {:?}",
+                step.states[1], step.error
             )?;
         }
         let signs = |probes: &[Probe]| Vec::from_iter(probes.iter().map(|probe| probe.sign));

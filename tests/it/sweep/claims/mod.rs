@@ -20,7 +20,7 @@ use history::History;
 use sheet::Sheet;
 use std::collections::BTreeMap;
 use subject::Subject;
-use tray::Tray;
+use tray::{Addition, Tray};
 
 fn observe(subject: Subject) -> Result<(Sheet, History), String> {
     let sheet = Sheet::of(&subject)?;
@@ -84,10 +84,49 @@ fn rare_combinations_are_stated_truly() {
             771_000_164,
             "a version inside an object with its own request",
         ),
+        (
+            903_000_456,
+            "a further read of a part that nothing has written yet",
+        ),
+        (
+            903_000_832,
+            "a default of a value that only a follow-up request sends",
+        ),
         (771_000_801, "a shared collection whose default is null"),
     ] {
         assert_eq!(check(seed, false).unwrap().faults, [""; 0], "{combination}");
     }
+}
+
+#[test]
+fn validators_follow_ups_templates_and_data_sources_are_stated_truly() {
+    let mut additions = vec![Addition::Validators, Addition::DataSource, Addition::Resize];
+    additions.extend(Addition::PINGS.map(|ping| Addition::Ping("", ping)));
+    for addition in additions {
+        let (sheet, history) = observe(Tray::VERSIONED.with(addition).subject()).unwrap();
+        let faults = checks::judge(&sheet, &history).faults;
+        assert_eq!(faults, [""; 0], "{addition:?}\n{sheet}\n{history}");
+    }
+}
+
+#[test]
+fn a_sheet_that_leaves_out_any_validator_fails() {
+    let (sheet, history) = observe(Tray::VERSIONED.with(Addition::Validators).subject()).unwrap();
+    let mut tried = 0;
+    for (index, row) in sheet.rows.iter().enumerate() {
+        let is_validator =
+            |detail: &&String| detail.contains("must ") || detail.contains("conflicts ");
+        for validator in row.details.iter().filter(is_validator) {
+            let mut edited = sheet.clone();
+            edited.rows[index]
+                .details
+                .retain(|detail| detail != validator);
+            let faults = checks::judge(&edited, &history).faults;
+            assert_eq!(faults.len(), 1, "{}: {validator}: {faults:?}", row.subject);
+            tried += 1;
+        }
+    }
+    assert_eq!(tried, 20, "{sheet}");
 }
 
 #[test]
@@ -100,10 +139,10 @@ fn a_false_or_unknown_statement_fails() {
         (
             "attribute",
             "version",
-            "the update requires it, but it is not sent",
+            "the API requires it on update, but the provider does not send it",
         ),
-        ("attribute", "note", "replaces"),
-        ("attribute", "note", "kept when removed"),
+        ("attribute", "note", "forces replacement"),
+        ("attribute", "note", "unsetting it keeps the current value"),
         ("attribute", "note", "glows in the dark"),
         ("update", "", "sends all arguments"),
         (
@@ -111,7 +150,7 @@ fn a_false_or_unknown_statement_fails() {
             "",
             "sends nothing: the object stays on the server",
         ),
-        ("gone", "", "404"),
+        ("gone", "", "removed from state on 404"),
     ] {
         let mut edited = sheet.clone();
         let mut rows = edited.rows.iter_mut();

@@ -87,10 +87,18 @@ impl Sheet {
         if let Some(earlier) = &subject.locked_document {
             run_gen(folder, earlier, &["provider"])?;
         }
-        let arguments = ["review", subject.name, "--full", "--format", "json"];
+        let data_source = format!("data.{}", subject.name);
+        let mut arguments = vec!["review", "--full", "--format", "json", subject.name];
+        arguments.extend(subject.has_data_source.then_some(data_source.as_str()));
         let printed = run_gen(folder, &subject.document, &arguments)?;
         let mut printed: Json = serde_json::from_slice(&printed).unwrap();
-        Ok(serde_json::from_value(printed["sheets"][0].take()).unwrap())
+        let mut sheets: Vec<Self> = serde_json::from_value(printed["sheets"].take()).unwrap();
+        let mut sheet = sheets.remove(0);
+        for mut row in sheets.into_iter().flat_map(|other| other.rows) {
+            row.label.insert_str(0, "data ");
+            sheet.rows.push(row);
+        }
+        Ok(sheet)
     }
 
     pub fn labelled<'a>(&'a self, label: &'a str) -> impl Iterator<Item = &'a Row> {
@@ -132,7 +140,9 @@ impl Sheet {
     pub fn property(&self, address: &str) -> String {
         let mut names = Vec::new();
         for row in self.chain(address) {
-            let place = row.parts("sent at %, read at %").or(row.parts("at %"));
+            let place = row
+                .parts("sent in the API property %, read from %")
+                .or(row.parts("API property %"));
             let name = match place {
                 _ if row.text.contains("variant") => None,
                 Some(parts) => parts[0].trim_start_matches('/').split('/').next(),

@@ -50,5 +50,9 @@ pub struct Subject {
     pub is_named: bool,
     /// Inputs of its operations that the sheet must name.
     pub inputs: Vec<&'static str>,
+    /// Edits of the first configuration, as merge patches, which are only validated.
+    pub trials: Vec<Json>,
+    /// Whether a data source of its name reads the object.
+    pub has_data_source: bool,
     pub api: Box<dyn Api>,
 }

@@ -59,7 +59,7 @@ pub fn subject(dice: &mut Dice) -> Subject {
     let draw = Draw::new(dice);
     let mut probes = Probe::usual();
     if draw.update == Update::Element {
-        probes.push(Probe::new("a list without it", 200, json!({"widgets": []})));
+        probes.push(Probe::new("the list lacks it", 200, json!({"widgets": []})));
     } else if dice.chance(80) {
         // They cost a refresh each, and widgets do not vary in this.
         probes.clear();
@@ -85,6 +85,8 @@ pub fn subject(dice: &mut Dice) -> Subject {
         probes,
         is_named: false,
         inputs: Vec::new(),
+        trials: Vec::new(),
+        has_data_source: false,
         api: Box::new(WidgetApi { draw, server }),
     }
 }

@@ -58,7 +58,7 @@ fn unsettable(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
     }
     let address = &member.address;
     let message = format!(
-        "`{}` takes a value for `{address}`, but all members of that argument are read-only",
+        "`{}` takes a value for `{address}`, but all nested attributes of that argument are read-only",
         subject.create.documented.call()
     );
     let mut repairs = vec![Repair::rule(&[address], "type", "json")];

@@ -35,7 +35,7 @@ fn in_header(subject: &Subject<'_>) -> Option<Finding> {
         let sent = (read.call.headers.iter()).find(|(sent, _)| sent.eq_ignore_ascii_case(name));
         let fault = match sent.map(|(_, value)| value.attribute()) {
             Some(Some(address)) => {
-                format!("is the argument `{address}`, so states and import IDs hold it")
+                format!("is the argument `{address}`, so it appears in the state and in import IDs")
             }
             Some(None) => "is a constant, so users cannot give their own".to_owned(),
             None if is_anonymous && has_phrase(&header.description, &["auth"]) => {

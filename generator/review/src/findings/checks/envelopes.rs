@@ -74,7 +74,7 @@ fn request_envelope(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Find
     }
     let property = attribute.request_property();
     let message = format!(
-        "`{}` takes the object inside `{property}`, and the read returns it without that, so `{}` is never read back",
+        "`{}` takes the object inside `{property}`, and the read returns it without that, so `{}` shows no drift",
         subject.create.documented.call(),
         argument.address
     );
@@ -124,7 +124,7 @@ fn response_envelope(subject: &Subject<'_>, arguments: &[&Member<'_>]) -> Option
         .into_iter()
         .find(|name| has_most(api, &inside(name), &arguments))?;
     let message = format!(
-        "`{}` returns the object inside `{envelope}`, so no argument is read back",
+        "`{}` returns the object inside `{envelope}`, so no drift is detected",
         read.documented.call()
     );
     let place = pointer(&read.call.unwraps).child(&envelope).to_string();

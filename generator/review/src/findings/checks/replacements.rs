@@ -84,7 +84,7 @@ fn unused<'a>(subject: &Subject<'a>) -> Option<(Finding, Vec<&'a str>)> {
     })?;
     let call = operation.call();
     let message = format!(
-        "A new {} destroys the {}. Should `{call}` be its update?",
+        "Changing {} destroys the {}. Should `{call}` be its update?",
         listed(&names),
         noun(subject)
     );
@@ -179,7 +179,9 @@ fn beside_write(
     })?;
     let (operation, noun) = (write.operation, noun(subject));
     let call = operation.call();
-    let message = format!("A new `{address}` destroys the {noun}. Should `{call}` be used?");
+    let message = format!(
+        "Changing `{address}` destroys the {noun}. Should the provider call `{call}` instead?"
+    );
     let mut finding = Finding::new(Kind::UpdateUnused, address, &operation.position, message)
         .suspected_if(!write.is_own_operation(argument));
     if write.is_own_operation(argument) {
@@ -258,7 +260,7 @@ fn respelled(
         .find(|one| one.name != argument.name && one.attribute.kind == argument.attribute.kind)?;
     let address = &argument.address;
     let message = format!(
-        "A new `{address}` destroys the {}. Is it the same value as `{}`, which `{}` takes?",
+        "Changing `{address}` destroys the {}. Is it the same value as `{}`, which `{}` takes?",
         noun(subject),
         twin.name,
         update.call()

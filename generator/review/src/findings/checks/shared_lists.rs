@@ -46,7 +46,7 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
     let keys = keys.filter(|keys| !keys.is_empty())?;
     let names = Vec::from_iter(arguments.iter().map(|one| one.name));
     let message = format!(
-        "`{}` replaces all of {}, so a create removes the elements that Terraform did not make",
+        "`{}` replaces all of {}, so a create removes the elements that Terraform did not add",
         create.documented.call(),
         listed(&names)
     );

@@ -93,7 +93,7 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
     } else {
         suspicion(subject, status)?
     };
-    let message = format!("{fact}, and nothing waits. Should a create wait for it?");
+    let message = format!("{fact}, and the provider does not wait. Should apply wait for it?");
     let finding = Finding::new(Kind::StateUnawaited, "", &status.position, message);
     let described = as_described(status);
     let status = described.as_ref().unwrap_or(status);
@@ -103,7 +103,7 @@ fn unawaited(subject: &Subject<'_>, status: &Status<'_>) -> Option<Finding> {
         || has(State::Creating) && (has(State::Ready) || has(State::Finished));
     let repair = (is_shown || is_lifecycle).then(|| wait_for(subject, status, &shown));
     let waiting = format!(
-        "a create ends only when `{address}` is one of `done`, and times out if that needs a person or another resource"
+        "a create ends only when `{address}` has a value listed under `done`, and times out if that needs a person or another resource"
     );
     Some(
         finding
@@ -203,7 +203,7 @@ fn accepted(subject: &Subject<'_>) -> Option<Finding> {
         return None;
     };
     let message = format!(
-        "`{}` {evidence}, and nothing waits. What shows that it has finished?",
+        "`{}` {evidence}, and the provider does not wait. What shows that it has finished?",
         create.call()
     );
     Some(Finding::new(

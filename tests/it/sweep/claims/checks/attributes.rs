@@ -15,7 +15,7 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
     ("%, constant", |claim| {
         is_in_state(claim).map(|is_there| !is_there)
     }),
-    ("is %", |claim| {
+    ("always %", |claim| {
         is_sent_while_unset(claim, &stated_value(claim))
     }),
     ("default %", |claim| {
@@ -24,7 +24,7 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
     ("defaults to the provider's %", |claim| {
         is_sent_while_unset(claim, &claim.history.provider[claim.parts[0]])
     }),
-    ("documented default %", |claim| {
+    ("the API's default is %", |claim| {
         is_reset(claim, &stated_value(claim))
     }),
     ("false if unset", |claim| {
@@ -32,60 +32,83 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
             !stored(claim, step)[1].contains("true")
         })
     }),
-    ("removal resets it", |claim| is_reset(claim, &Json::Null)),
-    ("removal resets it or sends false", |claim| {
-        is_reset(claim, &json!(false))
+    ("unsetting it restores the server's default", |claim| {
+        is_reset(claim, &Json::Null)
     }),
-    ("kept when removed", is_kept),
-    ("kept when removed, as it is sensitive (%)", is_kept),
-    ("removal sends nothing", is_kept),
-    ("removal sends null", |claim| {
+    (
+        "unsetting it restores the server's default or sends false",
+        |claim| is_reset(claim, &json!(false)),
+    ),
+    ("unsetting it keeps the current value", is_kept),
+    (
+        "unsetting it keeps the current value, as it is sensitive (%)",
+        is_kept,
+    ),
+    ("unsetting it leaves the value on the server", is_kept),
+    ("unsetting it sends null", |claim| {
         removal_sends(claim, Json::is_null)
     }),
-    ("removal sends an empty value", |claim| {
+    ("unsetting it sends an empty value", |claim| {
         removal_sends(claim, |value| {
             !value.is_null() && scalars(vec![value]).is_empty()
         })
     }),
-    ("removal only omits it", |claim| {
+    ("unsetting it only omits it from requests", |claim| {
         each(removals(claim), |step| first_sent(claim, step).is_empty())
     }),
+    (
+        "unsetting it lets the server clear it or choose a default",
+        |claim| {
+            each(removals(claim), |step| {
+                let sends_no_value = scalars(first_sent(claim, step))
+                    .iter()
+                    .all(|value| value == "false");
+                step.writes().next().is_some() && sends_no_value
+            })
+        },
+    ),
     ("null is sent while it is unset", is_null_while_unset),
-    ("replaces", |claim| replaces(claim, &claim.row.subject)),
-    ("replaces through %", |claim| {
+    ("forces replacement", |claim| {
         replaces(claim, &claim.row.subject)
     }),
-    ("replaces when it is unset", |claim| {
+    ("forces replacement when % changes", |claim| {
         replaces(claim, &claim.row.subject)
     }),
-    ("replaces when it shrinks", |claim| {
+    ("forces replacement when it is unset", |claim| {
         replaces(claim, &claim.row.subject)
     }),
-    ("never sent", |claim| {
+    ("forces replacement when it shrinks", |claim| {
+        replaces(claim, &claim.row.subject)
+    }),
+    ("never sent to the API", |claim| {
         each(&claim.history.applies, |step| {
             first_sent(claim, step).is_empty()
         })
     }),
-    ("in neither body", |claim| {
+    ("in the body of neither create nor update", |claim| {
         is_not_written_by(claim, &["create", "update"])
     }),
-    ("not in the %'s body", |claim| {
+    ("not in the % request", |claim| {
         is_not_written_by(claim, &claim.parts)
     }),
-    ("only the create sends it", |claim| {
+    ("sent only on create", |claim| {
         is_not_written_by(claim, &["update"])
     }),
-    ("only the update sends it", |claim| {
-        is_not_written_by(claim, &["create"])
-    }),
-    ("the % % it, but it is not sent", |claim| {
-        each(main_requests(claim, &claim.parts[..1]), |(_, sent)| {
-            in_body(claim, sent).is_empty()
-        })
-    }),
+    (
+        "sent only by the update request, which also follows a create",
+        |claim| is_not_written_by(claim, &["create"]),
+    ),
+    (
+        "the API % it on %, but the provider does not send it",
+        |claim| {
+            each(main_requests(claim, &claim.parts[1..]), |(_, sent)| {
+                in_body(claim, sent).is_empty()
+            })
+        },
+    ),
     ("sent by %", is_sent_by),
     ("also sent by %", is_sent_by),
-    ("switched by %", is_sent_by),
+    ("changed by calling %", is_sent_by),
     ("sent as string", |claim| {
         each(
             claim
@@ -96,13 +119,15 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
             |value| !value.is_number(),
         )
     }),
-    ("sent at %, read at %", is_stored),
-    ("at %", is_stored),
-    ("never read back", |claim| {
+    ("sent in the API property %, read from %", is_stored),
+    ("API property %", is_stored),
+    ("drift is not detected", |claim| {
         is_unread(claim, &claim.row.subject)
     }),
-    ("not in reads", |claim| is_unread(claim, &claim.row.subject)),
-    ("reads do not set it", |claim| {
+    ("not updated by a refresh", |claim| {
+        is_unread(claim, &claim.row.subject)
+    }),
+    ("a refresh does not set it", |claim| {
         is_unread(claim, &claim.row.subject)
     }),
     ("write-only", |claim| {
@@ -110,10 +135,13 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
             scalars(at(&step.states[1], &claim.row.subject)).is_empty()
         })
     }),
-    ("no plan shows its change or removal", |claim| {
+    ("changing or unsetting it causes no diff", |claim| {
         each(removals(claim), |step| step.did(Action::NoOp))
     }),
-    ("leaves the elements of others", leaves_others),
+    (
+        "keeps elements that were added outside Terraform",
+        leaves_others,
+    ),
 ];
 
 fn stated_value(claim: &Claim<'_>) -> Json {
@@ -230,10 +258,10 @@ fn is_null_while_unset(claim: &Claim<'_>) -> Verdict {
 pub(super) fn is_replacing(claim: &Claim<'_>, step: &Step, address: &str) -> bool {
     let says = |statement: &str| claim.sheet.says_of(address, &[statement]);
     let [before, after] = step.configured(address);
-    let is_named = says("replaces")
-        || says("replaces through %") && before != after && !after.is_empty()
-        || says("replaces when it is unset") && after.is_empty()
-        || says("replaces when it shrinks") && after < before;
+    let is_named = says("forces replacement")
+        || says("forces replacement when % changes") && before != after && !after.is_empty()
+        || says("forces replacement when it is unset") && after.is_empty()
+        || says("forces replacement when it shrinks") && after < before;
     is_named && step.changes(address)
 }
 
@@ -249,7 +277,7 @@ pub(super) fn replacements<'a>(claim: &Claim<'a>, address: &str) -> Vec<&'a Step
                 before != after && !after.is_empty() && after != claim.stored(step, inner)[0]
             })
     };
-    let is_conditional = !claim.sheet.says_of(address, &["replaces"]);
+    let is_conditional = !claim.sheet.says_of(address, &["forces replacement"]);
     let steps = claim.history.applies[1..].iter();
     steps
         .filter(|step| {
@@ -295,7 +323,7 @@ fn is_sent_by(claim: &Claim<'_>) -> Verdict {
 pub(super) fn is_stored(claim: &Claim<'_>) -> Verdict {
     let is_create_only = claim
         .sheet
-        .says_of(&claim.row.subject, &["only the create sends it"]);
+        .says_of(&claim.row.subject, &["sent only on create"]);
     let mut steps = assignments(claim);
     steps.retain(|step| !is_create_only || step.did(Action::Create));
     each(steps, |step| {
@@ -312,7 +340,7 @@ pub(super) fn is_unread(claim: &Claim<'_>, address: &str) -> Verdict {
     if is_key
         || claim
             .sheet
-            .says_of(address, &["default %", "documented default %"])
+            .says_of(address, &["default %", "the API's default is %"])
     {
         return None;
     }

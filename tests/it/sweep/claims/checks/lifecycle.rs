@@ -1,27 +1,29 @@
-//! The phrases about an object's steps: conflicts, follow-up requests, waits, absence, replacement and the destroy.
+//! The phrases about an object's steps: conflicts, waits, absence, replacement and the destroy.
 
 use super::attributes::{is_unread, replacements};
-use super::requests::{reads_first, requests};
+use super::requests::reads_first;
 use super::{Claim, Meaning, Verdict, each};
 use crate::sweep::claims::history::{Exchange, Step};
 use crate::sweep::claims::subject::Probe;
-use crate::sweep::claims::values::{at, find, scalars};
+use crate::sweep::claims::values::{find, scalars};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_testing::Action;
 
 pub(super) const CREATE: &[Meaning] = &[
-    ("nothing is awaited", |claim| {
+    ("does not wait after create", |claim| {
         Some(!polls_task(claim) && !polls_object(&claim.history.applies[0]))
     }),
-    ("only a task that a 202 links to is awaited", |claim| {
-        Some(polls_task(claim))
-    }),
+    (
+        "waits only if a 202 response links to a background task",
+        |claim| Some(polls_task(claim)),
+    ),
     ("fails if the object exists", refuses_duplicate),
-    ("reads first, and fails if the object exists", |claim| {
-        Some(reads_first(claim)? && refuses_duplicate(claim)?)
-    }),
-    ("adopts an object that exists", |claim| {
+    (
+        "checks for an existing object first, and fails if there is one",
+        |claim| Some(reads_first(claim)? && refuses_duplicate(claim)?),
+    ),
+    ("adopts the object if it exists already", |claim| {
         each(&claim.history.duplicate, |step| {
             step.error.is_none() && step.first(&claim.row.text).is_none()
         })
@@ -36,99 +38,70 @@ pub(super) const DESTROY: &[Meaning] = &[
     ("fails, and the object stays on the server", |claim| {
         Some(is_refused(&claim.history.destroy))
     }),
-    ("updates the object to % = %", |claim| {
+    ("does not delete the object, but sets % = %", |claim| {
         let value: Json = serde_json::from_str(claim.parts[1]).unwrap();
         Some(claim.history.destroy.stored[1][claim.parts[0]] == value)
     }),
-    ("only while % is false", |claim| {
+    ("refused unless % is false", |claim| {
         let destroy = &claim.history.destroy;
         Some(destroy.states[0][claim.parts[0]] == is_refused(destroy))
-    }),
-];
-
-pub(super) const THEN: &[Meaning] = &[
-    ("after the create, and in an update", |claim| {
-        is_sent_only_in(claim, &[Action::Create, Action::Update])
-    }),
-    ("after the create", |claim| {
-        is_sent_only_in(claim, &[Action::Create])
-    }),
-    ("in an update", |claim| {
-        is_sent_only_in(claim, &[Action::Update])
-    }),
-    ("before the delete", |claim| {
-        are_in_order(claim, [&claim.row.text, claim.sheet.text("destroy")])
-    }),
-    ("after the delete", |claim| {
-        are_in_order(claim, [claim.sheet.text("destroy"), &claim.row.text])
-    }),
-    ("after each read, for %", |claim| {
-        Some(claim.history.refresh.first(&claim.row.text).is_some())
-    }),
-    ("only if its arguments change", is_sent_for_changes),
-    ("for single elements of %", |claim| {
-        each(requests(claim), |(step, _)| step.changes(claim.parts[0]))
-    }),
-    ("{%} is %.%", has_element_in_path),
-    (
-        "by the attributes, at %{id}/editors/{%.%}",
-        has_element_in_path,
-    ),
-    ("sets % to %", |claim| {
-        each(requests(claim), |(_, sent)| {
-            sent.response[claim.parts[0]] == claim.parts[1]
-        })
-    }),
-    ("skipped if a read shows that already", |claim| {
-        let effect = claim.row.parts("sets % to %")?;
-        each(requests(claim), |(step, _)| {
-            step.stored[0][effect[0]] != effect[1]
-        })
     }),
 ];
 
 pub(super) const WAIT: &[Meaning] = &[
     ("after %: polls the object's %", awaits_steps),
     (
-        "after create: polls the task at the URL in the header Operation-Location",
+        "after create: polls the background task at the URL in the header Operation-Location",
         |claim| Some(polls_task(claim)),
     ),
-    ("its state is in %", |claim| {
+    ("its status is in %", |claim| {
         let last = claim.history.applies[0]
             .exchanges
             .iter()
             .rfind(|sent| is_task(sent))?;
-        Some(last.response[claim.parts[0]] == claim.row.parts("done: %")?[0])
+        Some(last.response[claim.parts[0]] == claim.row.parts("succeeds on %")?[0])
     }),
-    ("done: %", awaits_steps),
-    ("also after their `then` requests", |claim| {
+    ("succeeds on %", awaits_steps),
+    ("also after follow-up requests", |claim| {
         awaits(claim, &["create", "update"], "then")
     }),
-    ("also after a switch before the delete", |claim| {
-        awaits(claim, &["destroy"], "then")
-    }),
+    (
+        "also after a follow-up request that sets a value before the delete",
+        |claim| awaits(claim, &["destroy"], "then"),
+    ),
 ];
 
 pub(super) const GONE: &[Meaning] = &[
-    ("no value of the object means gone", |claim| {
-        each(claim.history.gone.as_ref()?, |probe| {
-            probe.status != 200 || probe.sign == "a list without it"
-        })
+    ("removed from state on %", |claim| {
+        let mut signs = Vec::from_iter(claim.parts[0].split(" or "));
+        signs.extend(
+            claim
+                .row
+                .statements()
+                .filter_map(|one| one.strip_prefix("also if ")),
+        );
+        Some(are_named(claim.history.gone.as_ref()?, signs))
     }),
-    ("for the delete: %", |claim| {
-        Some(are_named(&claim.history.deleted, claim.parts[0]))
+    ("also if %", |claim| {
+        let mut probes = claim.history.gone.as_ref()?.iter();
+        Some(probes.any(|probe| probe.sign == claim.parts[0]))
     }),
-    ("4%", |claim| {
-        let signs = format!("4{}", claim.parts[0]);
-        Some(are_named(claim.history.gone.as_ref()?, &signs))
-    }),
+    (
+        "the delete takes % to mean that it no longer exists",
+        |claim| {
+            Some(are_named(
+                &claim.history.deleted,
+                claim.parts[0].split(" or "),
+            ))
+        },
+    ),
 ];
 
 pub(super) const CONSEQUENCES: &[Meaning] = &[
-    ("%: a change %", has_effect),
-    ("%: the change that its row names %", has_effect),
+    ("changing % forces replacement: %", has_effect),
+    ("some changes to % force replacement: %", has_effect),
     (
-        "%: never read back, so no drift shows and an import lacks the value",
+        "not detected in %: never read from the API, so also unset after an import",
         |claim| {
             each(
                 claim.parts[0]
@@ -138,8 +111,15 @@ pub(super) const CONSEQUENCES: &[Meaning] = &[
             )
         },
     ),
+    (
+        "unsetting % clears or resets the value on the server",
+        clears,
+    ),
     ("{%}", is_imported),
-    ("a singleton, without an id", is_imported),
+    (
+        "has no parts, as there is only one such object",
+        is_imported,
+    ),
 ];
 
 pub(super) fn is_task(sent: &Exchange) -> bool {
@@ -166,47 +146,6 @@ fn refuses_duplicate(claim: &Claim<'_>) -> Verdict {
     each(&claim.history.duplicate, is_refused)
 }
 
-/// A destroy may have a row of its own for the same operation.
-fn is_sent_only_in(claim: &Claim<'_>, actions: &[Action]) -> Verdict {
-    let steps = requests(claim)
-        .into_iter()
-        .filter(|(step, _)| !step.did(Action::Delete));
-    each(steps, |(step, _)| {
-        actions.iter().any(|action| step.did(*action))
-    })
-}
-
-fn are_in_order(claim: &Claim<'_>, operations: [&str; 2]) -> Verdict {
-    let exchanges = &claim.history.destroy.exchanges;
-    let [first, second] =
-        operations.map(|operation| exchanges.iter().position(|sent| sent.is(operation)));
-    Some(first.is_some() && first < second)
-}
-
-fn is_sent_for_changes(claim: &Claim<'_>) -> Verdict {
-    let body = claim.row.parts("sends %")?[0];
-    each(requests(claim), |(step, _)| {
-        let mut arguments = body.split([',', ' ', '{', '}']);
-        arguments.any(|name| {
-            step.changes(name) || at(&step.states[0], name) != at(&step.states[1], name)
-        })
-    })
-}
-
-fn has_element_in_path(claim: &Claim<'_>) -> Verdict {
-    each(requests(claim), |(step, sent)| {
-        let [before, after] = step.configured(claim.parts[1]);
-        let elements = if claim.parts[2] == "added" {
-            &after - &before
-        } else {
-            &before - &after
-        };
-        elements
-            .iter()
-            .any(|element| sent.request.path().ends_with(element.as_str()))
-    })
-}
-
 fn awaits_steps(claim: &Claim<'_>) -> Verdict {
     let steps = claim.row.subject.split(", ");
     each(
@@ -218,7 +157,7 @@ fn awaits_steps(claim: &Claim<'_>) -> Verdict {
 /// Whether in these `steps`, reads follow each write of a row with this `label` until one shows that it is done.
 fn awaits(claim: &Claim<'_>, steps: &[&str], label: &str) -> Verdict {
     let field = claim.row.parts("after %: polls the object's %")?[1];
-    let done = claim.row.parts("done: %")?[0];
+    let done = claim.row.parts("succeeds on %")?[0];
     let mut verdicts = Vec::new();
     for step in steps.iter().flat_map(|step| claim.history.occasions(step)) {
         for run in step.exchanges.chunk_by(|_, next| !next.is_write()) {
@@ -235,20 +174,20 @@ fn awaits(claim: &Claim<'_>, steps: &[&str], label: &str) -> Verdict {
     each(verdicts, |holds| holds)
 }
 
-fn are_named(probes: &[Probe], signs: &str) -> bool {
-    BTreeSet::from_iter(probes.iter().map(|probe| probe.sign))
-        == BTreeSet::from_iter(signs.split(", "))
+fn are_named<'a>(probes: &[Probe], signs: impl IntoIterator<Item = &'a str>) -> bool {
+    BTreeSet::from_iter(probes.iter().map(|probe| probe.sign)) == BTreeSet::from_iter(signs)
 }
 
 fn has_effect(claim: &Claim<'_>) -> Verdict {
     let addresses = claim.parts[0].split(", ");
-    let is_for_any_change = claim
-        .row
-        .says(&[format!("{}: a change %", claim.parts[0]).as_str()]);
+    let is_for_any_change =
+        claim
+            .row
+            .says(&[format!("changing {} forces replacement: %", claim.parts[0]).as_str()]);
     if is_for_any_change
         && !addresses
             .clone()
-            .all(|address| claim.sheet.says_of(address, &["replaces"]))
+            .all(|address| claim.sheet.says_of(address, &["forces replacement"]))
     {
         return Some(false);
     }
@@ -262,16 +201,32 @@ fn has_effect(claim: &Claim<'_>) -> Verdict {
             };
             let is_replaced = step.did(Action::Replace);
             match claim.parts[1] {
-                "destroys the object and creates another" => {
+                "the object is destroyed and created again" => {
                     is_replaced && step.first(claim.sheet.text("destroy")).is_some()
                 }
-                "abandons the object and creates another" => is_replaced && begins_with("create"),
-                "resets the object and creates another" => is_replaced && begins_with("update"),
-                "fails, as the object cannot be destroyed" => is_refused(step),
+                "the old object stays on the server" => is_replaced && begins_with("create"),
+                "the object is reset and created again" => is_replaced && begins_with("update"),
+                "the apply fails, as the object cannot be destroyed" => is_refused(step),
                 _ => false,
             }
         },
     )
+}
+
+/// The update that follows the removal changes the value, or at least sends a write, since the default may be the same.
+fn clears(claim: &Claim<'_>) -> Verdict {
+    let names = claim.parts[0].split(" and ").next()?.split(", ");
+    let removals = names.flat_map(|address| {
+        let updates = claim.history.occasions("update").into_iter();
+        let removing = updates.filter(move |step| step.removes(address));
+        removing.map(move |step| (address, step))
+    });
+    each(removals, |(address, step)| {
+        let [before, after] = claim.stored(step, address);
+        before != after
+            || after.iter().all(|value| value == "false")
+            || step.writes().next().is_some()
+    })
 }
 
 fn is_imported(claim: &Claim<'_>) -> Verdict {

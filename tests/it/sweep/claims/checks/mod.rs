@@ -1,13 +1,17 @@
 //! The meaning of each phrase of a sheet, as a check of a history.
 //!
 //! `requests` has the phrases about one request, `lifecycle` those about the object's steps, `attributes` those about one
-//! attribute, and `unsaid` what a sheet promises by saying nothing. In a pattern, `%` stands for any text. The first
+//! attribute, `follow_ups`, `validators` and `data_sources` those about these, and `unsaid`
+//! what a sheet promises by saying nothing. In a pattern, `%` stands for any text. The first
 //! pattern that fits a statement is its meaning.
 
 mod attributes;
+mod data_sources;
+mod follow_ups;
 mod lifecycle;
 mod requests;
 mod unsaid;
+mod validators;
 
 use super::history::{History, Step};
 use super::sheet::{Row, Sheet, matched};
@@ -18,36 +22,37 @@ type Verdict = Option<bool>;
 type Meaning = (&'static str, fn(&Claim<'_>) -> Verdict);
 
 /// The rows that describe the document or other types.
-const OTHER_ROWS: &[&str] = &["about", "states", "dropped", "note", "data"];
+const OTHER_ROWS: &[&str] = &["about", "states", "dropped", "note", "data unsent"];
 
-/// The statements, by label, that quote the document, or concern validation, comparison and time, which no history varies.
+/// The statements, by label, that quote the document, or concern comparison and time, which no history varies.
 const OTHER_STATEMENTS: &[(&str, &[&str])] = &[
     (
         "attribute",
         &[
-            "the %'s schema lacks it",
-            "the read's schema has it",
-            "the % requires it",
-            "one of %",
-            "at least %",
-            "at most %",
-            "only if % is %",
-            "required if % is %",
-            "conflicts with %",
-            "validator %",
+            "sent on %, although that request does not document it",
+            "the read's response documents it",
+            "the API requires it on create",
+            "the API requires it on update",
+            "not documented in the read's response",
+            "order causes no diff",
+            "letter case causes no diff",
+            "JSON keys that the server adds cause no diff",
             "compared as %",
             "compared exactly",
-            "elements matched by %",
+            "elements are matched by %",
             "may change with each update",
             "read if a response has it",
             "keeps an imported value",
             "sensitive",
         ],
     ),
-    ("create", &["may return 202"]),
+    ("create", &["may return 202 Accepted"]),
     (
         "settings",
-        &["a new object may be missing for % ms", "timeouts: %"],
+        &[
+            "retries for % ms if a read does not find a new object yet",
+            "timeouts: %",
+        ],
     ),
     (
         "unsent",
@@ -63,14 +68,15 @@ const OTHER_STATEMENTS: &[(&str, &[&str])] = &[
             "boolean, %",
         ],
     ),
-    ("unused", &["ignored", "takes %"]),
-    ("wait", &["failed: %"]),
+    ("unused", &["ignored in the mapping", "its inputs are %"]),
+    ("wait", &["fails on %"]),
 ];
 
 struct Claim<'a> {
     sheet: &'a Sheet,
     history: &'a History,
     row: &'a Row,
+    statement: &'a str,
     /// What each `%` of the pattern stands for.
     parts: Vec<&'a str>,
 }
@@ -114,7 +120,7 @@ fn each<T>(occasions: impl IntoIterator<Item = T>, holds: impl FnMut(T) -> bool)
 const MEANINGS: &[(&[&str], &[Meaning])] = &[
     (&["create"], lifecycle::CREATE),
     (&["destroy"], lifecycle::DESTROY),
-    (&["then"], lifecycle::THEN),
+    (&["then"], follow_ups::THEN),
     (
         &["create", "read", "update", "destroy", "then"],
         requests::REQUEST,
@@ -122,8 +128,17 @@ const MEANINGS: &[(&[&str], &[Meaning])] = &[
     (&["unsent", "unused"], requests::UNSENT),
     (&["wait"], lifecycle::WAIT),
     (&["gone"], lifecycle::GONE),
-    (&["import", "replace", "unread"], lifecycle::CONSEQUENCES),
+    (
+        &["import", "replace", "clear", "unread"],
+        lifecycle::CONSEQUENCES,
+    ),
+    (&["attribute"], validators::VALIDATOR),
     (&["attribute"], attributes::ATTRIBUTE),
+    (&["data"], data_sources::SUMMARY),
+    (
+        &["data read", "data attribute", "data gone"],
+        data_sources::OWN,
+    ),
 ];
 
 pub fn patterns() -> impl Iterator<Item = &'static str> {
@@ -158,6 +173,7 @@ pub fn judge(sheet: &Sheet, history: &History) -> Outcome {
             sheet,
             history,
             row,
+            statement: "",
             parts: Vec::new(),
         };
         for promise in meanings_for(unsaid::PROMISES, row) {
@@ -170,7 +186,7 @@ pub fn judge(sheet: &Sheet, history: &History) -> Outcome {
             let mut meanings = meanings_for(MEANINGS, row).into_iter();
             match meanings.find_map(|meaning| Some((meaning, matched(meaning.0, statement)?))) {
                 Some((meaning, parts)) => {
-                    claim.parts = parts;
+                    (claim.statement, claim.parts) = (statement, parts);
                     outcome.add(meaning, &claim, statement);
                 }
                 None => outcome

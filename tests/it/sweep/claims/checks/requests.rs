@@ -5,16 +5,35 @@ use crate::sweep::claims::history::{Exchange, Step};
 use crate::sweep::claims::sheet::Row;
 use crate::sweep::claims::values::{at, find, scalars};
 use serde_json::Value as Json;
+use tfsdk_testing::Action;
 
 pub(super) const REQUEST: &[Meaning] = &[
-    ("none", has_no_update),
+    ("none: no update operation is used", has_no_update),
+    ("sends the body %", sends_template),
+    ("{*} stands for all other arguments", |claim| {
+        each(requests(claim), |(step, sent)| is_full(claim, step, sent))
+    }),
+    ("{*} stands for all changed arguments", |claim| {
+        each(requests(claim), |(step, sent)| {
+            has_only_changes(claim, step, sent)
+        })
+    }),
+    (
+        "a placeholder takes the attribute's value, changed or not, and is left out while unset",
+        fills_placeholders,
+    ),
     ("sends % inside %", sends),
     ("sends %", sends),
-    ("writes the parent back %", keeps_the_parent),
-    ("reads first", reads_first),
-    ("a `then` request may read first", has_no_update),
-    ("may read first", is_sent),
-    ("as %", |claim| {
+    ("updates the parent object %", keeps_the_parent),
+    ("reads the object first", reads_first),
+    (
+        "a follow-up request may read the object first",
+        has_no_update,
+    ),
+    ("may read the object first", is_sent),
+    ("checks for an existing object first", reads_first),
+    ("may check for an existing object first", is_sent),
+    ("encoded as %", |claim| {
         each_request(claim, |sent| {
             sent.request.header("content-type") == claim.parts[0]
         })
@@ -22,7 +41,7 @@ pub(super) const REQUEST: &[Meaning] = &[
     ("query %", |claim| has_parameters(claim, "query")),
     ("header %", |claim| has_parameters(claim, "header")),
     ("cookie %", |claim| has_parameters(claim, "cookie")),
-    ("always with %", |claim| {
+    ("always includes %", |claim| {
         each(requests(claim), |(step, sent)| {
             has_all(claim, step, sent, claim.parts[0])
         })
@@ -33,17 +52,23 @@ pub(super) const REQUEST: &[Meaning] = &[
     ("with an update mask", |claim| {
         each_request(claim, |sent| sent.request.query("fields").is_some())
     }),
-    ("with the last %", has_version),
-    ("at most % of them in a request", is_limited),
-    ("reads the response at %", |claim| {
-        each_request(claim, |sent| {
+    (
+        "includes the last known %, to detect conflicting changes",
+        has_version,
+    ),
+    ("at most % properties per request", is_limited),
+    ("takes the property % from the response", |claim| {
+        // Before its first write, a part of the object may not exist yet.
+        let mut requests = requests(claim);
+        requests.retain(|(step, _)| claim.row.label != "then" || !step.did(Action::Create));
+        each(requests, |(_, sent)| {
             sent.response.is_null() || sent.response.pointer(claim.parts[0]).is_some()
         })
     }),
-    ("reads one page", |claim| {
+    ("reads only the first page", |claim| {
         Some(claim.history.refresh.exchanges.len() == 1)
     }),
-    ("takes the element whose % is {%}", |claim| {
+    ("picks the list element whose % is {%}", |claim| {
         let refresh = &claim.history.refresh;
         Some(refresh.stored[1][claim.parts[0]] == refresh.states[1][claim.parts[1]])
     }),
@@ -55,11 +80,15 @@ pub(super) const REQUEST: &[Meaning] = &[
 ];
 
 pub(super) const UNSENT: &[Meaning] = &[
-    ("property % beside %", lacks_property),
     ("property %", lacks_property),
-    ("except as it was read", is_sent_back),
-    ("header %", |claim| lacks_parameter(claim, "header")),
-    ("query %", |claim| lacks_parameter(claim, "query")),
+    (
+        "except that the server's current value is sent back",
+        is_sent_back,
+    ),
+    ("header parameter %", |claim| {
+        lacks_parameter(claim, "header")
+    }),
+    ("query parameter %", |claim| lacks_parameter(claim, "query")),
     ("% /%", |claim| {
         each(claim.history.steps(), |step| {
             step.first(&claim.row.text).is_none()
@@ -114,9 +143,12 @@ pub(super) fn reads_first(claim: &Claim<'_>) -> Verdict {
 
 /// The arguments that their rows do not except from the request.
 fn carried<'a>(claim: &Claim<'a>) -> Vec<&'a str> {
-    let excepted = format!("not in the {}'s body", claim.row.label);
+    let excepted = format!("not in the {} request", claim.row.label);
     let sheet = claim.sheet;
-    let exceptions = [excepted.as_str(), "in neither body"];
+    let exceptions = [
+        excepted.as_str(),
+        "in the body of neither create nor update",
+    ];
     sheet
         .arguments()
         .filter(|address| !sheet.says_of(address, &exceptions))
@@ -133,9 +165,12 @@ fn has_all(claim: &Claim<'_>, step: &Step, sent: &Exchange, names: &str) -> bool
     let names = Vec::from_iter(names.split([',', ' ', '{', '}']));
     claim.sheet.arguments().all(|address| {
         let chain = claim.sheet.chain(address);
-        let is_excepted = chain[1..]
-            .iter()
-            .any(|row| row.says(&["not in the %'s body", "in neither body"]));
+        let is_excepted = chain[1..].iter().any(|row| {
+            row.says(&[
+                "not in the % request",
+                "in the body of neither create nor update",
+            ])
+        });
         !names.contains(&chain[0].subject.as_str())
             || is_excepted
             || claim.sheet.says_of(address, &["write-only"])
@@ -146,7 +181,7 @@ fn has_all(claim: &Claim<'_>, step: &Step, sent: &Exchange, names: &str) -> bool
 fn has_only_changes(claim: &Claim<'_>, step: &Step, sent: &Exchange) -> bool {
     let always = claim
         .row
-        .parts("always with %")
+        .parts("always includes %")
         .unwrap_or_default()
         .concat();
     carried(claim).into_iter().all(|address| {
@@ -158,27 +193,24 @@ fn has_only_changes(claim: &Claim<'_>, step: &Step, sent: &Exchange) -> bool {
     })
 }
 
+fn is_full(claim: &Claim<'_>, step: &Step, sent: &Exchange) -> bool {
+    let mut arguments = carried(claim).into_iter();
+    arguments.all(|address| has_value(claim, step, sent, address))
+}
+
 fn sends(claim: &Claim<'_>) -> Verdict {
     each(requests(claim), |(step, sent)| {
-        let is_full = || {
-            carried(claim)
-                .into_iter()
-                .all(|address| has_value(claim, step, sent, address))
-        };
         let is_wrapped = claim.parts[1..]
             .iter()
             .all(|envelope| sent.body[envelope.trim_start_matches('/')].is_object());
         let has_content = match claim.parts[0] {
-            "all arguments" => is_full(),
+            "all arguments" => is_full(claim, step, sent),
             "the changed arguments" => has_only_changes(claim, step, sent),
             "the changes as a JSON Patch" => {
                 sent.body.is_array() && has_only_changes(claim, step, sent)
             }
             "the object as it was read, with the changes" => {
-                is_full() && !find(&sent.body, "id").is_empty()
-            }
-            template if template.starts_with('{') => {
-                fits(template, &sent.body) && has_all(claim, step, sent, template)
+                is_full(claim, step, sent) && !find(&sent.body, "id").is_empty()
             }
             names => {
                 let are_known = names
@@ -191,10 +223,55 @@ fn sends(claim: &Claim<'_>) -> Verdict {
     })
 }
 
-fn fits(template: &str, body: &Json) -> bool {
-    let template: Json = serde_json::from_str(template).unwrap();
-    let mut members = body.as_object().into_iter().flatten();
-    members.all(|(name, _)| template.get(name).is_some())
+/// The body has the template's constants, and no property that the template lacks.
+fn sends_template(claim: &Claim<'_>) -> Verdict {
+    let template: Json = serde_json::from_str(claim.parts[0]).unwrap();
+    each_request(claim, |sent| fits(&template, &sent.request.json()))
+}
+
+fn is_placeholder(template: &Json) -> bool {
+    template.as_str().is_some_and(|text| text.starts_with('{'))
+}
+
+fn fits(template: &Json, body: &Json) -> bool {
+    match (template, body) {
+        _ if is_placeholder(template) => true,
+        (Json::Object(stated), Json::Object(sent)) => {
+            let is_open = stated.contains_key("...");
+            let has_stated = stated
+                .iter()
+                .all(|(name, member)| fits(member, &body[name]));
+            has_stated && (is_open || sent.keys().all(|name| stated.contains_key(name)))
+        }
+        (Json::Array(stated), Json::Array(sent)) => {
+            let mut fixed = stated.iter().filter(|element| !is_placeholder(element));
+            sent.len() <= stated.len()
+                && fixed.all(|element| sent.iter().any(|one| fits(element, one)))
+        }
+        _ => template == body,
+    }
+}
+
+/// A value that has never been set is left out. Its row says what a removal sends.
+fn fills_placeholders(claim: &Claim<'_>) -> Verdict {
+    let text = claim.row.parts("sends the body %")?[0];
+    let template: Json = serde_json::from_str(text).unwrap();
+    each(requests(claim), |(step, sent)| {
+        let mut members = template.as_object().into_iter().flatten();
+        let omits_unset = members.all(|(property, member)| {
+            let name = member.as_str().unwrap_or_default().trim_matches(['{', '}']);
+            let is_unset = step
+                .states
+                .iter()
+                .all(|state| state.get(name).is_none_or(Json::is_null));
+            let is_plain = claim.sheet.arguments().any(|argument| argument == name)
+                && !claim
+                    .sheet
+                    .says_of(name, &["write-only", "null is sent while it is unset"]);
+            !(is_plain && is_unset) || sent.body.get(property).is_none()
+        });
+        omits_unset && has_all(claim, step, sent, text)
+    })
 }
 
 fn keeps_the_parent(claim: &Claim<'_>) -> Verdict {
@@ -256,7 +333,7 @@ fn lacks_parameter(claim: &Claim<'_>, location: &str) -> Verdict {
 }
 
 fn lacks_property(claim: &Claim<'_>) -> Verdict {
-    if claim.row.says(&["except %"]) {
+    if claim.row.says(&["except %", "unless %"]) {
         return None;
     }
     each(requests_above(claim), |(_, sent)| {

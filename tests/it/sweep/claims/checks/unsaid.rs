@@ -1,8 +1,10 @@
 //! What a sheet promises unless it says otherwise.
 
 use super::attributes::{is_replacing, is_stored, removals, stored};
+use super::follow_ups::{OF_FOLLOW_UP, lacks_requirement};
 use super::lifecycle::{is_task, polls_object};
 use super::{Claim, Meaning, Verdict, each};
+use super::{data_sources, validators};
 use crate::sweep::claims::sheet::matched;
 use crate::sweep::claims::values::{at, scalars};
 use tfsdk_testing::Action;
@@ -11,6 +13,7 @@ use tfsdk_testing::Action;
 pub(super) const PROMISES: &[(&[&str], &[Meaning])] = &[
     (&["create"], OF_SHEET),
     (&["create", "update", "destroy"], OF_WRITE),
+    (&["then"], OF_FOLLOW_UP),
     (&["attribute"], OF_ARGUMENT),
 ];
 
@@ -21,6 +24,14 @@ const OF_SHEET: &[Meaning] = &[
     (
         "(no question calls a sent value unsent)",
         asks_only_of_unsent,
+    ),
+    (
+        "(no other validator refuses a value)",
+        validators::names_all,
+    ),
+    (
+        "(a data source has no other attribute)",
+        data_sources::names_all,
     ),
     ("(nothing else replaces)", names_all_replacements),
     ("(a destroy awaits nothing else)", names_waits_of_destroy),
@@ -35,14 +46,16 @@ const OF_ARGUMENT: &[Meaning] = &[
 ];
 
 fn succeeds(claim: &Claim<'_>) -> Verdict {
-    let may_refuse = claim.sheet.says("destroy", &["fails, %", "only while %"]);
+    let may_refuse = claim
+        .sheet
+        .says("destroy", &["fails, %", "refused unless %"]);
     each(claim.history.steps(), |step| {
         let replaces = claim
             .sheet
             .arguments()
             .any(|address| is_replacing(claim, step, address));
         let destroys = step.action == Some(Action::Delete) || replaces && !step.states[0].is_null();
-        step.error.is_none() || may_refuse && destroys
+        step.error.is_none() || may_refuse && destroys || lacks_requirement(claim, step)
     })
 }
 
@@ -90,17 +103,21 @@ fn names_all_replacements(claim: &Claim<'_>) -> Verdict {
 }
 
 fn names_waits_of_destroy(claim: &Claim<'_>) -> Verdict {
-    let is_update = claim.sheet.says("destroy", &["updates the object to %"]);
+    let is_update = claim
+        .sheet
+        .says("destroy", &["does not delete the object, but sets %"]);
     let is_named = is_update || claim.sheet.says("wait", &["%delete", "%delete%"]);
     polls_object(&claim.history.destroy).then_some(is_named)
 }
 
 fn writes_first(claim: &Claim<'_>) -> Verdict {
     if claim.row.says(&[
-        "reads first",
-        "reads first, %",
-        "may read first",
-        "% may read first",
+        "reads the object first",
+        "checks for an existing object first",
+        "checks for an existing object first, %",
+        "may check for an existing object first",
+        "may read the object first",
+        "% may read the object first",
     ]) {
         return None;
     }
@@ -124,7 +141,7 @@ fn is_plain(claim: &Claim<'_>, exceptions: &[&str]) -> bool {
 
 /// The server does not store a rotation in the object.
 fn is_sent(claim: &Claim<'_>) -> Verdict {
-    if !is_plain(claim, &["never sent", "sent by %/rotate"]) {
+    if !is_plain(claim, &["never sent to the API", "sent by %/rotate"]) {
         return None;
     }
     is_stored(claim)
@@ -133,10 +150,10 @@ fn is_sent(claim: &Claim<'_>) -> Verdict {
 /// A server may mask a secret, and an import cannot know which elements are Terraform's.
 fn is_read_back(claim: &Claim<'_>) -> Verdict {
     let exceptions = [
-        "never read back",
+        "drift is not detected",
         "sensitive",
         "write-only",
-        "leaves the elements of others",
+        "keeps elements that were added outside Terraform",
     ];
     let import = &claim.history.import;
     let [_, configured] = import.configured(&claim.row.subject);
@@ -153,19 +170,20 @@ fn is_read_back(claim: &Claim<'_>) -> Verdict {
 
 fn is_cleared(claim: &Claim<'_>) -> Verdict {
     let outcomes = [
-        "kept when%",
+        "unsetting it keeps%",
         "default %",
-        "documented default %",
-        "removal resets%",
+        "the API's default is %",
+        "unsetting it restores%",
         "% if unset",
-        "removal sends nothing",
-        "no plan shows %",
+        "unsetting it lets the server %",
+        "unsetting it leaves the value on the server",
+        "changing or unsetting it causes no diff",
     ];
-    if !is_plain(claim, &["only the create sends it"]) || claim.row.says(&outcomes) {
+    if !is_plain(claim, &["sent only on create"]) || claim.row.says(&outcomes) {
         return None;
     }
     // The server decides what null makes of a flag.
-    if claim.row.text.starts_with("bool") && claim.row.says(&["removal sends null"]) {
+    if claim.row.text.starts_with("bool") && claim.row.says(&["unsetting it sends null"]) {
         return None;
     }
     each(removals(claim), |step| {

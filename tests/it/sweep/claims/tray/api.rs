@@ -2,6 +2,7 @@
 
 use super::{Destroy, Extra, Gone, Identity, Tray};
 use crate::sweep::claims::subject::Api;
+use crate::sweep::claims::values::find;
 use crate::sweep::patch::{drop_nulls, merge};
 use fake_api::{Request, Response};
 use serde_json::{Value as Json, json};
@@ -90,13 +91,22 @@ impl Api for TrayApi {
             }
             ("POST", [_, _, "start"]) => self.update(stored, &json!({"power": "running"})),
             ("POST", [_, _, "stop"]) => self.update(stored, &json!({"power": "stopped"})),
+            ("POST", [_, _, "resize"]) if stored["power"] != "stopped" => {
+                Response::new(400, json!({"message": "the tray is running"}))
+            }
+            ("POST", [_, _, "resize"]) => self.update(stored, &body),
+            ("POST", [_, _, "ping"]) => {
+                let motto = find(&body, "motto").pop();
+                self.update(stored, &json!({"motto": motto}))
+            }
             ("GET", ["tray"] | ["trays", _]) => {
                 self.busy = self.busy.saturating_sub(1);
                 self.shown(200)
             }
             ("PATCH", _) | ("POST", [_, _, "move"]) => self.update(stored, &body),
             ("PUT", _) => {
-                let fixed = ["id", "zone", "power"].map(|name| (name, stored[name].clone()));
+                let fixed = ["id", "zone", "power", "motto", "cores"]
+                    .map(|name| (name, stored[name].clone()));
                 self.update(Json::from_iter(fixed), &body)
             }
             ("DELETE", _) => {

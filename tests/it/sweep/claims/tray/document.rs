@@ -1,7 +1,8 @@
 //! The OpenAPI document of a tray.
 
-use super::{Destroy, Extra, Identity, Tray};
+use super::{Addition, Destroy, Extra, Identity, Tray};
 use crate::sweep::document::{body, computed, no_content, object, path_item, text};
+use crate::sweep::patch::merge;
 use serde_json::{Value as Json, json};
 
 impl Tray {
@@ -12,6 +13,7 @@ impl Tray {
             "depth": {"type": "integer", "default": 3},
         }));
         schema["required"] = json!(["name"]);
+        merge(&mut schema["properties"], &self.addition.properties());
         if has_zone && self.identity == Identity::Assigned {
             schema["properties"]["zone"] = text();
         }
@@ -37,6 +39,12 @@ impl Tray {
         }
         if self.destroy == Destroy::Stop {
             properties["power"] = text();
+        }
+        if self.addition.has_motto() {
+            properties["motto"] = text();
+        }
+        if self.addition == Addition::Resize {
+            properties["cores"] = json!({"type": "integer"});
         }
         body(&schema)
     }
@@ -83,6 +91,14 @@ impl Tray {
             item["post"] = no_content();
             if *verb == "move" {
                 item["post"]["requestBody"] = body(&object(json!({"zone": text()})));
+            }
+            paths[format!("{}/{verb}", self.path())] = item;
+        }
+        if let Some((verb, request)) = self.addition.operation() {
+            let mut item = path_item(&keys);
+            item["post"] = no_content();
+            if !request.is_null() {
+                item["post"]["requestBody"] = body(&request);
             }
             paths[format!("{}/{verb}", self.path())] = item;
         }

@@ -1,7 +1,10 @@
 //! A tray has a drawn lifecycle: how it is addressed, awaited, found to be gone and destroyed.
 
+mod addition;
 mod api;
 mod document;
+
+pub use addition::Addition;
 
 use super::subject::{Probe, Subject};
 use crate::sweep::Dice;
@@ -70,6 +73,7 @@ pub struct Tray {
     begins_unset: bool,
     /// Whether `size` replaces it by shrinking, or else `zone` by changing.
     shrinks: bool,
+    addition: Addition,
 }
 
 impl Tray {
@@ -84,6 +88,7 @@ impl Tray {
         has_own_defaults: true,
         begins_unset: true,
         shrinks: false,
+        addition: Addition::Nothing,
     };
 
     pub fn new(dice: &mut Dice) -> Self {
@@ -112,6 +117,7 @@ impl Tray {
             has_own_defaults: dice.chance(50),
             begins_unset: dice.chance(60),
             shrinks: dice.chance(50),
+            addition: Addition::Nothing,
         };
         if tray.extra == FollowUps {
             (tray.identity, tray.destroy) = (Assigned, Delete);
@@ -125,7 +131,23 @@ impl Tray {
             tray.gone = Usual;
         }
         tray.is_awaited &= !tray.has_task();
-        tray
+        tray.with(Addition::new(dice))
+    }
+
+    /// A tray whose lifecycle has no place for `addition` stays as it is.
+    pub fn with(mut self, addition: Addition) -> Self {
+        let has_requests = addition.operation().is_some();
+        if has_requests && (self.identity == Identity::Singleton || self.extra == Extra::FollowUps)
+        {
+            return self;
+        }
+        if addition == Addition::Resize {
+            self.destroy = Destroy::Stop;
+        }
+        if self.gone == Gone::CodeOfDelete && self.destroy != Destroy::Delete {
+            self.gone = Gone::Usual;
+        }
+        Self { addition, ..self }
     }
 
     fn has_task(self) -> bool {
@@ -204,6 +226,17 @@ impl Tray {
             Extra::ProviderHeader => mapping["provider"] = json!({"headers": {"X-Mode": "fast"}}),
             Extra::Envelope => entry["create"] = json!({"wrap": "tray"}),
         }
+        self.addition.add_lines(&mut entry, self.path());
+        if self.addition == Addition::Validators {
+            // Only a list can have duplicates to refuse.
+            mapping["defaults"]["order"] = json!({"unique": "list"});
+        }
+        if self.addition == Addition::DataSource {
+            mapping["generate"]
+                .as_object_mut()
+                .unwrap()
+                .remove("data_sources");
+        }
         mapping["resources"] = json!({"tray": entry});
         mapping
     }
@@ -225,9 +258,25 @@ impl Tray {
             json!({"note": "birch", "is_active": true, "depth": 8, "size": 30}),
             json!({"note": null, "is_active": null, "depth": null}),
         ];
+        if let Addition::Ping(when, _) = self.addition
+            && self.addition.has_motto()
+        {
+            if when != "update" && !self.begins_unset {
+                edits[0]["motto"] = json!("cedar");
+            }
+            if when != "create" {
+                edits[1]["motto"] = json!("daisy");
+                edits.extend([json!({"motto": "elder"}), json!({"motto": null})]);
+            }
+        }
+        // The first resize fails, as `power` is not configured yet.
+        let resize =
+            |cores: u8| (self.addition == Addition::Resize).then(|| json!({"cores": cores}));
+        edits.extend(resize(2));
         if self.destroy == Destroy::Stop {
             edits.extend([json!({"power": "stopped"}), json!({"power": "running"})]);
         }
+        edits.extend(resize(4));
         // The successor of a named tray would meet the one that a destroy has left.
         if self.identity == Identity::Assigned {
             edits[0]["zone"] = json!("north");
@@ -278,6 +327,8 @@ impl Tray {
             probes,
             is_named: matches!(self.identity, Identity::Named(_)),
             inputs: Vec::from_iter((self.extra == Extra::Envelope).then_some("preheat")),
+            trials: self.addition.trials(),
+            has_data_source: self.addition == Addition::DataSource,
             api: Box::new(api::TrayApi::new(self)),
         }
     }

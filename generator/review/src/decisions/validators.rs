@@ -1,0 +1,114 @@
+//! States everything that a plan checks of an argument's value. No match here has a default arm, so that a new kind of
+//! validator cannot be left out.
+
+use crate::spelling::{self, count, first_words, word, words};
+use gen_model::model::{Attribute, Form, Kind, Scalar, Validator};
+
+/// The most allowed values that a brief sheet names.
+const MOST_VALUES: usize = 12;
+
+/// The declared validators, and that which the type implies.
+pub fn details(attribute: &Attribute) -> Vec<String> {
+    let scalar = attribute.kind.innermost();
+    let each = if *scalar == attribute.kind {
+        ""
+    } else {
+        "each element "
+    };
+    let declared = attribute.validators.iter();
+    let mut details = Vec::from_iter(declared.map(|validator| statement(validator, each)));
+    if *scalar == Kind::Scalar(Scalar::NumberOrBoolean) {
+        details.push(format!("{each}must be a number, true or false"));
+    }
+    details
+}
+
+/// The allowed values that [`details`] only counts.
+pub fn further_values(attribute: &Attribute) -> Vec<String> {
+    let lists = attribute.validators.iter().filter_map(|validator| {
+        let Validator::OneOf(values) = validator else {
+            return None;
+        };
+        values.get(MOST_VALUES..).filter(|rest| !rest.is_empty())
+    });
+    lists
+        .map(|rest| format!("also allowed: {}", words(rest)))
+        .collect()
+}
+
+/// `each` names what a check of a scalar applies to, such as "each element ". It is empty for the argument itself.
+fn statement(validator: &Validator, each: &str) -> String {
+    let counted = |number: &u64, noun| count(usize::try_from(*number).unwrap_or(usize::MAX), noun);
+    let any_of = |names: &[String]| spelling::series(names, "or");
+    match validator {
+        Validator::LengthAtLeast(least) => {
+            format!("{each}must have at least {}", counted(least, "character"))
+        }
+        Validator::LengthAtMost(most) => {
+            format!("{each}must have at most {}", counted(most, "character"))
+        }
+        Validator::Pattern(pattern) => format!("{each}must match {}", spelling::quoted(pattern)),
+        Validator::OneOf(values) => {
+            format!("{each}must be one of {}", first_words(values, MOST_VALUES))
+        }
+        Validator::AtLeast(bound) => format!("{each}must be at least {bound}"),
+        Validator::AtMost(bound) => format!("{each}must be at most {bound}"),
+        Validator::GreaterThan(bound) => format!("{each}must be greater than {bound}"),
+        Validator::LessThan(bound) => format!("{each}must be less than {bound}"),
+        Validator::MultipleOf(divisor) => format!("{each}must be a multiple of {divisor}"),
+        Validator::Form(form) => format!("{each}must be {}", format_name(*form)),
+        Validator::SizeAtLeast(least) => {
+            format!("must have at least {}", counted(least, "element"))
+        }
+        Validator::SizeAtMost(most) => format!("must have at most {}", counted(most, "element")),
+        Validator::Unique => "must have no duplicates".to_owned(),
+        Validator::Keys(check) => statement(check, "each key "),
+        Validator::OnlyWith { attribute, values } => {
+            format!("allowed only if {} is {}", word(attribute), any_of(values))
+        }
+        Validator::NeededWith { attribute, values } => {
+            format!("required if {} is {}", word(attribute), any_of(values))
+        }
+        Validator::Requires(others) => {
+            format!(
+                "if it is set, {} must be set too",
+                spelling::series(others, "and")
+            )
+        }
+        Validator::ConflictsWith(others) => format!("conflicts with {}", words(others)),
+        Validator::AtLeastOneOf(others) => {
+            format!("at least one of it and {} must be set", words(others))
+        }
+        Validator::ExactlyOneOf(others) => {
+            format!("exactly one of it and {} must be set", words(others))
+        }
+    }
+}
+
+/// `a UUID`
+pub fn format_name(form: Form) -> &'static str {
+    match form {
+        Form::Timestamp => "an RFC 3339 timestamp",
+        Form::Date => "a date",
+        Form::Duration => "a duration",
+        Form::Uuid => "a UUID",
+        Form::Ip => "an IP address",
+        Form::Ipv4 => "an IPv4 address",
+        Form::Ipv6 => "an IPv6 address",
+        Form::Cidr => "a CIDR block",
+        Form::Ipv4Cidr => "an IPv4 CIDR block",
+        Form::Ipv6Cidr => "an IPv6 CIDR block",
+        Form::MacAddress => "a MAC address",
+        Form::Base64 => "Base64",
+        Form::Decimal => "a decimal number",
+        Form::Url => "a URL",
+        Form::Float32 => "a 32-bit float",
+        Form::Float64 => "a 64-bit float",
+        Form::Int32 => "a 32-bit integer",
+        Form::Int64 => "a 64-bit integer",
+        Form::Uint32 => "an unsigned 32-bit integer",
+        Form::Uint64 => "an unsigned 64-bit integer",
+        Form::DnsName => "a DNS name",
+        Form::Quantity => "a quantity such as 500m or 1Gi",
+    }
+}
