@@ -200,7 +200,7 @@ impl Server {
     pub fn prepare(&self, model: &Provider) {
         let mut state = self.state();
         for resource in model.resources.values() {
-            state.secrets.add_attributes(&resource.attributes);
+            state.secrets.add_resource(resource);
         }
         let reads = |resource: &'_ Resource| {
             let operations = &resource.operations;

@@ -2,12 +2,13 @@
 //! all requests and responses, and masks them by value and by property name.
 
 use super::{form, keys::is_id};
-use crate::body::normalised;
+use crate::body::{as_pointer, is_name_step, normalised};
 use crate::plan::is_argument;
 use gen_lower::lower::is_unmarked_secret;
-use gen_model::model::AttributeMap;
+use gen_model::model::{Attribute, AttributeMap, Resource};
+use gen_search::tree;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::secret;
 use tfsdk_rest::observe::CredentialMask;
 
@@ -31,6 +32,9 @@ const SECRET_FLAGS: [&str; 6] = [
 pub struct Secrets {
     /// Normalised property names of attributes that are or may be secrets.
     names: BTreeSet<String>,
+    /// The properties that wrap a resource, such as `door_credential`, each with the properties of its attributes that
+    /// are not secret. All names are normalised.
+    envelopes: BTreeMap<String, BTreeSet<String>>,
     values: BTreeSet<String>,
     /// The ids of the run's objects. They may look like tokens, but are secrets only under the name of one.
     pub ids: BTreeSet<String>,
@@ -39,9 +43,47 @@ pub struct Secrets {
 }
 
 impl Secrets {
-    pub fn add_attributes(&mut self, attributes: &AttributeMap) {
+    pub fn add_resource(&mut self, resource: &Resource) {
+        self.add_attributes(&resource.attributes);
+        let operations = &resource.operations;
+        let others = [&operations.read, &operations.update, &operations.list];
+        for operation in others.into_iter().flatten().chain([&operations.create]) {
+            self.add_envelope(&operation.wraps, &resource.attributes);
+            self.add_envelope(&operation.unwraps, &resource.attributes);
+        }
+    }
+
+    fn add_envelope(&mut self, path: &str, attributes: &AttributeMap) {
+        let pointer = as_pointer(path);
+        let mut steps = pointer.rsplit('/');
+        let Some(name) = steps.find(|step| !is_name_step(step) && *step != tree::FIRST) else {
+            return;
+        };
+        let plain = self.envelopes.entry(normalised(name)).or_default();
         for (name, attribute) in attributes {
-            if attribute.sensitive || attribute.write_only || is_unmarked_secret(name, attribute) {
+            let read = attribute.wire.split('/').find(|key| !key.is_empty());
+            let sent = attribute.request_path();
+            let properties = read.into_iter().chain(sent.first().map(String::as_str));
+            // In an object that is named like a secret, `value` is that secret.
+            let is_plain = |key: &&str| !is_secret_attribute(name, attribute) && !is_value(key);
+            plain.extend(properties.filter(is_plain).map(normalised));
+        }
+    }
+
+    /// The properties to show of an envelope that is only named like a secret. `None` for any other value.
+    fn plain_members(&self, name: &str, value: &Json) -> Option<&BTreeSet<String>> {
+        let has_objects = value.is_object()
+            || value
+                .as_array()
+                .is_some_and(|all| all.iter().all(Json::is_object));
+        let folded = normalised(name);
+        let applies = has_objects && self.is_secret_name(name) && !self.names.contains(&folded);
+        self.envelopes.get(&folded).filter(|_| applies)
+    }
+
+    fn add_attributes(&mut self, attributes: &AttributeMap) {
+        for (name, attribute) in attributes {
+            if is_secret_attribute(name, attribute) {
                 // For the reference at `owner.id`, the name `id` would hide every id.
                 let is_own = |key: &str| key != "*" && !(is_id(key) && is_argument(attribute));
                 let wire = attribute
@@ -120,11 +162,6 @@ impl Secrets {
             name.as_str()
                 .is_some_and(|name| !name.contains(' ') && self.is_secret_name(name))
         };
-        let is_value = |key: &str| {
-            ["value", "values", "val", "content", "data"]
-                .iter()
-                .any(|end| normalised(key).ends_with(end))
-        };
         let says_secret = |(key, one): (&String, &Json)| match one {
             Json::Bool(is_set) => {
                 *is_set
@@ -182,11 +219,25 @@ impl Secrets {
                     if is_id(name) && one.is_string() && !self.is_secret_name(name) {
                         continue;
                     }
-                    let is_secret = is_secret || self.is_secret_name(name);
-                    self.learn_below(one, is_secret, token);
+                    match self.plain_members(name, one).filter(|_| !is_secret) {
+                        Some(plain) => self.learn_in_envelope(one, &plain.clone(), token),
+                        None => {
+                            self.learn_below(one, is_secret || self.is_secret_name(name), token)
+                        }
+                    }
                 }
             }
             _ => {}
+        }
+    }
+
+    fn learn_in_envelope(&mut self, value: &Json, plain: &BTreeSet<String>, token: &str) {
+        for one in value.as_array().into_iter().flatten() {
+            self.learn_in_envelope(one, plain, token);
+        }
+        for (name, one) in value.as_object().into_iter().flatten() {
+            let member = serde_json::json!({name: one});
+            self.learn_below(&member, !plain.contains(&normalised(name)), token);
         }
     }
 
@@ -290,11 +341,49 @@ impl Secrets {
             },
             Json::Array(all) => all.iter().map(|one| redacted(one, false)).collect(),
             Json::Object(all) => (all.iter())
-                .map(|(name, one)| (name.clone(), redacted(one, self.is_hidden(name, one))))
+                .map(|(name, one)| {
+                    let shown = match self.plain_members(name, one) {
+                        Some(plain) => only_plain(redacted(one, false), plain),
+                        None => redacted(one, self.is_hidden(name, one)),
+                    };
+                    (name.clone(), shown)
+                })
                 .collect(),
             other => other.clone(),
         }
     }
+}
+
+fn is_secret_attribute(name: &str, attribute: &Attribute) -> bool {
+    attribute.sensitive || attribute.write_only || is_unmarked_secret(name, attribute)
+}
+
+/// Whether the property holds the value of a name-value pair.
+fn is_value(key: &str) -> bool {
+    ["value", "values", "val", "content", "data"]
+        .iter()
+        .any(|end| normalised(key).ends_with(end))
+}
+
+/// Masks each property of the objects in an envelope that is not known to be `plain`.
+fn only_plain(mut value: Json, plain: &BTreeSet<String>) -> Json {
+    match &mut value {
+        Json::Array(all) => all
+            .iter_mut()
+            .for_each(|one| *one = only_plain(one.take(), plain)),
+        Json::Object(all) => {
+            for (name, one) in all {
+                if !plain.contains(&normalised(name))
+                    && !one.is_boolean()
+                    && !crate::body::is_empty(one)
+                {
+                    *one = MASK.into();
+                }
+            }
+        }
+        _ => {}
+    }
+    value
 }
 
 /// The object or list that a string holds as JSON.
@@ -323,24 +412,4 @@ fn is_uuid(text: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use gen_model::model::{Attribute, Presence};
-
-    #[test]
-    fn a_sensitive_reference_hides_its_own_property_and_no_other_id() {
-        let owners = Attribute {
-            wire: "/owners/*/id".to_owned(),
-            sensitive: true,
-            presence: Presence::Optional,
-            ..Attribute::default()
-        };
-        let mut secrets = Secrets::default();
-        secrets.add_attributes(&AttributeMap::from_iter([("owner_ids".to_owned(), owners)]));
-        let shown = secrets.redact(
-            &serde_json::json!({"id": 7, "owners": [{"id": 8}]}),
-            "token",
-        );
-        assert_eq!(shown, serde_json::json!({"id": 7, "owners": MASK}));
-    }
-}
+mod tests;
