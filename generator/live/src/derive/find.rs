@@ -46,15 +46,26 @@ fn compare_required_values(find: &mut Json, table: &Table, test_plan: &TestPlan)
     let mut paths = distinguishing_arguments(test_plan);
     paths.extend(parents_outside_path(list_of(find), test_plan));
     paths.retain(|path| is_always_configured(test_plan, path));
+    let wrapper = row_wrapper(find);
     let Some(comparisons) = find.get_mut("where").and_then(Json::as_object_mut) else {
         return;
     };
     for path in paths {
         let is_compared = comparisons.values().any(|argument| *argument == path);
         if !is_compared && let Some(property) = listed_property(table, test_plan, &path) {
-            comparisons.entry(property).or_insert(path.into());
+            let inside = property.strip_prefix(&wrapper).unwrap_or(&property);
+            comparisons.entry(inside).or_insert(path.into());
         }
     }
+}
+
+/// `entry.` for `unwrap: rows.*.entry`, whose `where` starts inside that property.
+fn row_wrapper(find: &Json) -> String {
+    let unwrap = find["unwrap"].as_str().unwrap_or_default();
+    let wrapper = unwrap
+        .rsplit_once("*.")
+        .map(|(_, inner)| format!("{inner}."));
+    wrapper.unwrap_or_default()
 }
 
 fn list_of(find: &Json) -> &str {

@@ -28,12 +28,12 @@ pub async fn run(
     type_name: &str,
 ) -> Result<Result<Vec<Fix>, String>, String> {
     let family = context.options.searches.family(type_name);
-    let family = family.ok_or("its create could not be searched")?;
+    let family = family.ok_or("the test could not try its create operation")?;
     let (log, obstacle) = probe(context, fixer, type_name, &family)
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.add_to_log(type_name, || Observed::Search(log.entries()));
-    let mut structure = gen_search::conclude(&family, &log)
+    let mut structure = gen_search::conclude_unwrapping_rows(&family, &log)
         .map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
     if let Ok(structure) = &mut structure {
         siblings::forget_positions(structure);
@@ -103,7 +103,7 @@ fn conclude(
                 .iter()
                 .flat_map(|fix| fixer.additions_for(type_name, fix));
             let lines = edit::line(&Vec::from_iter(additions));
-            format!("these operations have worked, but the mapping does not take them: {lines}")
+            format!("these operations have worked, but the mapping cannot express them: {lines}")
         })
     });
     if let (Err(why), true) = (&fixes, is_assumed) {

@@ -17,6 +17,16 @@ pub enum Absence {
 }
 
 impl Absence {
+    /// The same sign, for the object that a list element has at `wrapper`.
+    pub(super) fn inside(mut self, wrapper: &[String]) -> Self {
+        if let Self::Mark(place, _) = &mut self
+            && place.starts_with(wrapper)
+        {
+            place.drain(..wrapper.len());
+        }
+        self
+    }
+
     /// Derives the sign from the reads after the deletes of both test objects; `None` if there is no reliable one.
     pub(super) fn of(subjects: &[TestObject]) -> Option<Self> {
         let [first, second] = subjects else {

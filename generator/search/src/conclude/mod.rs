@@ -68,16 +68,37 @@ impl Miss {
 /// # Errors
 /// The first step for which no operation has worked.
 pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
+    structure(family, log, Rows::Whole)
+}
+
+/// Like [`conclude`], but also finds an object that each list element wraps: `rows.*.entry`. Inference uses
+/// [`conclude`], whose results belong to released mapping versions.
+///
+/// # Errors
+/// The first step for which no operation has worked.
+#[doc(hidden)]
+pub fn conclude_unwrapping_rows(family: &Family, log: &Log) -> Result<Structure, Miss> {
+    structure(family, log, Rows::Unwrapped)
+}
+
+/// What counts as the object in a list.
+#[derive(PartialEq)]
+enum Rows {
+    Whole,
+    Unwrapped,
+}
+
+fn structure(family: &Family, log: &Log, rows: Rows) -> Result<Structure, Miss> {
     let record = log.records.last();
     let miss = |step, purpose| Miss::of(step, purpose, record);
     let subject = record.and_then(|one| TestObject::of(family, one));
     let subject = subject
         .filter(|_| log.records.len() > 1 || subject.is_some_and(|one| one.deletion().is_none()));
     let subject = subject.ok_or_else(|| miss("create", Purpose::Create))?;
-    let readings = subject.readings();
-    let best = readings
-        .first()
-        .ok_or_else(|| miss("read", Purpose::Find))?;
+    let mut readings = subject.readings();
+    if readings.is_empty() {
+        return Err(miss("read", Purpose::Find));
+    }
     let (deletion, _) = subject
         .deletion()
         .ok_or_else(|| miss("delete", Purpose::Delete))?;
@@ -86,6 +107,12 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
         .call
         .key()
         .ok_or_else(|| miss("delete", Purpose::Delete))?;
+    if rows == Rows::Unwrapped {
+        for reading in &mut readings {
+            subject.unwrap_row(reading, &key.value);
+        }
+    }
+    let best = &readings[0];
     // One key for all steps makes the simpler resource.
     let is_as_good = |one: &&Reading| {
         one.call.operation.index == best.call.operation.index && one.call.key() == Some(key)
@@ -124,7 +151,7 @@ pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
         update,
         setters,
         delete: Step::of_write(&subject, deletion.write, read),
-        absence: Absence::of(&Vec::from_iter(subjects)),
+        absence: Absence::of(&Vec::from_iter(subjects)).map(|one| one.inside(&read.row_wrapper)),
         listed_key: listed(&key.value),
         listed_name,
         ignored_id: ignored_id(&subject, read),

@@ -46,9 +46,15 @@ impl Step {
     pub(super) fn of_read(subject: &TestObject, reading: &Reading) -> Self {
         let body = &reading.response.body;
         let place = reading.list().unwrap_or(&reading.found.envelope);
+        let mut unwrap = with_wildcards(subject, body, place);
+        if !reading.row_wrapper.is_empty() {
+            let row = tree::get(body, &reading.found.envelope);
+            unwrap.push("*".to_owned());
+            unwrap.extend(with_wildcards(subject, row, &reading.row_wrapper));
+        }
         Self {
             response: body.clone(),
-            unwrap: Some(with_wildcards(subject, body, place)),
+            unwrap: Some(unwrap),
             object: reading.found.object.clone(),
             ..Self::without_response(subject.family, reading.call.clone())
         }

@@ -42,6 +42,8 @@ pub struct Reading<'a> {
     pub found: FoundObject<'a>,
     /// How many of the create's tracers the response has that the request did not send.
     pub shown: usize,
+    /// The path of the object inside its list element, such as `entry` in `[{"entry": {…}}]`. Usually empty.
+    pub row_wrapper: Steps,
 }
 
 impl Reading<'_> {
@@ -157,7 +159,21 @@ impl<'a> TestObject<'a> {
             response,
             found,
             shown,
+            row_wrapper: Steps::new(),
         })
+    }
+
+    /// Narrows a list element to the inner object that has the key and the arguments, if there is one.
+    pub fn unwrap_row(&self, reading: &mut Reading<'a>, key: &Json) {
+        let row = reading.found.object;
+        if reading.list().is_some()
+            && let Some(inner) = self.find_object(row, Some(key))
+            && self.argument_count(inner.object) > self.argument_count(row)
+            && is_alone(row, &inner.envelope)
+        {
+            reading.found.object = inner.object;
+            reading.row_wrapper = inner.envelope;
+        }
     }
 
     /// The only element of a list that has the marker.

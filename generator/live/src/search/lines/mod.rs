@@ -271,7 +271,10 @@ impl<'a> Lines<'a> {
                 .pointer(&as_pointer(&resource.operations.create.unwraps));
             let values = self.decoded(resource, object.unwrap_or(&Json::Null));
             let id = crate::body::get(&values, &self.key(&structure.key));
-            resource.find.is_some()
+            resource
+                .find
+                .as_ref()
+                .is_some_and(|find| !self.takes_whole_rows(find))
                 || resource.operations.create.told.is_some()
                     && structure.key.origin != Origin::Shown
                 || tree::is_same(id, &structure.key.value)
@@ -285,6 +288,13 @@ impl<'a> Lines<'a> {
             _ => "the create returns no id, and the list has the object".to_owned(),
         };
         Some(Fix::new(&[key], value, &evidence))
+    }
+
+    /// Whether the model's `find` stops at the list's rows, although each wraps the object.
+    fn takes_whole_rows(&self, find: &Operation) -> bool {
+        let list = self.structure.list.as_ref().unwrap_or(&self.structure.read);
+        let found = tree::pointer(list.unwrap.as_deref().unwrap_or_default());
+        found.starts_with(&format!("{}/*/", as_pointer(&find.unwraps)))
     }
 
     fn list(&self) -> Option<Fix> {
