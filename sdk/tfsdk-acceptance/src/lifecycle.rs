@@ -159,7 +159,9 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             Step::Create => self.apply().await?,
             Step::Plan => self.expect(Action::NoOp, "after the create").await?,
             Step::Update if self.case.update.is_empty() => {
-                return not_applicable("the test has no value to change in place");
+                return not_applicable(
+                    "every change forces replacement, or the test has no other value",
+                );
             }
             Step::Update => self.update().await?,
             Step::Import => self.import().await?,
@@ -239,15 +241,19 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
 
     async fn drift(&mut self) -> Result<Verdict, Failure> {
         match (self.before_update.take(), self.mock) {
-            (None, _) => return not_applicable("there is no update to undo"),
+            (None, _) => return not_applicable("drift is untested without an in-place update"),
             (Some(objects), Some(mock)) => reset(mock, &objects),
             (Some(_), None) if self.undo_update().await? => {}
-            (Some(_), None) => return not_applicable("the update cannot be undone in place"),
+            (Some(_), None) => {
+                return not_applicable(
+                    "drift is untested: reverting the update forces replacement",
+                );
+            }
         }
         self.expect(Action::Update, "after a change on the server")
             .await?;
         self.apply().await?;
-        self.expect(Action::NoOp, "after repairing drift").await?;
+        self.expect(Action::NoOp, "after correcting drift").await?;
         Ok(Verdict::Passed)
     }
 

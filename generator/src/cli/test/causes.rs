@@ -73,7 +73,7 @@ fn of_finding(finding: &Entry) -> Explanation {
         help: match finding.repair.first() {
             Some(line) => format!("add `{line}` to the mapping"),
             None => format!(
-                "no mapping line is known to repair that; {OVERLAY}, or leave the resource out with `ignore`"
+                "no known mapping line fixes that; {OVERLAY}, or leave the resource out with `ignore`"
             ),
         },
     }

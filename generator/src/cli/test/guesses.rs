@@ -61,7 +61,7 @@ pub fn skip_disputed(
         {
             *report = Report::skipped(&format!(
                 "needs a live test (`--live`), because the document does not show that its operations belong \
-                 together; {step} fails on the mock, and passes once the mock is given their purposes. \
+                 together; {step} fails on the mock, and passes if the mock assumes that they do. \
                  If they are right, name the `create` in the mapping"
             ));
         }

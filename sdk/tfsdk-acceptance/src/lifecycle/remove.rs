@@ -10,7 +10,7 @@ use tfsdk_testing::Action;
 impl<D: Driver> Lifecycle<'_, D> {
     pub(super) async fn remove(&mut self, arguments: &Values) -> Result<Verdict, Failure> {
         if arguments.is_empty() || self.case.not_applicable.contains_key(&Step::Update) {
-            return not_applicable("the test has no optional argument to remove in place");
+            return not_applicable("no optional argument can be unset without replacement");
         }
         let mut with = self.config.as_object().cloned().unwrap_or_default();
         with.extend(arguments.clone());
@@ -27,7 +27,7 @@ impl<D: Driver> Lifecycle<'_, D> {
         if (arguments.iter())
             .any(|(name, value)| self.config[name].is_null() && state[name] == *value)
         {
-            return not_applicable("the server has the sample value by default");
+            return not_applicable("the test's value is also the server's default");
         }
 
         self.config = with;
