@@ -36,7 +36,10 @@ pub fn run(context: &Context, fixer: &mut Fixer, log: &Log) -> Result<(), String
                     let mut table = table.clone();
                     table.is_of_format_1 = true;
                     let mut derived = fixer.derive(resource, &table, &[], fixer.analysis.clone());
-                    derived.fixes.extend(derived.refresh);
+                    // The runs that saved this format wrote the line.
+                    let refresh =
+                        fixer.refresh(resource, &table, &derived.fixes, &derived.analysis);
+                    derived.fixes.extend(refresh);
                     fixer.accept(resource, &derived.fixes);
                 }
             }

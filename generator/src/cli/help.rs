@@ -31,9 +31,9 @@ const SHORT_TEST_HELP: [(&str, &str); 10] = [
     ),
     (
         "quick",
-        "Take each resource only through its smallest lifecycle",
+        "Take each resource through only one create, import, update and destroy",
     ),
-    ("fix", "Add the mapping entries that repair a check"),
+    ("fix", "Add the mapping lines that fix a failed check"),
     ("cleanup", "Only delete what an earlier run has left"),
 ];
 

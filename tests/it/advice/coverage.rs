@@ -165,7 +165,7 @@ fn the_generator_spells_no_line_by_hand() {
 #[test]
 fn the_provider_the_live_test_and_the_import_spell_no_line_by_hand() {
     // These describe what the mapping has or lacks.
-    const QUOTED: [&str; 2] = ["`refresh: list` may", "`refresh: list` was"];
+    const QUOTED: [&str; 2] = ["`refresh: list` may", "`refresh: list` is not"];
     let starts = starts();
     let mut faults = Vec::new();
     let folders = [

@@ -6,7 +6,7 @@ use std::fs;
 #[test]
 fn a_replay_gives_what_that_of_the_release_gave() {
     for (word, code, printed) in [
-        ("awards", 0, "0 entries follow from the log"),
+        ("awards", 0, "0 mapping fixes were replayed from the log"),
         ("mint", 0, "POST /badges/mint has created an object"),
         ("stamps", 1, "POST /badges/stamps: no read has worked"),
     ] {

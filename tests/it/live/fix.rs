@@ -149,7 +149,10 @@ fn a_dropped_value_that_other_objects_have_is_not_called_unreturned() {
     });
     let report = shop.project.json("shelf --fix", 0);
     let why = report["resources"]["shop_shelf"]["unverified"]["admin"].to_string();
-    assert!(why.contains("although other objects have it"), "{report}");
+    assert!(
+        why.contains("although other objects have a value"),
+        "{report}"
+    );
     assert_eq!(shop.project.read("mapping.yaml"), None);
 }
 
@@ -244,10 +247,6 @@ fn equal_entries_become_a_default_and_the_users_lines_stay() {
     assert_eq!(shop.project.json("--fix", 0)["passed"], 3);
     let mapping = shop.project.read("mapping.yaml").expect("a mapping");
     let added = mapping.strip_prefix(own).expect(&mapping);
-    let refresh = added.strip_prefix("  shelf:\n    refresh: list  # live");
-    let (_, added) = refresh
-        .and_then(|rest| rest.split_once('\n'))
-        .expect(&mapping);
     assert!(
         added.starts_with(
             "defaults:\n  gone: [404, {status: 400, body: invalid handle at}]  # live: 3 resources"
@@ -267,7 +266,7 @@ fn a_value_that_the_server_always_ignores_stays_a_failure() {
     // The test's own sample may depend on another argument, so it is only reported.
     let report = shop.project.json("shelf --fix", 0);
     let why = &report["resources"]["shop_shelf"]["unverified"]["admin"];
-    assert_eq!(why, "the server ignores its sample", "{report}");
+    assert_eq!(why, "the server ignores the test's value", "{report}");
     shop.project.write(
         "overrides.yaml",
         "resources: {shop_shelf: {update: {admin: true}}}",

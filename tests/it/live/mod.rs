@@ -31,12 +31,14 @@ mod scopes;
 mod search;
 pub(crate) mod shop;
 mod stale;
+mod suggestions;
 mod switches;
 mod trials;
 mod unattended;
 mod updates;
 mod values;
 mod variants;
+mod wrapped_rows;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};

@@ -40,7 +40,7 @@ fn a_counter_becomes_computed_and_a_limited_position_does_not() {
         json!({"tick": {"computed": true, "volatile": true}}),
         "{report}"
     );
-    assert!(report.contains("position among siblings"), "{report}");
+    assert!(report.contains("position in a list"), "{report}");
 }
 
 #[test]

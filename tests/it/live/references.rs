@@ -191,7 +191,7 @@ fn a_required_reference_without_a_target_gets_no_invented_id() {
         report.contains("needs `home`") && report.contains("needs `start`"),
         "{report}"
     );
-    assert!(report.contains("takes a create without"), "{report}");
+    assert!(report.contains("accepts a create without"), "{report}");
     assert!(sent(&shop, "home").is_empty());
     shop.assert_untouched();
 }

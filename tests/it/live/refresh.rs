@@ -1,17 +1,22 @@
-//! `--fix` writes `refresh: list` only where the list has shown what the reads did.
+//! `--fix` suggests `refresh: list` only where the list has shown what the reads did.
 
 use super::shop::{Call, Response, Shop};
 use serde_json::{Value as Json, json};
 
-fn fixes(shop: &Shop) -> String {
-    shop.project.json("shelf --fix", 0)["fixes"].to_string()
+#[track_caller]
+pub(super) fn assert_suggested(shop: &Shop) {
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(report["fixes"], json!([]));
+    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
+    let note = "consider resources: {shelf: {refresh: list}}";
+    assert!(notes.contains(note), "{report}");
 }
 
 #[track_caller]
 fn assert_withheld(shop: &Shop, reason: &str) {
     let report = shop.project.json("shelf --fix", 0);
     assert_eq!(report["fixes"], json!([]));
-    let note = format!("was not added, because {reason}");
+    let note = format!("is not suggested, because {reason}");
     assert!(report.to_string().contains(&note), "{report}");
 }
 
@@ -25,11 +30,14 @@ fn hides_flag(call: &mut Call) -> Response {
 }
 
 #[test]
-fn a_faithful_list_is_used_but_never_suggested() {
+fn a_faithful_list_is_suggested_but_never_written() {
     let shop = Shop::start(|call| call.usual());
     let report = shop.project.json("shelf", 0).to_string();
     assert!(!report.contains("refresh: list"), "{report}");
-    assert!(fixes(&shop).contains("refresh: list"));
+    assert_suggested(&shop);
+    assert_eq!(shop.project.read("mapping.yaml"), None);
+    let mapping = "resources: {shelf: {refresh: list}}\n";
+    shop.project.write("mapping.yaml", mapping);
     let report = shop.project.json("shelf --fix", 0);
     assert_eq!(report["fixes"], json!([]));
     assert!(!report.to_string().contains("refresh: list"), "{report}");
@@ -57,7 +65,7 @@ fn a_list_that_never_shows_false_is_not_used() {
         (status, body)
     });
     let report = shop.project.json("shelf --fix", 0).to_string();
-    let note = "was not added, because the list and the read differed in `admin`";
+    let note = "is not suggested, because the list and the read differed in `admin`";
     assert!(report.contains(note), "{report}");
 }
 
@@ -113,7 +121,7 @@ fn a_rename_counts_as_an_update() {
     let document = include_str!("shop.yaml").replace("admin: {type: boolean}", "");
     let document = document.replace("description: {type: string}", "");
     shop.project.write("openapi.yaml", &document);
-    assert!(fixes(&shop).contains("refresh: list"));
+    assert_suggested(&shop);
 }
 
 #[test]

@@ -45,8 +45,7 @@ fn a_value_that_only_the_first_read_shows_is_not_proven() {
 #[test]
 fn a_list_that_is_compared_with_a_read_comes_before_that_read() {
     let shop = Shop::start(|call| call.usual());
-    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
-    assert!(fixes.contains("refresh: list"), "{fixes}");
+    super::refresh::assert_suggested(&shop);
     let lines = Vec::from_iter(shop.api.take().into_iter().map(|(line, _)| line));
     let early_lists = lines.windows(3).filter(|requests| {
         let path = requests[0].strip_prefix("PATCH ").unwrap_or_default();
@@ -70,6 +69,5 @@ fn a_list_that_is_stale_only_before_the_read_is_requested_again() {
             _ => call.usual(),
         }
     });
-    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
-    assert!(fixes.contains("refresh: list"), "{fixes}");
+    super::refresh::assert_suggested(&shop);
 }

@@ -202,7 +202,7 @@ fn the_prompt_lists_the_operations_and_ignore_excludes_one() {
     let report = pottery.project.json("--fix", 1);
     assert_eq!(
         report["unresolved"],
-        json!({"POST /kilns/enrol": "no operation near it may delete its objects"})
+        json!({"POST /kilns/enrol": "no related operation seems to delete its objects"})
     );
     assert_eq!(report["requests"], 0);
 }

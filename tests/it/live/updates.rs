@@ -293,11 +293,11 @@ fn the_verdict_names_a_replacement_and_a_property_without_an_argument() {
     let van = shop.project.json("van", 0)["resources"]["shop_van"].take();
     assert_eq!(
         van["unverified"],
-        json!({"motto": "the create takes it, and the provider has no argument for it"})
+        json!({"motto": "the API's create accepts it, but the resource has no such argument"})
     );
     assert_eq!(
         van["notes"],
-        json!(["a change of `description` destroys the object and creates another"])
+        json!(["changing `description` forces replacement"])
     );
 }
 

@@ -51,7 +51,7 @@ impl Refusals {
                 && sample(test_plan, path).as_ref() == Some(refused)
             {
                 let reason = format!(
-                    "the server has rejected its sample for at least {SHARED_BY} other resources; a run of this one alone tries it"
+                    "the server has rejected the test's value for at least {SHARED_BY} other resources; a run of this one alone tries it"
                 );
                 spared.insert(path.clone(), reason);
             }

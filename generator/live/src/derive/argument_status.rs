@@ -59,7 +59,7 @@ fn argument_status<'a>(
         && differs_in_twin(facts, path);
     if is_position && !attribute.replaces && is_ignored_by_update(facts, path, argument) {
         let reason =
-            "an update ignores its sample, and the valid values may depend on other objects";
+            "an update ignores the test's value, and the valid values may depend on other objects";
         return Some(ArgumentStatus::Unusable(reason.to_owned()));
     }
     let sighting = sighting(facts, path)?;
@@ -106,16 +106,16 @@ fn status_if_not_stored(
             return None;
         }
         (Some(rejected), _) => format!(
-            "its sample was rejected with {}: {}",
+            "the test's value was rejected with {}: {}",
             rejected.status, rejected.body
         ),
         (None, None) => return None,
         (None, Some(_)) if !is_readable => return Some(ArgumentStatus::Unseen),
         (None, Some(Trace::Absent)) if is_listed_for_others(facts, path) => {
-            "its sample was not stored, although other objects have it".to_owned()
+            "the test's value was not stored, although other objects have a value".to_owned()
         }
-        (None, Some(Trace::Absent)) => "no response shows its sample".to_owned(),
-        (None, Some(_)) => "the server ignores its sample".to_owned(),
+        (None, Some(Trace::Absent)) => "no response shows the test's value".to_owned(),
+        (None, Some(_)) => "the server ignores the test's value".to_owned(),
     };
     Some(ArgumentStatus::Unusable(reason))
 }

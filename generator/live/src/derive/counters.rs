@@ -102,7 +102,7 @@ fn is_next_number(facts: &Facts, path: &str, argument: &Argument) -> bool {
 
 fn doubt(facts: &Facts, path: &str, argument: &Argument, grows: bool) -> Option<&'static str> {
     if argument.writes().any(|write| write.rejection().is_some()) {
-        return Some("the server rejected the sample, and may take another value");
+        return Some("the server rejected the test's value, and may take another value");
     }
     if facts.test_plan.is_overridden(path) {
         return Some("the overrides give it a value");
@@ -122,5 +122,5 @@ fn doubt(facts: &Facts, path: &str, argument: &Argument, grows: bool) -> Option<
     let is_reused =
         earlier.any(|read| value_in(facts, read, path) == value_in(facts, created, path));
     (is_reused && !grows)
-        .then_some("the server may only have limited the sample, as for a position among siblings")
+        .then_some("the server may only have capped the test's value, as for a position in a list")
 }

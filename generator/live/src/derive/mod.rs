@@ -39,6 +39,7 @@ pub use location::relocations;
 pub use optional::why_not_optional;
 pub use refresh::{note_on_refresh, refresh};
 pub use selection::selection;
+pub use side_effects::unchanged_outputs;
 pub use time::pins_time;
 pub use update::{doubtful_replacements, with_full_template};
 pub use values::setting;
@@ -265,7 +266,6 @@ pub struct Derived {
     pub refused: Vec<Fix>,
     /// Other entries that would explain the same observations.
     pub alternatives: Vec<Fix>,
-    pub refresh: Option<Fix>,
     /// The analysis that includes `fixes`.
     pub analysis: Rc<Analysis>,
 }
@@ -277,7 +277,6 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
         fixes: Vec::new(),
         refused: Vec::new(),
         alternatives: Vec::new(),
-        refresh: None,
         analysis,
     };
     let mut tried: [Vec<Need>; STAGES.len()] = Default::default();

@@ -32,7 +32,7 @@ pub fn why_not_optional(
         in_update(&facts, path, argument)
     };
     if !trace.is_some_and(|trace| trace.is_stored()) {
-        Some("its sample was not stored")
+        Some("the test's value was not stored")
     } else if !replaces && working_removals(&facts, path).is_none_or(|removals| removals.is_empty())
     {
         Some("no update removed it")

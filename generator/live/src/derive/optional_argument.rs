@@ -189,7 +189,7 @@ impl OptionalArgument<'_> {
             && (self.attribute.presence == Presence::Optional
                 || is_kept && members.values().any(changes)
                 || is_kept && is_partly_emptied);
-        let evidence = "the server fills in some of its members";
+        let evidence = "the server fills in some of its nested attributes";
         applies.then(|| self.entry("default", json!({}), evidence))
     }
 

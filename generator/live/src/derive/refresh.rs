@@ -1,7 +1,7 @@
 //! Decides from the live test's recorded responses whether `refresh: list` is safe: whether the list's elements can
 //! replace one read for each object.
 
-use super::{Derived, Drafts, Facts, Fix};
+use super::{Drafts, Facts, Fix};
 use crate::body;
 use crate::plan::TestPlan;
 use crate::table::{Listed, Table};
@@ -10,24 +10,22 @@ use gen_model::model::{AttributeMap, Fact, Kind, Presence};
 use serde_json::Value as Json;
 use tfsdk_conventions::suggestion::Suggestion;
 
-/// Proposes `refresh: list` if the lists agree with the reads. It only saves time, so it is never a suggestion.
-pub fn refresh(table: &Table, derived: &Derived, drafts: &dyn Drafts) -> Option<Fix> {
-    let test_plan = drafts.test_plan(&derived.analysis)?;
-    let facts = Facts::new(table, &derived.analysis, &test_plan);
-    if !may_choose_refresh(&derived.analysis, &test_plan) || why_unsafe(&facts).is_some() {
+/// Proposes `refresh: list` if the lists agree with the reads. `analysis` is what `drafts` start from.
+pub fn refresh(table: &Table, analysis: &Analysis, drafts: &dyn Drafts) -> Option<Fix> {
+    let test_plan = drafts.test_plan(analysis)?;
+    let facts = Facts::new(table, analysis, &test_plan);
+    if !may_choose_refresh(analysis, &test_plan) || why_unsafe(&facts).is_some() {
         return None;
     }
     let evidence = "after each write that was compared, the list showed the object as its read did";
     let fix = Fix::new(&["refresh"], "list", evidence);
-    let analysis = drafts
-        .analyse(&[&derived.fixes[..], std::slice::from_ref(&fix)].concat())
-        .ok()?;
+    let analysis = drafts.analyse(std::slice::from_ref(&fix)).ok()?;
     // The document may show that the list lacks an argument.
     let reasons = drafts.test_plan(&analysis)?.resource.reasons;
     Fact::RefreshesFromList.is_among(&reasons).then_some(fix)
 }
 
-/// A note for the report: why the mapping's `refresh: list` is unsafe, or why `--fix` did not add it.
+/// A note for the report: why the mapping's `refresh: list` is unsafe, or why `--fix` does not suggest it.
 pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Option<String> {
     let facts = Facts::new(table, analysis, test_plan);
     if Fact::RefreshesFromList.is_among(&test_plan.resource.reasons) {
@@ -41,7 +39,7 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan)
     let was_tried = table.is_list_incomparable || !table.listed.is_empty();
     let why =
         why_unsafe(&facts).filter(|_| was_tried && may_choose_refresh(analysis, test_plan))?;
-    Some(format!("`refresh: list` was not added, because {why}"))
+    Some(format!("`refresh: list` is not suggested, because {why}"))
 }
 
 /// Whether the list could replace reads, and the mapping does not set `refresh`.

@@ -1,8 +1,14 @@
 //! Finds attributes that changed when the live test updated another argument, and proposes `volatile` for them.
+//! Also finds the outputs that never changed.
 
+use super::time::is_time;
 use super::values::CLEARING_KEYS;
 use super::{Facts, Fix, Need, is_stated};
 use crate::body::{self, is_blank};
+use crate::plan::{TestPlan, choices};
+use crate::table::Table;
+use crate::table::status::is_status;
+use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, AttributeMap, Kind, PlanRule, Presence};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -100,6 +106,41 @@ pub fn volatile_attributes(facts: &Facts) -> Vec<Need> {
         ))
     };
     changed.iter().map(need).collect()
+}
+
+/// The outputs that plans show as unknown in every update, although they had the same value in all reads. A time, a
+/// status or a number may only have had no occasion to change.
+pub fn unchanged_outputs(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<String> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let updates = table
+        .arguments
+        .values()
+        .flat_map(|argument| argument.updates());
+    let reads = updates.filter_map(|write| write.reads());
+    let reads = Vec::from_iter(
+        reads.map(|(before, after)| [before, after].map(|read| facts.decoded(read))),
+    );
+    if reads.iter().all(|[before, after]| before == after) {
+        return Vec::new();
+    }
+    let mut names = Vec::new();
+    for (name, attribute) in facts.resource.attributes.iter() {
+        let is_unchanged = |[before, after]: &[Json; 2]| {
+            !body::is_empty(&before[name.as_str()]) && before[name.as_str()] == after[name.as_str()]
+        };
+        if attribute.presence == Presence::Computed
+            && attribute.plan == PlanRule::ChangesOnUpdate
+            && attribute.kind == Kind::String
+            && choices(attribute).is_none()
+            && !is_stated(attribute, &["volatile", "stable"])
+            && !is_time(name, attribute)
+            && !is_status(name)
+            && reads.iter().all(is_unchanged)
+        {
+            names.push(name.to_string());
+        }
+    }
+    names
 }
 
 /// Leaves to the server an optional secret that it derives from another argument, as `password_hash` from `password`.

@@ -34,7 +34,7 @@ impl Rule {
         match self {
             Self::Adds(_) => "the server adds a constant prefix or suffix to the value",
             Self::Drops(_) => "the server drops a constant prefix from the value",
-            Self::Rewrites => "the server stores the value in a form of its own",
+            Self::Rewrites => "the server normalizes the value",
         }
     }
 }

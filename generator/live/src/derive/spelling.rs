@@ -142,13 +142,13 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                     && !is_stated(attribute, &["equal"])
                     && has_more_members(all, sent) =>
             {
-                Some(one.fix("equal", "subset", "the server adds members of its own"))
+                Some(one.fix("equal", "subset", "the server adds keys of its own"))
             }
             (Kind::String, Json::String(sent), Json::String(text))
                 if is_exact
                     && serde_json::from_str(text).is_ok_and(|all| has_more_members(&all, sent)) =>
             {
-                Some(one.fix("equal", "subset", "the server adds members of its own"))
+                Some(one.fix("equal", "subset", "the server adds keys of its own"))
             }
             (Kind::String, Json::String(sent), _) if is_exact && !attribute.sensitive => {
                 match equality(sent, &stored) {

@@ -111,7 +111,7 @@ impl Experiment<'_> {
         if resource.operations.read.is_none() || resource.element.is_some() {
             return;
         }
-        self.fixture.report("measuring");
+        self.fixture.report("probing the API");
         if self.create_first().await.is_none() {
             return;
         }

@@ -75,11 +75,26 @@ impl<'a> Fixer<'a> {
             earlier_fixes,
             before: &analysis,
         };
-        let mut derived = derive::derive(table, analysis.clone(), &drafts);
-        if self.may_write() {
-            derived.refresh = derive::refresh(table, &derived, &drafts);
-        }
-        derived
+        derive::derive(table, analysis.clone(), &drafts)
+    }
+
+    /// `refresh: list`, if `table` shows it to be safe for `analysis`, which includes `earlier_fixes`. Only the experiment
+    /// of `--fix` compares lists with reads.
+    pub fn refresh(
+        &self,
+        type_name: &str,
+        table: &Table,
+        earlier_fixes: &[Fix],
+        analysis: &Analysis,
+    ) -> Option<Fix> {
+        let drafts = ResourceDrafts {
+            fixer: self,
+            type_name,
+            earlier_fixes,
+            before: analysis,
+        };
+        self.may_write()
+            .then(|| derive::refresh(table, analysis, &drafts))?
     }
 
     /// Analyses the document with these entries, which override the user's. `before` is an analysis to reuse, which

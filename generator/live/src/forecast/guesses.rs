@@ -78,7 +78,7 @@ impl Guesses {
     }
 
     pub fn text(&self) -> String {
-        let targets = "These references get a new object. Correct a wrong type, or use `lookup` where a new object will not do";
+        let targets = "The test creates an object for each of these references. Correct a wrong type with `reference`, or use an existing object with `lookup`";
         let values =
             "a made-up value for these. Add the rule if the server takes only certain values";
         section_text(targets, &self.targets)

@@ -66,6 +66,8 @@ enum Lack {
     Scope(String),
     Value,
     SecondValue,
+    /// It has values, which only a create can send.
+    Always,
     /// It belongs to another variant than the one that is created.
     Variant,
     /// Every object has it, so its removal is not tried.
@@ -292,6 +294,9 @@ fn lack(planner: &Planner, test_plan: &TestPlan, config: &Json, path: &str) -> O
             Some(target) => Lack::Existing { target, reason },
         });
     }
+    if test_plan.needs_always(path) && test_plan.given_value_count(path) > 0 {
+        return Some(Lack::Always);
+    }
     let has_lookup = test_plan
         .rules
         .get(path)
@@ -300,6 +305,7 @@ fn lack(planner: &Planner, test_plan: &TestPlan, config: &Json, path: &str) -> O
         || test_plan.is_key(path)
         || test_plan.is_own_uuid(path)
         || has_lookup
+        || test_plan.given_value_count(path) > 1
     {
         return None;
     }

@@ -1,6 +1,7 @@
 //! Prints the arguments that the live test cannot try: as a summary before the run, and as a draft of the overrides.
 
 use super::{Cause, Forecast, Lack};
+use crate::plan::{NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE};
 use gen_lower::report::one_line;
 use gen_model::model::{Attribute, Kind};
 use std::collections::BTreeSet;
@@ -92,10 +93,15 @@ impl Cause {
             | Lack::Scope(reason)
             | Lack::Fixture { reason, .. }
             | Lack::Existing { reason, .. } => reason,
-            Lack::Value => "a made-up value may be invalid, or affect other objects",
-            Lack::SecondValue => "it has no second value",
-            Lack::Variant => "it belongs to another variant, and one run tries one",
-            Lack::Removal => "`always` gives it to every object, so its removal is not tried",
+            Lack::Value => NEEDS_VALUE,
+            Lack::Always => NEEDS_ALWAYS,
+            Lack::SecondValue => NEEDS_SECOND_VALUE,
+            Lack::Variant => {
+                "it conflicts with the arguments that this run sets (another `oneOf` variant)"
+            }
+            Lack::Removal => {
+                "unsetting it is untested, because `always: true` sets it in every test object"
+            }
         };
         one_line(&format!("`{}` ({place}{need}): {reason}", self.path))
     }
@@ -112,6 +118,7 @@ impl Cause {
             Lack::Existing { target, .. } => &format!("skip: the test cannot create {target}"),
             Lack::Target(_) => "reference: RESOURCE",
             Lack::Value | Lack::SecondValue | Lack::Scope(_) => self.values,
+            Lack::Always => "always: true",
             Lack::Variant => SKIP_VARIANT,
             Lack::Removal => "accept: {remove: REASON}",
         };
@@ -131,6 +138,7 @@ pub fn rule_line(types: &str, path: &str, keys: &str) -> String {
 /// The `values` of a rule to fill in, in the shape that the argument takes.
 pub fn values_for(attribute: Option<&Attribute>) -> &'static str {
     match attribute.map(|attribute| &attribute.kind) {
+        Some(Kind::Boolean) => "values: [true, false]",
         Some(Kind::List(_) | Kind::Set(_)) => "values: [[FIRST], [SECOND]]",
         Some(Kind::Map(_) | Kind::Object(_)) => "values: [{KEY: FIRST}, {KEY: SECOND}]",
         _ => "values: [FIRST, SECOND]",

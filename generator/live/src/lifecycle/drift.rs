@@ -41,7 +41,9 @@ impl Lifecycle<'_> {
                 self.record(
                     Step::Drift,
                     &sample.path,
-                    Cell::not_applicable("a change gives the object another id"),
+                    Cell::not_applicable(
+                        "drift is untested: changing it gives the object another id",
+                    ),
                 );
             }
             let changed = self.update(&own).await;

@@ -318,8 +318,12 @@ impl Lifecycle<'_> {
         if is_excused && is_refused && step == Step::Update {
             self.rejection.get_or_insert_with(|| failure.clone().into());
         }
-        is_excused
-            .then(|| Cell::NotTried(format!("its sample was not accepted: {}", failure.message)))
+        is_excused.then(|| {
+            Cell::NotTried(format!(
+                "the test's value was not accepted: {}",
+                failure.message
+            ))
+        })
     }
 
     /// Restores `config`. A failure other than a rejection may have changed the object, so a new one is created.

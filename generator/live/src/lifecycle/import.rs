@@ -69,7 +69,7 @@ impl Lifecycle<'_> {
                 }
             }
         }
-        match self.unread_cell(row, "an import lacks the value") {
+        match self.unread_cell(row, "import does not set it") {
             Some(cell) if !is_shown => self.record(Step::Import, row, cell),
             _ => self.record_pass(Step::Import, row),
         }
@@ -106,7 +106,7 @@ impl Lifecycle<'_> {
             || before.to_string().eq_ignore_ascii_case(&after.to_string());
         match seen {
             Some((own, Seen::Unread(_))) => {
-                return self.unread_cell(own, "an import lacks the value");
+                return self.unread_cell(own, "import does not set it");
             }
             _ if plan.action == Action::Replace && attribute.replaces => {}
             _ if is_shared || attribute.equality == Equality::Subset => {

@@ -235,7 +235,7 @@ impl Lifecycle<'_> {
             .map(|(name, _)| (name.clone(), state[name].clone()))
             .collect();
         if self.lacks_scope(&config) {
-            let reason = "a `list` block takes a scope in a header only from the provider";
+            let reason = "the list needs a header, which a `list` block can take only from the provider configuration";
             self.record(Step::List, "", Cell::not_applicable(reason));
             return;
         }

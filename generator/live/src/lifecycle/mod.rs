@@ -10,6 +10,7 @@ mod create;
 mod derived;
 mod destroy;
 mod drift;
+mod duplicates;
 mod groups;
 mod import;
 mod listed_values;

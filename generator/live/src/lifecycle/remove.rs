@@ -10,7 +10,7 @@ use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;
 
-pub(super) const KEEPS_NAME: &str = "an object keeps its name";
+pub(super) const KEEPS_NAME: &str = "the test never unsets the name";
 
 impl Lifecycle<'_> {
     /// The cell for an argument whose removal is not tried; `None` if it is tried.
@@ -27,11 +27,11 @@ impl Lifecycle<'_> {
                 Cell::not_applicable("it is required")
             }
             () if attribute.presence == Presence::OptionalComputed && self.has_members(path) => {
-                Cell::not_applicable("an omitted collection of `members` is only read")
+                Cell::not_applicable("unsetting it leaves its elements on the server")
             }
-            () if self.stays_switched(path) => Cell::not_applicable("no request `sets` it to null"),
+            () if self.stays_switched(path) => Cell::not_applicable("no operation can unset it"),
             () if attribute.sensitive && !self.test_plan.is_reference(path) => {
-                Cell::not_applicable("a secret is not removed")
+                Cell::not_applicable("the test never unsets a secret")
             }
             () if adjustments.added.iter().any(|name| name == path) => {
                 let rejected = adjustments.rejected(path, "it");
@@ -44,7 +44,9 @@ impl Lifecycle<'_> {
             () if (create_override.is_string() || create_override.is_object()) && !is_text
                 || self.test_plan.rules.get(path).is_some_and(|one| one.always) =>
             {
-                Cell::not_tried("the overrides give it to every new object")
+                Cell::not_tried(
+                    "unsetting it is untested: the overrides set it in every test object",
+                )
             }
             () => return self.ruled_out(Step::Remove),
         })

@@ -6,7 +6,9 @@ use super::update::REPLACES;
 use crate::body;
 use crate::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
-use crate::plan::conflicting_attributes;
+use crate::plan::{
+    NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, candidates, conflicting_attributes,
+};
 use gen_model::model::{Attribute, Body};
 use gen_model::naming::singular;
 use serde_json::Value as Json;
@@ -21,7 +23,7 @@ impl Lifecycle<'_> {
         if !has_created {
             if self.table.created.is_some() && self.fixture.expect_targets(self.test_plan).is_err()
             {
-                let note = "the server takes a create without the references that have no target, so the mapping may make them `optional`";
+                let note = "the server accepts a create without the references that the test could not fill, so the mapping may make them `optional`";
                 self.outcome.note(note.to_owned());
             }
             for [_, id] in &self.test_plan.pairs {
@@ -49,6 +51,7 @@ impl Lifecycle<'_> {
                 self.outcome.unreturned.insert(path);
             }
         }
+        self.check_duplicate_arguments();
         let rows = self.rows();
         for row in Vec::from_iter(rows.iter().filter(|row| self.is_in_scope(row))) {
             let reason = self.why_untried(row);
@@ -72,8 +75,8 @@ impl Lifecycle<'_> {
             }
         }
         for (step, reason) in [
-            (Step::DataSource, "it has no data source"),
-            (Step::List, "it has no list"),
+            (Step::DataSource, "the resource has no data source"),
+            (Step::List, "the resource has no list operation"),
         ] {
             if self.outcome.cells.keys().all(|(own, _)| *own != step) {
                 self.record(step, "", Cell::not_applicable(reason));
@@ -96,7 +99,7 @@ impl Lifecycle<'_> {
         };
         let names = BTreeSet::from_iter(replacing.map(name));
         let names = Vec::from_iter(names.iter().map(|name| format!("`{name}`"))).join(", ");
-        let note = format!("a change of {names} destroys the object and creates another");
+        let note = format!("changing {names} forces replacement");
         self.outcome
             .remarks
             .extend((!names.is_empty()).then_some(note));
@@ -126,7 +129,7 @@ impl Lifecycle<'_> {
         match step {
             _ if is_change && is_replaced => Some(Cell::not_applicable(REPLACES)),
             _ if is_change && self.test_plan.marks_deletion(path, &true.into()) => Some(
-                Cell::not_applicable("its value marks the object as deleted"),
+                Cell::not_applicable("changing it would mark the object as deleted"),
             ),
             Step::Update | Step::Drift if self.has_one_choice(path) => {
                 Some(Cell::not_applicable("it has only one value"))
@@ -191,7 +194,7 @@ impl Lifecycle<'_> {
             _ if let Some(reason) = self.conflict(path).or(earlier) => return reason,
             _ if let Some(reason) = test_plan.untried.get(path) => reason,
             _ if self.fixture.is_withheld(path) => {
-                "an object that was sent its value could not be deleted"
+                "an earlier test object with this argument could not be deleted"
             }
             _ if probe.is_none()
                 && !test_plan.is_reference(path)
@@ -202,17 +205,28 @@ impl Lifecycle<'_> {
             Some(ArgumentStatus::Unusable(reason)) => reason,
             _ if is_sampled && (value.is_some() || test_plan.is_reference(path)) => {
                 match self.can_recreate() {
-                    true => "the test did not get to it",
+                    true => "the test ended before this check",
                     false => "the test cannot create and delete another object",
                 }
             }
-            _ if *configured != Json::Null => "it has no second value",
-            _ if value.is_some() && self.original.is_none() && !path.contains('.') => {
-                "only `--attributes` tries so many arguments"
+            _ if *configured != Json::Null => NEEDS_SECOND_VALUE,
+            _ if test_plan.needs_always(path) => NEEDS_ALWAYS,
+            _ if value.is_some() && self.is_beyond_limit(path) => {
+                "the resource has too many arguments for one run; `--attributes` tests them all"
             }
-            _ => "a made-up value may be invalid, or affect other objects",
+            _ if test_plan.given_value_count(path) > 0 => {
+                "the test could not use the values that the overrides give it"
+            }
+            _ => NEEDS_VALUE,
         };
         reason.to_owned()
+    }
+
+    /// Whether `--attributes` would make the test try the argument.
+    fn is_beyond_limit(&self, path: &str) -> bool {
+        !self.context.options.every_attribute
+            && self.original.is_none()
+            && candidates(self.test_plan).iter().any(|own| own == path)
     }
 
     /// Whether the mapping may have left the property out.

@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 
-pub(super) const REPLACES: &str = "a change replaces the object";
+pub(super) const REPLACES: &str = "a change forces replacement";
 
 impl Lifecycle<'_> {
     /// Applies the test object's configuration in place, and checks that the provider waited for the server.

@@ -129,7 +129,7 @@ pub const OF_REMOVAL: &[Adaptation] = &[
     Adaptation::ObservedDefault,
 ];
 
-pub const NO_ARGUMENT: &str = "the create takes it, and the provider has no argument for it";
+pub const NO_ARGUMENT: &str = "the API's create accepts it, but the resource has no such argument";
 
 /// The cells of one lifecycle. A missing cell was not reached.
 #[derive(Clone, Debug, Default)]

@@ -22,7 +22,9 @@ mod values;
 
 pub use names::{STYLES, TOKEN_LENGTH, name_attribute, random_letters, renamed};
 pub use planner::{Learned, Planner};
-pub use probes::{Class, DEEPEST, Probe, candidates, unsorted};
+pub use probes::{
+    Class, DEEPEST, NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, Probe, candidates, unsorted,
+};
 pub use references::Reference;
 pub use risk::is_harmless;
 pub use rules::{Companions, Rule, Rules, suggestion};
@@ -331,7 +333,9 @@ impl TestPlan {
             None if gen_declared::lacks_hooks(resource) => {
                 Some("its hooks need the compiled crate: add `--lock CRATE`".to_owned())
             }
-            None if self.is_singleton() && !self.is_named => by_name("it is a singleton"),
+            None if self.is_singleton() && !self.is_named => {
+                by_name("it is a singleton (one object that always exists)")
+            }
             None if !self.can_delete() && !self.is_named && !is_searched => {
                 by_name("it cannot be deleted")
             }
@@ -409,7 +413,7 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     operation.path_parameters.get(name).map(String::as_str)
 }
 
-fn is_in_create_path(resource: &Resource, path: &str) -> bool {
+pub fn is_in_create_path(resource: &Resource, path: &str) -> bool {
     let parameters = &resource.operations.create.path_parameters;
     parameters.values().any(|name| name == path)
 }

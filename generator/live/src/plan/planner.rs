@@ -276,7 +276,7 @@ impl<'a> Planner<'a> {
                 .is_some_and(|one| one.reference.is_some())
             || reference.is_needed && reference.is_certain;
         let kind = match reference.is_needed {
-            true => "only its name suggests a reference",
+            true => "judging by its name, it may be a reference",
             false => "it is an optional reference",
         };
         (!is_allowed).then(|| {

@@ -10,9 +10,16 @@ use crate::body::{self, normalised};
 
 use gen_model::model::{Attribute, Fact, Form, Kind, Presence, Returned, Sent};
 use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
 
 /// The deepest nesting of an argument that is changed.
 pub const DEEPEST: usize = 2;
+
+// Why an argument is untested, in the dry run and in the report.
+pub const NEEDS_VALUE: &str =
+    "needs a value from you, as a made-up value may be invalid, or affect other objects";
+pub const NEEDS_SECOND_VALUE: &str = "the test needs a second valid value to update it to";
+pub const NEEDS_ALWAYS: &str = "only a create can set it, and the test leaves optional arguments out there; give it `always: true` in the `--overrides` file";
 
 const AMOUNTS: [Form; 3] = [Form::Decimal, Form::Duration, Form::Quantity];
 
@@ -215,6 +222,40 @@ pub fn candidates(test_plan: &TestPlan) -> Vec<String> {
     all.into_iter().map(|(path, _)| path).collect()
 }
 
+impl TestPlan {
+    /// Whether the test sets this optional argument only if a rule has `always`, as it is part of the object's URL or id.
+    pub fn needs_always(&self, path: &str) -> bool {
+        let resource = &self.resource;
+        let is_address =
+            resource.import.iter().any(|own| own == path) || is_in_create_path(resource, path);
+        let is_optional = |one: &Attribute| one.presence != Presence::Required;
+        is_address
+            && self.attribute(path).is_some_and(is_optional)
+            && !self.is_reference(path)
+            && !self.is_optional_scope(path)
+            && self.name.as_deref() != Some(path)
+            && !self.has_always(path)
+            && self.overrides["create"].get(path).is_none()
+    }
+
+    pub fn has_always(&self, path: &str) -> bool {
+        self.rules.get(path).is_some_and(|rule| rule.always)
+    }
+
+    /// How many different values the overrides give the argument.
+    pub fn given_value_count(&self, path: &str) -> usize {
+        let mut values = Vec::from_iter(
+            self.rules
+                .get(path)
+                .into_iter()
+                .flat_map(|rule| &rule.values),
+        );
+        values.extend(["create", "update"].map(|step| body::get(&self.overrides[step], path)));
+        values.retain(|value| !value.is_null());
+        BTreeSet::from_iter(values.into_iter().map(Json::to_string)).len()
+    }
+}
+
 impl Sampler<'_> {
     /// For a list whose objects have an update of their own: the `samples` together, with another value in the first
     /// element. The samples alone differ in their keys, and would only be added and removed.
@@ -293,6 +334,7 @@ impl Sampler<'_> {
                 values.extend(others);
             }
         } else if is_given && matches!(class, Class::Flag | Class::Text)
+            || class == Class::Flag && self.test_plan.has_always(path)
             || !is_given
                 && is_safe(self.test_plan, path, attribute)
                 && !self.adjustments.exclusive.iter().any(|one| one == path)

@@ -151,7 +151,10 @@ pub fn takes_any_value(test_plan: &TestPlan, path: &str, attribute: &Attribute) 
     let is_made_up = attribute.presence == Presence::Required
         && attribute.kind == Kind::String
         && test_plan.unset_objects_around(path).is_empty();
-    let is_known = choices(attribute).is_some() || is_made_up || is_label(path, attribute);
+    let is_known = attribute.kind == Kind::Boolean
+        || choices(attribute).is_some()
+        || is_made_up
+        || is_label(path, attribute);
     let has_plain_members = !matches!(attribute.kind, Kind::Object(_))
         || required_members(attribute).all(|(name, one)| {
             let path = format!("{path}.{name}");

@@ -64,7 +64,7 @@ impl TestPlan {
                 None => String::new(),
             };
             let why = format!(
-                "not tried: it is an optional scope; {variable}give it a value in the `--overrides` file"
+                "not tried: it is an optional parameter that selects where the object lives; {variable}give it a value in the `--overrides` file"
             );
             (name.clone(), why)
         };

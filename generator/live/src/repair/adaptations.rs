@@ -67,7 +67,7 @@ impl Repair<'_, '_> {
             let new = Vec::from_iter(fixes.iter().map(|fix| Line::new(fix.clone(), Kind::Remedy)));
             let lines = [self.best.lines.clone(), new.clone()].concat();
             let Some(attempt) = self
-                .attempt(lines, Scope::Whole, "with lines for its adaptations")
+                .attempt(lines, Scope::Whole, "with fixes that avoid retries")
                 .await
             else {
                 return;

@@ -74,7 +74,7 @@ impl Repair<'_, '_> {
             name => format!("`{name}`"),
         });
         Some(format!(
-            "the budget of {} requests for repairs ran out before all lines were tried for {}; \
+            "the budget of {} requests ran out before all mapping fixes were tried for {}; \
              test this resource again with a higher `--budget`",
             self.limit(),
             Vec::from_iter(names).join(", ")

@@ -29,10 +29,7 @@ impl Repair<'_, '_> {
             };
             seen.push(line.fix.clone());
             if key.0 == Step::Remove && self.has_failed_raw(&line.fix) == Some(true) {
-                self.discard(
-                    &line,
-                    "a request like that has not removed the value".to_owned(),
-                );
+                self.discard(&line, "such a request did not unset the value".to_owned());
                 continue;
             }
             if !self.grant_trial(&key) {
@@ -85,7 +82,7 @@ impl Repair<'_, '_> {
             // Each of its trials is a whole lifecycle.
             true => Some(self.best.clone()),
             false => {
-                self.attempt(self.best.lines.clone(), Scope::Whole, "with the new lines")
+                self.attempt(self.best.lines.clone(), Scope::Whole, "with the new fixes")
                     .await
             }
         };
@@ -163,7 +160,7 @@ impl Repair<'_, '_> {
         let mut lines = Vec::<Line>::new();
         if matches!(cell, Cell::Failed(_)) {
             lines.clone_from(&self.spare);
-            lines.retain(|line| is_about(&line.fix, key) && line.kind != Kind::Optimisation);
+            lines.retain(|line| is_about(&line.fix, key));
         }
         for fix in proposals.of(key, cell) {
             // It ends any failed update, so only the experiment's controls can justify it.

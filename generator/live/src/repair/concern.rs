@@ -3,7 +3,7 @@
 //! An argument may stay untried for many reasons: a limit, a stuck object, a sample that the server refuses. So that
 //! is no evidence against a line for another argument. A failure is.
 
-use super::{Attempt, Kind, Line};
+use super::{Attempt, Line};
 use crate::body;
 use crate::outcome::{Cell, Key, Outcome, attribute_of};
 
@@ -16,10 +16,7 @@ pub(super) fn concerns<'l>(
     let (Some(Cell::NotTried(_)), Some(path)) = (outcome.cells.get(key), attribute_of(key)) else {
         return true;
     };
-    let mut remedies = lines
-        .into_iter()
-        .filter(|line| line.kind != Kind::Optimisation);
-    remedies.any(|line| {
+    lines.into_iter().any(|line| {
         line.fix
             .attribute_path()
             .is_none_or(|own| body::is_related(own, path))

@@ -22,6 +22,8 @@ pub struct Tested {
     pub is_singleton: bool,
     /// The lines that repair a failed cell, and that were not written.
     pub remedies: BTreeMap<Key, Vec<Addition>>,
+    /// Lines that no check needs, for the user to decide on.
+    pub optional_lines: Vec<Addition>,
     /// The lines that have not helped.
     pub tried: Vec<Tried>,
     /// The operations near the resource that it does not use.
@@ -73,8 +75,8 @@ pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
 pub(super) fn describe_loss(loss: String, with: &Outcome, without: &Outcome) -> String {
     match with.gains(without).len() {
         0 => loss,
-        1 => format!("1 check was better, but {loss}"),
-        count => format!("{count} checks were better, but {loss}"),
+        1 => format!("it fixed 1 check, but {loss}"),
+        count => format!("it fixed {count} checks, but {loss}"),
     }
 }
 
@@ -113,6 +115,7 @@ impl Repair<'_, '_> {
         let fixes = Vec::from_iter(lines.map(|line| line.fix.clone()));
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
+        let optional_lines = self.optional_lines();
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
         let mut outcome = self.best.outcome.clone();
         let mut remedies = self.remedies(&best, &mut outcome);
@@ -137,6 +140,7 @@ impl Repair<'_, '_> {
                 .is_some_and(|one| one.is_singleton() && !crate::plan::candidates(&one).is_empty()),
             outcome,
             remedies,
+            optional_lines,
             unused: self.unused_calls(),
             tried: self.tried,
             table: self.table,
@@ -180,8 +184,7 @@ impl Repair<'_, '_> {
 
     /// Drops a search's lines, which had no trial, unless the provider finds and deletes its objects with them.
     async fn check_routes(&mut self) {
-        let is_structural =
-            |line: &Line| line.kind != Kind::Optimisation && line.fix.attribute_path().is_none();
+        let is_structural = |line: &Line| line.fix.attribute_path().is_none();
         let outcome = &self.best.outcome;
         if self.baseline.is_some()
             || !self.best.lines.iter().any(is_structural)
@@ -223,11 +226,7 @@ impl Repair<'_, '_> {
     /// Groups the unwritten lines of `best` by the cells that they repair, and marks those cells as failed.
     fn remedies(&self, best: &Attempt, outcome: &mut Outcome) -> BTreeMap<Key, Vec<Addition>> {
         let is_written = |line: &Line| self.best.lines.iter().any(|one| one.fix == line.fix);
-        let mut lines = Vec::from_iter(
-            best.lines
-                .iter()
-                .filter(|one| !is_written(one) && one.kind != Kind::Optimisation),
-        );
+        let mut lines = Vec::from_iter(best.lines.iter().filter(|one| !is_written(one)));
         let mut gains = Vec::from_iter(best.outcome.gains(outcome).into_iter().cloned());
         gains.retain(|_| !lines.is_empty() && !self.is_stopped());
         // An untried cell may only follow from another fault.
@@ -269,7 +268,7 @@ impl Repair<'_, '_> {
                 .notes
                 .extend(lines.iter().flat_map(located).map(|one| {
                     format!(
-                        "this line was tried, and is better: {}: {}",
+                        "more checks pass with this mapping line: {}: {}",
                         one.suggestion(),
                         one.evidence
                     )
@@ -294,7 +293,7 @@ fn failure_for((step, path): &Key, cell: &Cell) -> Box<Failure> {
         }
         (Cell::NotApplicable(_), Step::Update) => Failure::new(
             Cause::Replaced,
-            format!("a change of `{path}` replaces the object, although an update stores it"),
+            format!("a change of `{path}` forces replacement, although an update stores it"),
         )
         .of(path),
         (_, Step::Destroy) => Failure::new(

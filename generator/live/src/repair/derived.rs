@@ -24,7 +24,7 @@ impl Repair<'_, '_> {
             return false;
         }
         let derived = self.derive(&self.table);
-        (derived.refresh.is_some() || !derived.fixes.is_empty())
+        !derived.fixes.is_empty()
             && derived
                 .fixes
                 .iter()
@@ -88,9 +88,6 @@ impl Repair<'_, '_> {
         derived
             .fixes
             .retain(|fix| !self.may_break_variants(fix) && may_help(fix, earlier));
-        if self.context.effort.is_quick {
-            derived.refresh = None;
-        }
         let advice = derived
             .refused
             .into_iter()
@@ -102,15 +99,7 @@ impl Repair<'_, '_> {
                 .into_iter()
                 .map(|fix| Line::new(fix, Kind::Remedy)),
         );
-        self.add([derived.fixes, Vec::from_iter(derived.refresh.clone())].concat());
-        for line in self
-            .best
-            .lines
-            .iter_mut()
-            .filter(|one| Some(&one.fix) == derived.refresh.as_ref())
-        {
-            line.kind = Kind::Optimisation;
-        }
+        self.add(derived.fixes);
     }
 
     /// The attempt without the derived lines, if there is one or a failure calls for it.
@@ -126,7 +115,7 @@ impl Repair<'_, '_> {
             return self.baseline.clone();
         }
         // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
-        let purpose = "without the lines of the experiment";
+        let purpose = "without the proposed fixes";
         self.are_lines_harmless = self.fails_alike_with(earlier.lines.clone(), purpose).await;
         if self.are_lines_harmless {
             return None;

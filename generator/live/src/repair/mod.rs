@@ -20,6 +20,7 @@ mod conclusion;
 mod derived;
 mod evident;
 mod observed;
+mod optional_lines;
 mod proposals;
 mod prune;
 mod rounds;
@@ -55,8 +56,6 @@ enum Kind {
     Remedy,
     /// It may do harm that no test shows, so the user decides.
     Advice,
-    /// It repairs nothing, and must only do no harm.
-    Optimisation,
     /// Raw requests have proven it, so it needs no trial.
     Observed,
 }
@@ -391,7 +390,7 @@ impl Repair<'_, '_> {
 
     /// Records for the report that the line did not help.
     fn discard(&mut self, line: &Line, result: String) {
-        if line.kind != Kind::Optimisation && self.tried.iter().all(|one| one.fix != line.fix) {
+        if self.tried.iter().all(|one| one.fix != line.fix) {
             let (fix, line) = (line.fix.clone(), self.line_text(&line.fix));
             self.tried.push(Tried { fix, line, result });
         }

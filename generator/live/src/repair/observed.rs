@@ -196,13 +196,13 @@ impl Repair<'_, '_> {
         });
         if !suspects.iter().any(makes_optional)
             && self
-                .fails_alike_with(lines.clone(), "without the observed lines")
+                .fails_alike_with(lines.clone(), "without the first fixes")
                 .await
         {
             return;
         }
         let Some(without) = self
-            .attempt(lines, Scope::Whole, "without the observed lines")
+            .attempt(lines, Scope::Whole, "without the first fixes")
             .await
         else {
             return;

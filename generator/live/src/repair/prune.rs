@@ -4,7 +4,7 @@
 //! A lifecycle is costly, so the lines of unrelated arguments are left out together: each affects its own cells.
 
 use super::conclusion::{describe, describe_loss};
-use super::{Attempt, Kind, Line, Repair, concern};
+use super::{Attempt, Line, Repair, concern};
 use crate::body;
 use crate::derive::Fix;
 use crate::lifecycle::Scope;
@@ -65,8 +65,7 @@ impl Repair<'_, '_> {
 
     /// Drops all lines that `known` lacks if together they repair nothing, which saves trying each.
     pub(super) async fn drop_if_useless(&mut self, known: &Attempt) {
-        let mut new = self.lines_added_since(known);
-        new.retain(|fix| !self.is_optimisation(fix));
+        let new = self.lines_added_since(known);
         let ends_adaptation = new
             .iter()
             .any(|fix| self.ends_adaptation(fix, &self.best.outcome, &known.outcome));
@@ -86,16 +85,9 @@ impl Repair<'_, '_> {
             .collect()
     }
 
-    fn is_optimisation(&self, fix: &Fix) -> bool {
-        let mut all = self.best.lines.iter();
-        all.any(|one| one.fix == *fix && one.kind == Kind::Optimisation)
-    }
-
     fn unproven(&self, is_thorough: bool) -> Vec<Fix> {
-        let is_exempt = |line: &Line| match line.kind {
-            Kind::Optimisation => !self.best.outcome.has_failures(),
-            _ => self.baseline.is_none() && !is_thorough && self.is_route(line),
-        };
+        let is_exempt =
+            |line: &Line| self.baseline.is_none() && !is_thorough && self.is_route(line);
         let lines = self.best.lines.iter();
         let open = lines.filter(|one| one.proof.is_none() && !is_exempt(one));
         open.map(|one| one.fix.clone()).collect()
@@ -296,30 +288,20 @@ impl Repair<'_, '_> {
     async fn without(&self, fixes: &[Fix], scope: Scope) -> Option<Attempt> {
         let purpose = match fixes {
             [fix] => format!("without `{}`", self.line_text(fix)),
-            _ => format!("without {} lines", fixes.len()),
+            _ => format!("without {} fixes", fixes.len()),
         };
-        let mut lines = self.lines_except(fixes);
-        // Without the optimisations, the lifecycle from before the derived lines may be reused.
-        let mut remedies = lines.clone();
-        remedies.retain(|one| one.kind != Kind::Optimisation);
-        if matches!(scope, Scope::Arguments(_)) && self.earlier_attempt_with(&remedies).is_some() {
-            lines = remedies;
-        }
-        self.attempt(lines, scope, &purpose).await
+        self.attempt(self.lines_except(fixes), scope, &purpose)
+            .await
     }
 
     /// Keeps or drops the line by a whole lifecycle without it. Returns whether it is gone.
     async fn keep_or_drop(&mut self, fix: &Fix) -> bool {
-        let (best, is_optimisation) = (&self.best.outcome, self.is_optimisation(fix));
+        let best = &self.best.outcome;
         // Only a complete lifecycle shows what the line loses, but an earlier one may have shown that for all lines.
         let is_harmless = match &self.known {
             Some(known) if fix.attribute_path().is_none() => best.loss(&known.outcome).is_none(),
             _ => self.are_lines_harmless || !best.has_failures(),
         };
-        if is_harmless && is_optimisation {
-            self.set_proof(fix, String::new());
-            return false;
-        }
         let scope = match is_harmless {
             true => Scope::UntilWorse,
             false => Scope::Whole,
@@ -334,9 +316,8 @@ impl Repair<'_, '_> {
                 let gains = self.best.outcome.gains(&without.outcome);
                 gains.first().map(|key| describe(&without.outcome, key))
             }
-            Effect::Harms => None,
             Effect::Repairs(proof) => Some(proof),
-            _ => is_optimisation.then(String::new),
+            _ => None,
         };
         match proof.clone() {
             Some(proof) => self.set_proof(fix, proof),

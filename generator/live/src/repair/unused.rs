@@ -145,7 +145,7 @@ impl Repair<'_, '_> {
                 write.filter(|_| is_unconfirmed && matches!(cell, Cell::NotApplicable(_)))
             {
                 *cell = Cell::NotTried(format!(
-                    "a change replaces the object, and the test could not show whether {write} stores it; \
+                    "a change forces replacement, and the test could not show whether {write} stores it; \
                     name the operation that does under `update`, or confirm the replacement with `replace`"
                 ));
             }

@@ -33,7 +33,9 @@ impl Writer<'_> {
                 .into_iter()
                 .flat_map(|obstacle| obstacle.arguments)
             {
-                let keys = self.source_keys(target, &path);
+                let Some(keys) = self.source_keys(target, &path) else {
+                    continue;
+                };
                 advice
                     .rules
                     .push((analysis.short(&target.type_name).to_owned(), path, keys));
@@ -86,8 +88,16 @@ impl Writer<'_> {
         let config = with_sampler(test_plan, |sampler| sampler.configuration()).unwrap_or_default();
         let keys = if is_other_variant(test_plan, &config, body::root(&path)) {
             SKIP_VARIANT.to_owned()
-        } else if open.iter().any(lacks_value) && !takes_no_second_value {
-            self.source_keys(test_plan, &path)
+        } else if open.contains(&Step::Create) && test_plan.needs_always(&path) {
+            match test_plan.given_value_count(&path) {
+                0 => format!("always: true, {}", values_for(test_plan.attribute(&path))),
+                _ => "always: true".to_owned(),
+            }
+        } else if open.iter().any(lacks_value)
+            && !takes_no_second_value
+            && let Some(keys) = self.source_keys(test_plan, &path)
+        {
+            keys
         } else {
             let checks = Vec::from_iter(open.iter().map(|step| format!("{step}: REASON")));
             format!("accept: {{{}}}", checks.join(", "))
@@ -97,15 +107,19 @@ impl Writer<'_> {
             .push((analysis.short(self.type_name).to_owned(), path, keys));
     }
 
-    /// The keys that give the argument other values. Where a new target has not worked, an existing one may.
-    fn source_keys(&self, test_plan: &TestPlan, path: &str) -> String {
+    /// The keys that give the argument other values; `None` if the overrides have them. Where a new target has not
+    /// worked, an existing one may.
+    fn source_keys(&self, test_plan: &TestPlan, path: &str) -> Option<String> {
+        if test_plan.given_value_count(path) > 1 {
+            return None;
+        }
         let analysis = &self.fixer.analysis;
         let target = test_plan
             .references
             .get(path)
             .or(test_plan.unused_references.get(path));
         let is_reference = test_plan.is_reference(path) && !test_plan.is_optional_scope(path);
-        match target {
+        Some(match target {
             Some(target) if analysis.model.data_sources.contains_key(&target.type_name) => {
                 format!(
                     "lookup: {}, values: [{{KEY: FIRST}}, {{KEY: SECOND}}]",
@@ -114,7 +128,7 @@ impl Writer<'_> {
             }
             None if is_reference => "reference: RESOURCE".to_owned(),
             _ => values_for(test_plan.attribute(path)).to_owned(),
-        }
+        })
     }
 }
 
@@ -145,6 +159,27 @@ pub fn text(resources: &BTreeMap<String, ResourceReport>) -> String {
         return lines;
     }
     format!(
-        "\nadd to the `--overrides` file, and fill in the capitals; `gen guide live` has other remedies:\n{lines}"
+        "\nto test the rest, add this to the `--overrides` file, and replace any word in capitals (see `gen guide live`):\n{lines}"
+    )
+}
+
+/// The section with the mapping lines that no check needs, each reason once; empty if there are none.
+pub fn optional_lines(resources: &BTreeMap<String, ResourceReport>) -> String {
+    let mut by_reason = BTreeMap::<&str, String>::new();
+    for entry in resources
+        .values()
+        .flat_map(|resource| &resource.optional_lines)
+    {
+        *by_reason.entry(&entry.evidence).or_default() += &format!("  {}\n", entry.line);
+    }
+    if by_reason.is_empty() {
+        return String::new();
+    }
+    let groups = by_reason
+        .iter()
+        .map(|(reason, lines)| format!("  # {reason}\n{lines}"));
+    format!(
+        "\noptional mapping lines, not added:\n{}",
+        String::from_iter(groups)
     )
 }

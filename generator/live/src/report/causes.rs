@@ -87,7 +87,7 @@ impl<'r> Causes<'r> {
         match entries.is_empty() {
             true => entries,
             false => format!(
-                "shared causes, each for one of the `rules` in the overrides or the mapping:\n{entries}\n"
+                "shared causes; one entry under `rules`, in the overrides or the mapping, can fix each:\n{entries}\n"
             ),
         }
     }

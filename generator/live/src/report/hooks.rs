@@ -6,7 +6,8 @@ use crate::hooks::needs_crate;
 use crate::plan::Planner;
 use tfsdk_rest::hooks::remote;
 
-const THROUGH_HOOKS: &str = "its hooks ran in each check and each trial of a mapping line; a failure or a line may be due to a hook";
+const THROUGH_HOOKS: &str =
+    "its hooks ran in every check, so a hook may be the cause of a failure or of a mapping fix";
 const UNVALIDATED: &str = "its `validate` hooks did not run; `--lock CRATE` runs them";
 
 /// What was not run for lack of the crate. It keeps its recorded results.

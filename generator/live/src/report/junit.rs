@@ -56,7 +56,7 @@ fn case(resource: &ResourceReport, step: Step) -> Case {
         Some(Verdict::Failed(all)) => {
             let details = all
                 .iter()
-                .map(|one| format!("{}\n{}\n", one.detail, one.lines(true).join("\n")));
+                .map(|one| format!("{}\n{}\n", one.detail, one.lines(true, true).join("\n")));
             Case::Failed(
                 all.first()
                     .map(|one| one.detail.clone())

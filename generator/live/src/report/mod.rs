@@ -1,6 +1,7 @@
 //! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it, `causes` groups its
 //! findings, `verdicts` announces its parts during the run, and `record` compares it with an earlier run.
 
+mod adaptations;
 mod advice;
 mod causes;
 mod hooks;
@@ -114,6 +115,9 @@ pub struct ResourceReport {
     needs_crate: hooks::NeedsCrate,
     #[serde(skip)]
     advice: advice::Advice,
+    /// Mapping lines that no check needs. The JSON has them among `notes`.
+    #[serde(skip)]
+    optional_lines: Vec<Entry>,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,
     /// By the argument's path.

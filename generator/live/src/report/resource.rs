@@ -58,6 +58,12 @@ impl Writer<'_> {
             requests: self.tested.requests,
             ..ResourceReport::default()
         };
+        for entry in self.tested.optional_lines.iter().map(Entry::from) {
+            let note = format!("consider {}  # {}", entry.line, entry.evidence);
+            report.notes.push(note.clone());
+            report.remarks.push(note);
+            report.optional_lines.push(entry);
+        }
         if self.context.effort.is_quick {
             return self.of_quick_run(report);
         }
@@ -122,7 +128,7 @@ impl Writer<'_> {
             .retain(|_, verdict| !matches!(verdict, Verdict::NotApplicable(_)));
         for check in report.arguments.values_mut().flat_map(BTreeMap::values_mut) {
             if let Check::NotTried(reason) = check {
-                "a quick run does not prove it".clone_into(reason);
+                "`--quick` does not test it".clone_into(reason);
             }
         }
         if report
@@ -131,7 +137,7 @@ impl Writer<'_> {
         {
             report
                 .notes
-                .push("a run without `--quick` observes more, and may find a line".to_owned());
+                .push("a run without `--quick` tests more, and may find a mapping fix".to_owned());
         }
         if outcome.has_failures() {
             report.verdict = Status::Failed;
@@ -226,9 +232,11 @@ impl Writer<'_> {
             () if !problems.is_empty() => Verdict::Failed(problems),
             () if own.clone().any(has_run) => Verdict::Passed,
             () if !outcome.is_finished => return None,
-            () => Verdict::NotApplicable(
-                self.masked_line(reason().unwrap_or("the resource has nothing for this step")),
-            ),
+            () => {
+                Verdict::NotApplicable(self.masked_line(
+                    reason().unwrap_or("the resource has nothing to test in this step"),
+                ))
+            }
         })
     }
 

@@ -17,8 +17,9 @@ impl Report {
         if !self.resources.is_empty() {
             text += &self.table();
         }
+        let mut explained = Vec::new();
         for (name, resource) in &self.resources {
-            let lines = details(name, resource, &causes, verbose);
+            let lines = details(name, resource, &causes, &mut explained, verbose);
             if !lines.is_empty() && !resource.needs_crate.resource {
                 text += &format!(
                     "\n{name}\n{}",
@@ -38,9 +39,10 @@ impl Report {
                     .map(|one| format!("  {}\n", commented(&one.line, &one.evidence))),
             );
         }
+        text += &super::advice::optional_lines(&self.resources);
         text += &super::advice::text(&self.resources);
         if !self.unresolved.is_empty() {
-            text += "\nno resource was found for these creates; name the operations of each under `resources`, or `ignore` it:\n";
+            text += "\nthese operations create objects, but no resource could be built from them; name the operations of each under `resources`, or `ignore` it:\n";
             text.extend(
                 self.unresolved
                     .iter()
@@ -60,11 +62,11 @@ impl Report {
         text.extend(self.stopped.iter().map(|why| format!("\nstopped: {why}\n")));
         text += &match self.journaled {
             Some(count) => format!(
-                "{} of {count} journaled objects are gone\n",
+                "{} of {count} leftover test objects are gone\n",
                 count.saturating_sub(self.leftovers.len())
             ),
             None if self.replayed => format!(
-                "\n{} entries follow from the log; nothing was tested\n",
+                "\n{} mapping fixes were replayed from the log; nothing was tested\n",
                 self.fixes.len()
             ),
             None => format!(
@@ -84,7 +86,7 @@ impl Report {
     fn unproven(&self) -> String {
         if self.resources.values().any(|resource| resource.quick) {
             return format!(
-                "quick run: the smallest lifecycle works for {} of {} resources; only a run without `--quick` can pass them\n",
+                "quick run: a basic create, import, update and destroy works for {} of {} resources; only a run without `--quick` can pass them\n",
                 self.incomplete(),
                 self.resources.len()
             );
@@ -94,7 +96,7 @@ impl Report {
         let accepted = self.count_checks(|one| matches!(one, Check::Accepted(_)));
         let open = self.incomplete() + self.skipped;
         let lines = [
-            (accepted > 0).then(|| format!("accepted without proof: {accepted} of {all} checks\n")),
+            (accepted > 0).then(|| format!("accepted untested or failing, as the overrides ask: {accepted} of {all} checks\n")),
             (untried > 0)
                 .then(|| format!("not proven: {untried} of {all} checks were not tried\n")),
             (open > 0).then(|| {
@@ -148,7 +150,7 @@ impl ResourceReport {
         } else if let Some(reason) = &self.skipped {
             format!(": {reason}")
         } else if self.quick {
-            ": its smallest lifecycle works".to_owned()
+            ": a basic create, import, update and destroy works".to_owned()
         } else if self.verdict == Status::Incomplete {
             let untried = self.arguments.iter().filter(|(_, checks)| {
                 checks
@@ -157,7 +159,7 @@ impl ResourceReport {
             });
             let arguments = untried.map(|(path, _)| format!("`{path}`"));
             let open = arguments.chain(self.waived.keys().map(Step::to_string));
-            format!(": no proof of {}", Vec::from_iter(open).join(", "))
+            format!(": not fully tested: {}", Vec::from_iter(open).join(", "))
         } else {
             String::new()
         };
@@ -211,10 +213,12 @@ fn arguments(resource: &ResourceReport, verbose: bool) -> Vec<String> {
     }
 }
 
+/// `explained` has the faults whose remedy the report has given.
 fn details(
     type_name: &str,
     resource: &ResourceReport,
     causes: &Causes,
+    explained: &mut Vec<Fault>,
     verbose: bool,
 ) -> Vec<String> {
     let skipped = resource
@@ -223,8 +227,8 @@ fn details(
         .filter(|_| resource.verdict == Status::Skipped);
     let mut lines = Vec::from_iter(skipped.map(|why| format!("skipped: {why}")));
     lines.extend(arguments(resource, verbose));
-    lines.extend(faults(type_name, resource, causes, verbose));
-    lines.extend(adaptations(resource));
+    lines.extend(faults(type_name, resource, causes, explained, verbose));
+    lines.extend(super::adaptations::lines(resource));
     let notes = resource
         .notes
         .iter()
@@ -233,8 +237,7 @@ fn details(
     if !resource.unreturned.is_empty() {
         let names = Vec::from_iter(resource.unreturned.iter().map(|name| format!("`{name}`")));
         lines.push(format!(
-            "note: no response shows {}, so neither this test nor a plan can \
-            verify what the server stored; check it by hand",
+            "note: no response shows {}, so drift is not detected; check the stored value by hand",
             names.join(", ")
         ));
     }
@@ -250,25 +253,12 @@ fn details(
     lines
 }
 
-/// One line for each way in which the runtime had to depart from a planned request.
-fn adaptations(resource: &ResourceReport) -> Vec<String> {
-    let mut lines = Vec::new();
-    for (name, paths) in &resource.adaptations {
-        let mut line = format!("adaptation: `{name}`: the provider had to change or add a request");
-        if !paths.is_empty() {
-            let paths = Vec::from_iter(paths.iter().map(|path| format!("`{path}`")));
-            line += &format!(" when it wrote {}", paths.join(", "));
-        }
-        lines.push(line);
-    }
-    lines
-}
-
 /// One entry for each fault. Failures have the same one if they share the argument, the remedy or the message.
 fn faults(
     type_name: &str,
     resource: &ResourceReport,
     causes: &Causes,
+    explained: &mut Vec<Fault>,
     verbose: bool,
 ) -> Vec<String> {
     let remedy =
@@ -309,7 +299,8 @@ fn faults(
             ));
             continue;
         }
-        let mut own = problem.lines(verbose);
+        let mut own = problem.lines(verbose, !explained.contains(&problem.fault));
+        explained.extend(problem.suggestion.is_empty().then_some(problem.fault));
         own.retain(|line| shown.insert(line.clone()) || verbose);
         own.extend(problem.traffic.iter().filter(|_| verbose).cloned());
         lines.extend(own.iter().map(|line| format!("  {line}")));
@@ -320,7 +311,7 @@ fn faults(
         && !resource.unused.is_empty()
     {
         lines.push(format!(
-            "unused operations nearby: {}",
+            "related operations that no resource uses: {}",
             resource.unused.join(", ")
         ));
     }
@@ -381,22 +372,33 @@ fn commented(line: &str, evidence: &str) -> String {
 
 impl Problem {
     /// The remedy, or else the evidence that a person needs to find one.
-    pub(super) fn lines(&self, verbose: bool) -> Vec<String> {
-        let fault = match self.fault {
-            Fault::Document => {
-                "the server differs from its document; correct the mapping, or the document with \
-                 an overlay"
-            }
-            Fault::Values => "the test needs other values; give them in the `--overrides` file",
-            Fault::Server => {
-                "the server denied the request, failed or was too slow; check the credentials \
-                 and the server, then run again"
-            }
-            Fault::Parent => "a resource that this one needs failed; correct that one first",
-            Fault::Gen => {
-                "no line that the test has tried helps; `gen explain` shows the decisions about the \
-                 resource, and the keys that change them"
-            }
+    pub(super) fn lines(&self, verbose: bool, with_help: bool) -> Vec<String> {
+        let (cause, help) = match self.fault {
+            Fault::Document => (
+                "the server differs from its OpenAPI document",
+                "correct the mapping, or the document with an overlay",
+            ),
+            Fault::Values => (
+                "the test needs other values",
+                "give them in the `--overrides` file",
+            ),
+            Fault::Server => (
+                "the server denied the request, failed or was too slow",
+                "check the credentials and the server, then run again",
+            ),
+            Fault::Parent => (
+                "a resource that this one needs failed",
+                "correct that one first",
+            ),
+            Fault::Gen => (
+                "the test found no mapping line that fixes this",
+                "`gen explain RESOURCE` shows the resource's settings, and how to change them",
+            ),
+        };
+        let fault = if with_help {
+            format!("{cause}; {help}")
+        } else {
+            cause.to_owned()
         };
         let evidence = [
             ("config:", self.configuration.clone()),
@@ -404,7 +406,7 @@ impl Problem {
             ("response:", self.response.clone()),
             ("sent:", self.sent.clone()),
             ("stored:", self.stored.clone()),
-            ("fault:", Some(fault.to_owned())),
+            ("fault:", Some(fault)),
             ("override:", self.r#override.clone()),
         ];
         let evidence = evidence

@@ -86,7 +86,7 @@ impl<'a> Verdicts<'a> {
             }
             .resource();
             self.announce(&format!(
-                "[to be checked again alone] {}",
+                "[will be retested alone] {}",
                 resource.verdict_line(type_name)
             ));
         }

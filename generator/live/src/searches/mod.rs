@@ -100,11 +100,11 @@ impl Searches {
                     assumed::name(&analysis, family, &creates, &names).map(|name| (name, family)),
                 ),
                 (false, false) => {
-                    searches.report(family, "no operation near it may read its objects")
+                    searches.report(family, "no related operation seems to read its objects")
                 }
                 (false, true) if family.reads.is_empty() => {}
                 (false, true) => {
-                    searches.report(family, "no operation near it may delete its objects")
+                    searches.report(family, "no related operation seems to delete its objects")
                 }
             }
         }
@@ -121,7 +121,7 @@ impl Searches {
                 .iter()
                 .all(|one| one.value["call"] != family.create.call())
             {
-                searches.report(family, "the mapping cannot state it");
+                searches.report(family, "the mapping cannot express it");
             }
         }
         if is_limited {

@@ -189,7 +189,7 @@ impl Server {
         create.check()?;
         match is_marked || is_complete || object.free_name.is_some() {
             true => Ok(()),
-            false => Err("it has no argument for the run's marker, and no complete list could show that it is new".to_owned()),
+            false => Err("no argument can hold a unique test name, and no complete list could show that it is new".to_owned()),
         }
     }
 

@@ -5,14 +5,16 @@ use serde_json::Value as Json;
 use tfsdk_conventions::status::{is_queued, is_succeeded, is_working};
 
 pub fn status(object: &Json) -> Option<Member<'_>> {
-    let is_status = |key: &str| {
-        ["status", "state", "phase"]
-            .iter()
-            .any(|end| key.ends_with(end))
-    };
     members(object)
         .into_iter()
         .find(|one| one.keys.len() <= 3 && one.value.is_string() && is_status(&one.key()))
+}
+
+/// Whether a lowercase name is that of a status.
+pub fn is_status(name: &str) -> bool {
+    ["status", "state", "phase"]
+        .iter()
+        .any(|end| name.ends_with(end))
 }
 
 /// The status's value, normalised.

@@ -44,7 +44,7 @@ pub struct LiveArguments {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["observed", "record", "fix"])]
     pub draft_overrides: Option<PathBuf>,
 
-    /// Take each resource only through its smallest lifecycle; this passes none, and ignores the record's results
+    /// Take each resource through only one create, import, update and destroy; this passes none, and ignores the record's results
     #[arg(long, requires = "live", conflicts_with_all = ["record", "cleanup", "attributes"])]
     quick: bool,
 
@@ -52,7 +52,7 @@ pub struct LiveArguments {
     #[arg(long, value_name = "COUNT", requires = "live")]
     budget: Option<u32>,
 
-    /// Search the server for each resource's operations, and add the mapping entries that repair a check
+    /// Search the server for each resource's operations, and add the mapping lines that fix a failed check
     #[arg(long, requires = "observed")]
     pub fix: bool,
 

@@ -53,7 +53,7 @@ impl Proposals<'_> {
                 outer,
                 "default",
                 json!({}),
-                "only the object clears its members",
+                "only removing the whole object clears its attributes",
             ));
         }
         fixes

@@ -12,8 +12,8 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 const LAST_LINES: &str = "
-Writes go only to objects of the run, and to a singleton that you name.
-An alternative is tried only where the operations above it fall short. No bulk write is tried beside one for a single object.
+The test writes only to objects that it creates, and to a singleton (such as settings) that you name.
+An alternative is tried only if the operations above it do not work. Bulk writes are not tried if an operation for one object exists.
 Further `GET` requests may read data sources, lookups, pages, tasks and parts of an object.
 To keep an operation out, list it under `ignore` in the mapping.
 ";
@@ -117,7 +117,7 @@ impl DryRun<'_> {
             let role = if requests.tested {
                 ""
             } else {
-                " (only created for others)"
+                " (created as a dependency, not tested)"
             };
             text += &format!("\n{name}{role}\n");
             text += &indented(&requests.operations, "");

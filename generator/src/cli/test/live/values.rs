@@ -130,7 +130,7 @@ pub fn draft_overrides(
         .map_err(|why| problem(why, "check the folder and its permissions"))?;
     let next = match forecast.text(input.verbose) {
         text if text.is_empty() => format!(
-            "The document shows no argument without a sample, so `{}` has no rule.",
+            "The document shows no argument that needs a value from you, so `{}` has no rule.",
             path.display()
         ),
         text => format!(

@@ -1,0 +1,94 @@
+//! What the report asks the user to add, and what it does not.
+
+use super::printed;
+use super::shop::Shop;
+use serde_json::json;
+
+fn shop_with(properties: &str) -> Shop {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if body["id"].is_number() {
+            body["host"] = "eu.shop.invalid".into();
+            body["phase"] = "serving".into();
+            body["updated_at"] = "2001-01-01T00:00:00Z".into();
+            body["heading"] = format!("Shelf {}", body["name"]).into();
+        }
+        (status, body)
+    });
+    let document = include_str!("shop.yaml").replace("admin: {type: boolean}", properties);
+    shop.project.write("openapi.yaml", &document);
+    shop
+}
+
+#[test]
+fn stable_is_suggested_for_the_outputs_that_no_update_changed() {
+    let outputs = ["host", "phase", "updated_at", "heading"]
+        .map(|name| format!("{name}: {{type: string, readOnly: true}}"));
+    let shop = shop_with(&outputs.join("\n        "));
+    let report = printed(&shop.project.output("shelf --fix --yes", 0));
+    let line = report
+        .lines()
+        .find(|line| line.contains("stable: true"))
+        .expect(&report);
+    assert!(line.contains("\"shelf:host\""), "{report}");
+    let mapping = shop.project.read("mapping.yaml").unwrap_or_default();
+    assert!(!mapping.contains("stable"), "{mapping}");
+
+    shop.project.write("mapping.yaml", line.trim());
+    let report = printed(&shop.project.output("shelf --yes", 0));
+    assert!(!report.contains("stable"), "{report}");
+}
+
+#[test]
+fn a_boolean_needs_no_values() {
+    let shop = shop_with("show_status: {type: boolean}\n        is_default: {type: boolean}");
+    let report = printed(&shop.project.output("shelf --yes", 0));
+    assert!(
+        !report.contains("FIRST") && !report.contains("show_status"),
+        "{report}"
+    );
+    assert!(
+        report.contains("is_default\", values: [true, false]"),
+        "{report}"
+    );
+
+    let overrides = "rules: [{match: 'shelf:is_default', always: true}]";
+    let report = shop.project.overridden("shelf", overrides, 0);
+    let checks = &report["resources"]["shop_shelf"]["arguments"]["is_default"];
+    assert_eq!(checks["update"], json!("proven"), "{report}");
+}
+
+#[test]
+fn an_optional_key_with_values_needs_always() {
+    let shop = Shop::start(|call| {
+        let (status, body) = call.usual();
+        if call.method != "POST" || call.body["id"].is_null() {
+            return (status, body);
+        }
+        call.objects.retain(|_, object| *object != body);
+        call.objects
+            .insert(format!("/shelves/{}", body["id"]), body.clone());
+        (status, body)
+    });
+    let document =
+        include_str!("shop.yaml").replace("{type: integer, readOnly: true}", "{type: integer}");
+    shop.project.write("openapi.yaml", &document);
+    shop.project.write(
+        "mapping.yaml",
+        "resources: {shelf: {attributes: {id: {optional: true, default: server, replace: true}}}}",
+    );
+    shop.project.write(
+        "overrides.yaml",
+        "rules: [{match: 'shelf:id', values: [7001, 7002]}]",
+    );
+    let report = printed(
+        &shop
+            .project
+            .output("shelf --overrides overrides.yaml --yes", 0),
+    );
+    assert!(report.contains("shelf:id\", always: true}"), "{report}");
+    assert!(
+        !report.contains("--attributes") && !report.contains("values:"),
+        "{report}"
+    );
+}
