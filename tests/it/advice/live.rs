@@ -69,7 +69,7 @@ fn an_envelope_that_only_the_create_has() {
     cures(
         (&SHOP.replacen(BODY, body, 1), 3),
         behaviour,
-        "create: {wrap: draft}",
+        r#"create: {body: {draft: "{*}", notify: "{notify}"}}"#,
     );
 }
 

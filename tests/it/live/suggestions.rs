@@ -61,32 +61,30 @@ fn a_boolean_needs_no_values() {
 #[test]
 fn an_optional_key_with_values_needs_always() {
     let shop = Shop::start(|call| {
-        let (status, body) = call.usual();
-        if call.method != "POST" || call.body["id"].is_null() {
-            return (status, body);
+        let (status, mut body) = call.usual();
+        if call.method == "POST" {
+            let key = body["id"].to_string();
+            body["key"] = key.clone().into();
+            call.objects.insert(format!("/shelves/{key}"), body.clone());
         }
-        call.objects.retain(|_, object| *object != body);
-        call.objects
-            .insert(format!("/shelves/{}", body["id"]), body.clone());
         (status, body)
     });
-    let document =
-        include_str!("shop.yaml").replace("{type: integer, readOnly: true}", "{type: integer}");
+    let document = include_str!("shop.yaml")
+        .replace("/shelves/{id}:", "/shelves/{key}:")
+        .replacen(
+            "name: id, in: path, required: true, schema: {type: integer}",
+            "name: key, in: path, required: true, schema: {type: string}",
+            1,
+        )
+        .replace("admin: {type: boolean}", "key: {type: string}");
     shop.project.write("openapi.yaml", &document);
-    shop.project.write(
-        "mapping.yaml",
-        "resources: {shelf: {attributes: {id: {optional: true, default: server, replace: true}}}}",
-    );
-    shop.project.write(
-        "overrides.yaml",
-        "rules: [{match: 'shelf:id', values: [7001, 7002]}]",
-    );
-    let report = printed(
-        &shop
-            .project
-            .output("shelf --overrides overrides.yaml --yes", 0),
-    );
-    assert!(report.contains("shelf:id\", always: true}"), "{report}");
+    let overrides = "rules: [{match: 'shelf:key', values: ['a{unique}', 'b{unique}']}]";
+    shop.project.write("overrides.yaml", overrides);
+    let output = shop
+        .project
+        .output("shelf --overrides overrides.yaml --yes", 0);
+    let report = printed(&output);
+    assert!(report.contains("shelf:key\", always: true}"), "{report}");
     assert!(
         !report.contains("--attributes") && !report.contains("values:"),
         "{report}"

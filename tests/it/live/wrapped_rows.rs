@@ -84,7 +84,8 @@ fn the_rows_and_the_create_are_unwrapped() {
 #[test]
 fn a_mapping_that_makes_each_value_two_arguments_fails() {
     let (project, _api) = post_office();
-    let mapping = "resources:\n  parcel:\n    read: {list: GET /parcels, unwrap: hits.*.source, where: {id: id}}\n";
+    // Later versions infer the create's envelope.
+    let mapping = "version: 3\nresources:\n  parcel:\n    read: {list: GET /parcels, unwrap: hits.*.source, where: {id: id}}\n";
     project.write("mapping.yaml", mapping);
     let report = printed(&project.output("--yes", 1));
     assert!(report.contains("each value is two arguments"), "{report}");

@@ -37,6 +37,7 @@ mod tests {
     use super::*;
     use crate::derive::Fix;
     use crate::outcome::{Cause, Failure, Step};
+    use crate::repair::Kind;
 
     fn is_held_against(fix: Fix, path: &str, cell: Cell) -> bool {
         let mut outcome = Outcome::default();

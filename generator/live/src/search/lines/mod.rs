@@ -133,7 +133,9 @@ impl<'a> Lines<'a> {
                     _ => takes_id(resource, &own, key),
                 })
             }
-            None if name == "read" => !modelled.among.is_empty(),
+            None if name == "read" => {
+                !modelled.among.is_empty() && !takes_whole_rows(step, modelled)
+            }
             None => {
                 let parameters = step.call.request[PATH].as_object().into_iter().flatten();
                 let in_body = tree::leaves(&step.call.request[BODY]);
@@ -271,12 +273,9 @@ impl<'a> Lines<'a> {
                 .pointer(&as_pointer(&resource.operations.create.unwraps));
             let values = self.decoded(resource, object.unwrap_or(&Json::Null));
             let id = crate::body::get(&values, &self.key(&structure.key));
-            resource
-                .find
-                .as_ref()
-                .is_some_and(|find| !self.takes_whole_rows(find))
-                || resource.operations.create.told.is_some()
-                    && structure.key.origin != Origin::Shown
+            resource.find.as_ref().is_some_and(|find| {
+                !takes_whole_rows(structure.list.as_ref().unwrap_or(&structure.read), find)
+            }) || resource.operations.create.told.is_some() && structure.key.origin != Origin::Shown
                 || tree::is_same(id, &structure.key.value)
         };
         let (key, value) = self
@@ -288,13 +287,6 @@ impl<'a> Lines<'a> {
             _ => "the create returns no id, and the list has the object".to_owned(),
         };
         Some(Fix::new(&[key], value, &evidence))
-    }
-
-    /// Whether the model's `find` stops at the list's rows, although each wraps the object.
-    fn takes_whole_rows(&self, find: &Operation) -> bool {
-        let list = self.structure.list.as_ref().unwrap_or(&self.structure.read);
-        let found = tree::pointer(list.unwrap.as_deref().unwrap_or_default());
-        found.starts_with(&format!("{}/*/", as_pointer(&find.unwraps)))
     }
 
     fn list(&self) -> Option<Fix> {
@@ -394,4 +386,10 @@ fn has_envelope_argument(step: &Step, resource: &Resource, modelled: &Operation)
         path.len() > 1 && path[0] == rest[0] && !matches!(modelled.body, Body::Only(_))
     };
     !matches!(modelled.body, Body::Fixed(_)) && !resource.attributes.values().any(is_inside)
+}
+
+/// Whether the modelled operation stops at the rows of `list`, although each wraps the object.
+fn takes_whole_rows(list: &Step, modelled: &Operation) -> bool {
+    let found = tree::pointer(list.unwrap.as_deref().unwrap_or_default());
+    found.starts_with(&format!("{}/*/", as_pointer(&modelled.unwraps)))
 }
