@@ -1,11 +1,19 @@
 //! Implements the list resource of a resource type, which `terraform query` uses for `list` blocks and bulk imports.
+//!
+//! ```text
+//! list "kiosk_drink" "all" { config { stand = "north" } }
+//! GET /stands/north/drinks -> [{"id": 7, "name": "Tea"}]
+//! result: identity { stand = "north", id = 7 }, display name "Tea"
+//! ```
+//!
+//! With `include_resource`, an object whose element lacks attributes is also read on its own.
 
-use super::create::confirm;
-use super::identity::evidence::{self, Source};
+use super::identity::evidence::{self, Evidence, Source};
+use super::lookup::candidates;
 use super::lookup::in_list::in_path;
 use super::wrappers::default_values::Split;
 use super::wrappers::layout::Translator;
-use super::{RestResource, read};
+use super::{RestResource, identity, read};
 use crate::client::{Client, parameters};
 use crate::convergence::{Against, compare};
 use crate::declaration::{self, Attribute, Extensions, Operation};
@@ -14,10 +22,10 @@ use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::schema::{self, Sets, timeouts};
-use crate::value::{fill, look_up, nothing};
-use crate::wire::identity;
-use crate::wire::request::{argument, path};
-use crate::wire::response::decode;
+use crate::value::{fill, nothing};
+use crate::wire;
+use crate::wire::request::path;
+use crate::wire::response::{decode, is_excluded};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -26,6 +34,21 @@ use tfsdk::list_resource::{ListItem, ListRequest, ListResource, ListResourceType
 use tfsdk::schema::{Presence, Schema};
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::id;
+
+/// The list resource types of all resources that can be listed.
+pub(crate) fn types(
+    resources: &'static [&'static declaration::Resource],
+    extensions: &Extensions,
+) -> Vec<Box<dyn ListResourceType<Client>>> {
+    let listed = resources
+        .iter()
+        .filter_map(|resource| RestListResourceType::new(resource));
+    let laid_out = listed.map(|listed| RestListResourceType {
+        extensions: *extensions,
+        ..listed
+    });
+    laid_out.map(|listed| Box::new(listed) as _).collect()
+}
 
 /// The list resource type of one managed resource type.
 #[derive(Clone, Copy, Debug)]
@@ -44,7 +67,7 @@ impl RestListResourceType {
         if parents.any(|name| name.contains('.')) {
             return None;
         }
-        super::identity::schema::schema(declaration).map(|_| Self {
+        identity::schema::schema(declaration).map(|_| Self {
             declaration,
             list,
             extensions: Extensions::new(),
@@ -57,35 +80,34 @@ impl ListResourceType<Client> for RestListResourceType {
         self.declaration.type_name
     }
 
-    /// The arguments of the `list` block: the path parameters and the query filters of the list operation.
+    /// The arguments of the `list` block: the query filters and the path parameters of the list operation.
     fn schema(&self) -> Schema {
         let declaration = self.declaration;
-        let parents = in_path(declaration, self.list).into_iter();
-        let filters = self
+        let mut arguments = BTreeMap::new();
+        let mut add = |name: &str, presence| {
+            if let Some(attribute) = named(declaration.attributes, name) {
+                let kind = schema::attribute(attribute, Sets::AsDeclared).kind;
+                let mut argument = tfsdk::schema::Attribute::new(kind, presence);
+                argument.description = Cow::Borrowed(attribute.doc);
+                arguments.insert(Cow::Borrowed(attribute.name), argument);
+            }
+        };
+        for filter in self
             .list
             .query
             .iter()
-            .filter_map(|(_, value)| value.source());
-        let may_lack = |name: &str| {
-            let mut provided = declaration.binding.from_provider.iter();
-            match provided.any(|(known, _)| *known == name) {
-                true => Presence::Optional,
-                false => Presence::Required,
+            .filter_map(|(_, value)| value.source())
+        {
+            add(filter, Presence::Optional);
+        }
+        for parent in in_path(declaration, self.list) {
+            if identity::is_from_provider(declaration, parent) {
+                add(parent, Presence::Optional);
+            } else {
+                add(parent, Presence::Required);
             }
-        };
-        let all = filters
-            .map(|name| (name, Presence::Optional))
-            .chain(parents.map(|name| (name, may_lack(name))));
-        let attributes: BTreeMap<_, _> = all
-            .filter_map(|(name, presence)| {
-                let attribute = named(declaration.attributes, name)?;
-                let kind = schema::attribute(attribute, Sets::AsDeclared).kind;
-                let mut argument_schema = tfsdk::schema::Attribute::new(kind, presence);
-                argument_schema.description = Cow::Borrowed(attribute.doc);
-                Some((Cow::Borrowed(attribute.name), argument_schema))
-            })
-            .collect();
-        Schema::new(schema::block(attributes, declaration.doc, ""))
+        }
+        Schema::new(schema::block(arguments, declaration.doc, ""))
     }
 
     fn list_resource(&self, data: Option<Arc<Client>>) -> Box<dyn ListResource> {
@@ -106,6 +128,7 @@ impl ListResourceType<Client> for RestListResourceType {
 #[derive(Debug)]
 struct RestListResource {
     resource: RestResource,
+    /// With `splits`, turns declared attributes into those of the Terraform schema (see `wrappers`).
     translator: Option<Translator>,
     splits: Vec<Split>,
     list: &'static Operation,
@@ -123,6 +146,7 @@ impl ListResource for RestListResource {
 }
 
 impl RestListResource {
+    /// Sends a result for each element of the list, up to the request's limit.
     async fn stream(
         &self,
         request: ListRequest<'_>,
@@ -131,10 +155,10 @@ impl RestListResource {
         let resource = &self.resource;
         let client = resource.client()?;
         let mut config = request.config.clone();
-        let declared = resource.declaration;
-        let from = declared.binding.from_provider;
-        let is_needed = |name: &str| in_path(declared, self.list).contains(&name);
-        parameters::fill_needed(client, declared.attributes, from, &mut config, is_needed)?;
+        let declaration = resource.declaration;
+        let from = declaration.binding.from_provider;
+        let is_needed = |name: &str| in_path(declaration, self.list).contains(&name);
+        parameters::fill_needed(client, declaration.attributes, from, &mut config, is_needed)?;
         let request = ListRequest {
             config: &config,
             ..request
@@ -143,8 +167,8 @@ impl RestListResource {
         let exchange = resource.exchange(client, request.context, known);
         let mut elements = Elements::new(&exchange, self.list, request.config, None)?;
         let mut first_failure = None;
-        let mut wanted = request.limit;
-        while wanted != Some(0) {
+        let mut remaining = request.limit;
+        while remaining != Some(0) {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
                 Found::Gone(failure) => {
@@ -168,7 +192,7 @@ impl RestListResource {
             if results.push(item).await.is_break() {
                 return Ok(());
             }
-            wanted = wanted.map(|wanted| wanted - 1);
+            remaining = remaining.map(|remaining| remaining - 1);
         }
         if let Some(unread) = elements.unread() {
             let mut diagnostics = Diagnostics::new();
@@ -176,33 +200,6 @@ impl RestListResource {
             let _ = results.report(diagnostics).await;
         }
         first_failure.map_or(Ok(()), Err)
-    }
-
-    /// Finds the id of an element that has it in a link or an undocumented property.
-    async fn complete_id(&self, exchange: &Exchange<'_>, element: &Element, object: &mut Value) {
-        let resource = &self.resource;
-        let Some(mut evidence) = evidence::evidence(resource.declaration)
-            .filter(|id| id.attribute.presence != declaration::Presence::Required)
-        else {
-            return;
-        };
-        // Paths accept an absolute link as an id, but not a relative one such as `drinks/7`.
-        let id = look_up(object, evidence.name).and_then(argument);
-        if id.is_some_and(|id| {
-            path::is_link(&id) || id.matches('/').count() > 1 || evidence.id_in(&id).is_none()
-        }) {
-            return;
-        }
-        evidence.add_body(&element.json, "", Source::Id);
-        if !evidence.attribute.returned {
-            evidence.add_names(object);
-        }
-        if let Some(found) =
-            confirm::first_confirmed(resource.declaration, exchange, &evidence, object, object)
-                .await
-        {
-            *object = found.state;
-        }
     }
 
     /// Converts an element to a result; `None` if the object is excluded or has been deleted meanwhile.
@@ -214,64 +211,47 @@ impl RestListResource {
     ) -> Result<Option<ListItem>, Failure> {
         let declaration = self.resource.declaration;
         let attributes = declaration.attributes;
-        if crate::wire::response::is_excluded(
-            attributes,
-            declaration.binding.soft_delete,
-            &element.json,
-        ) {
+        if is_excluded(attributes, declaration.binding.soft_delete, &element.json) {
             return Ok(None);
         }
-        let mut names = identity(declaration);
-        let provided = declaration
-            .binding
-            .from_provider
-            .iter()
-            .map(|(name, _)| *name);
-        names.extend(Vec::from_iter(
-            provided.filter(|name| !names.contains(name)),
-        ));
-        let mut decoded = decode(attributes, &element.json, &element.at);
-        check_types(exchange, &decoded)?;
+        let locators = locating_attributes(declaration);
+        let mut listed = decode(attributes, &element.json, &element.at);
+        check_types(exchange, &listed)?;
         // Elements may omit the parent ids that the request contained.
-        fill(&mut decoded.value, &names, request.config);
-        self.complete_id(exchange, element, &mut decoded.value)
-            .await;
-        let mut state = state_from(attributes, &names, &decoded.value);
-        if request.include_resource && !decoded.lacks.is_empty() {
-            let Some(mut whole) = read::fetch(self.resource.declaration, exchange, &state).await?
-            else {
+        fill(&mut listed.value, &locators, request.config);
+        complete_id(declaration, exchange, element, &mut listed.value).await;
+        let mut state = state_from(attributes, &locators, &listed.value);
+
+        if request.include_resource && !listed.lacks.is_empty() {
+            let Some(mut whole) = read::fetch(declaration, exchange, &state).await? else {
                 return Ok(None);
             };
             check_types(exchange, &whole)?;
-            fill(&mut whole.value, &names, &state);
-            state = state_from(attributes, &names, &whole.value);
+            fill(&mut whole.value, &locators, &state);
+            state = state_from(attributes, &locators, &whole.value);
         }
         if let Some(limits) = timeouts::given(declaration, &Value::Null) {
             timeouts::keep(&mut state, limits);
         }
-        let identity = super::identity::schema::of_state(declaration, &state);
+
+        let identity = identity::schema::of_state(declaration, &state);
         if identity.is_null() {
             return Err(Failure::new(format!(
                 "A listed object lacks part of its identity ({}). Report this to the provider's \
                  maintainer.",
-                names.join(", ")
+                locators.join(", ")
             )));
         }
-        let mut known = id::DISPLAYED.iter().filter_map(|name| {
-            let attribute = named(attributes, name).filter(|one| !one.sensitive)?;
-            state.attribute(attribute.name)?.as_str()
-        });
+        let name = display_name(attributes, &state).unwrap_or_default();
         Ok(Some(ListItem {
-            display_name: exchange
-                .shown_text(known.next().unwrap_or_default())
-                .to_string(),
+            display_name: exchange.shown_text(name).to_string(),
             identity,
-            resource: Some(self.presented(state)),
+            resource: Some(self.in_terraform_schema(state)),
             ..ListItem::default()
         }))
     }
 
-    fn presented(&self, mut state: Value) -> Value {
+    fn in_terraform_schema(&self, mut state: Value) -> Value {
         if let Some(translator) = &self.translator {
             state = translator.presented(state, &Value::Null);
         }
@@ -280,28 +260,69 @@ impl RestListResource {
     }
 }
 
+/// The identity attributes, and those that default to a provider argument.
+fn locating_attributes(declaration: &'static declaration::Resource) -> Vec<&'static str> {
+    let identity = wire::identity(declaration);
+    let from_provider = declaration
+        .binding
+        .from_provider
+        .iter()
+        .map(|(name, _)| *name);
+    let others = from_provider.filter(|name| !identity.contains(name));
+    identity.iter().copied().chain(others).collect()
+}
+
+/// Finds the id of an element that has it in a link or an undocumented property.
+async fn complete_id(
+    declaration: &'static declaration::Resource,
+    exchange: &Exchange<'_>,
+    element: &Element,
+    object: &mut Value,
+) {
+    let Some(mut evidence) = evidence::evidence(declaration) else {
+        return;
+    };
+    let is_configured = evidence.attribute.presence == declaration::Presence::Required;
+    if is_configured || has_usable_id(&evidence, object) {
+        return;
+    }
+    evidence.add_body(&element.json, "", Source::Id);
+    if !evidence.attribute.returned {
+        evidence.add_names(object);
+    }
+    if let Some(found) =
+        candidates::first_confirmed(declaration, exchange, &evidence, object, object).await
+    {
+        *object = found.state;
+    }
+}
+
+/// Paths accept an absolute link as an id, but not a relative one such as `drinks/7`.
+fn has_usable_id(evidence: &Evidence, object: &Value) -> bool {
+    let Some(id) = evidence.current_id(object) else {
+        return false;
+    };
+    path::is_link(&id) || id.matches('/').count() > 1 || evidence.id_in(&id).is_none()
+}
+
+/// The state that a read would store for `object` if only its `locators` were known.
+fn state_from(
+    attributes: &'static [Attribute],
+    locators: &[&'static str],
+    object: &Value,
+) -> Value {
+    let mut known = nothing(attributes);
+    fill(&mut known, locators, object);
+    compare(attributes, &known, object, Against::State).value
+}
+
+fn display_name<'s>(attributes: &'static [Attribute], state: &'s Value) -> Option<&'s str> {
+    id::DISPLAYED.iter().find_map(|name| {
+        let attribute = named(attributes, name).filter(|one| !one.sensitive)?;
+        state.attribute(attribute.name)?.as_str()
+    })
+}
+
 fn named(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
     attributes.iter().find(|attribute| attribute.name == name)
-}
-
-/// The state that a read would store for `answer` if only the identity were known.
-fn state_from(attributes: &'static [Attribute], names: &[&'static str], answer: &Value) -> Value {
-    let mut known = nothing(attributes);
-    fill(&mut known, names, answer);
-    compare(attributes, &known, answer, Against::State).value
-}
-
-/// The list resource types of all resources that can be listed.
-pub(crate) fn types(
-    resources: &'static [&'static declaration::Resource],
-    extensions: &Extensions,
-) -> Vec<Box<dyn ListResourceType<Client>>> {
-    let listed = resources
-        .iter()
-        .filter_map(|resource| RestListResourceType::new(resource));
-    let laid_out = listed.map(|listed| RestListResourceType {
-        extensions: *extensions,
-        ..listed
-    });
-    laid_out.map(|listed| Box::new(listed) as _).collect()
 }

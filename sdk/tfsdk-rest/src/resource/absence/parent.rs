@@ -1,11 +1,17 @@
-//! Checks whether the parent of an object is gone, after the object's read returned 403. Many APIs deny `GET
-//! /projects/7/keys/1` once project 7 is deleted, because they check permissions first.
+//! Checks whether the parent of an object is gone, after the object's read returned 403. Many APIs check permissions first,
+//! so they deny everything below a deleted parent:
+//!
+//! ```text
+//! GET /projects/7/keys/1 -> 403
+//! GET /projects/7        -> 404    so the key is gone too
+//! ```
 
 use crate::declaration::{Hooks, Lookup, Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Exchange, Reply};
 use crate::hooks::Known;
+use crate::resource::RestResource;
 use crate::resource::lookup::in_list::{self, Listed};
-use crate::resource::{RestResource, waiting};
+use crate::resource::waiting::results;
 use crate::value::nothing;
 use crate::wire::request::{Request, path};
 use crate::wire::response::{is_deleted, parse_quietly, unwrap};
@@ -16,6 +22,7 @@ use tfsdk::Value;
 struct Parent {
     read: &'static Operation,
     soft_delete: Option<&'static SoftDelete>,
+    /// `None` if the read is that of a data source.
     resource: Option<&'static Resource>,
 }
 
@@ -31,13 +38,18 @@ pub(super) async fn gone_parent(
     let item = exchange.request(operation, known, None).ok()?;
     let (template, filled) = (segments(operation.path), segments(&item.path));
     // A parameter with slashes moves the segments after it.
-    (template.len() == filled.len()).then_some(())?;
+    if template.len() != filled.len() {
+        return None;
+    }
     for length in (1..template.len()).rev() {
         let Some(parent) = parent_at(exchange, operation, &template[..length]) else {
             continue;
         };
-        let has_slash = parent.read.path.ends_with('/');
-        let slash = if has_slash { "/" } else { "" };
+        let slash = if parent.read.path.ends_with('/') {
+            "/"
+        } else {
+            ""
+        };
         let probe = Request {
             path: format!("/{}{slash}", filled[..length].join("/")),
             query: item.query.clone(),
@@ -46,13 +58,13 @@ pub(super) async fn gone_parent(
             ..Request::get(parent.read)
         };
         let is_gone = match exchange.send(&probe).await.ok()? {
-            Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => {
-                continue;
-            }
+            Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => continue,
             Reply::Refused(..) => false,
             Reply::Gone(_) => {
-                (exchange.take_not_found()).is_none_or(|missing| exchange.is_like_an_api(&missing))
-                    && !is_parent_listed(resource, exchange, parent, &probe).await
+                let is_from_api = exchange
+                    .take_not_found()
+                    .is_none_or(|missing| exchange.is_like_an_api(&missing));
+                is_from_api && !is_parent_listed(resource, exchange, parent, &probe).await
             }
             Reply::Accepted(accepted) => {
                 let json = parse_quietly(&accepted.response.body)?;
@@ -64,8 +76,9 @@ pub(super) async fn gone_parent(
     None
 }
 
+/// Whether the parent's own list contradicts the 404 for `probe`.
 async fn is_parent_listed(
-    resource: &RestResource,
+    child: &RestResource,
     exchange: &Exchange<'_>,
     parent: Parent,
     probe: &Request,
@@ -73,49 +86,62 @@ async fn is_parent_listed(
     let Some(declaration) = parent.resource else {
         return false;
     };
-    let resource = &RestResource::new(declaration, resource.client.clone());
+    let parent = &RestResource::new(declaration, child.client.clone());
     let mut known = nothing(declaration.attributes);
-    waiting::take_ids_from_results(
-        resource.declaration,
+    results::take_ids(
+        declaration,
         exchange,
         &mut known,
         &[probe.path.as_str().into()],
     );
     let prior = Known::nothing().prior(&known);
-    let exchange = resource.exchange(exchange.client, exchange.context, prior);
-    in_list::listed(resource.declaration, &exchange, &known).await == Listed::Yes
+    let exchange = parent.exchange(exchange.client, exchange.context, prior);
+    in_list::listed(declaration, &exchange, &known).await == Listed::Yes
 }
 
-/// The declared read of one object at `template`. Skips those with a hook that may change the request.
+/// The resource or data source of this provider that reads one object at `template`, such as `projects`, `{id}`.
 fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> Option<Parent> {
-    template.last().filter(|last| last.contains('{'))?;
+    if !template.last()?.contains('{') {
+        return None;
+    }
     let provider = exchange.client.provider?;
+    // A hook may change the request, which the probe would not reproduce.
     let is_plain = |hooks: Option<&Hooks>| hooks.is_none_or(|hooks| hooks.before_read.is_none());
-    let resources = provider.resources.iter().filter(|one| is_plain(one.hooks));
-    let resources = resources.filter_map(|one| {
-        Some(Parent {
-            read: one.binding.read.as_ref()?,
-            soft_delete: one.binding.soft_delete,
-            resource: Some(one),
-        })
-    });
-    let sources = provider.data_sources.iter();
-    let sources = sources.filter(|one| is_plain(one.hooks) && matches!(one.lookup, Lookup::One));
-    let sources = sources.map(|one| Parent {
-        read: &one.read,
-        soft_delete: one.soft_delete,
-        resource: None,
-    });
-    resources.chain(sources).find(|Parent { read, .. }| {
-        let read_path = segments(read.path);
-        let is_same = |(a, b): (&&str, &&str)| a == b || a.starts_with('{') && b.starts_with('{');
-        read.method == Method::Get
-            && read.server == child.server
-            && read.among.is_empty()
-            && !read.path.contains('?')
-            && read_path.len() == template.len()
-            && read_path.iter().zip(template).all(is_same)
-    })
+    let resources = provider
+        .resources
+        .iter()
+        .filter(|resource| is_plain(resource.hooks))
+        .filter_map(|resource| {
+            Some(Parent {
+                read: resource.binding.read.as_ref()?,
+                soft_delete: resource.binding.soft_delete,
+                resource: Some(resource),
+            })
+        });
+    let data_sources = provider
+        .data_sources
+        .iter()
+        .filter(|source| is_plain(source.hooks) && matches!(source.lookup, Lookup::One))
+        .map(|source| Parent {
+            read: &source.read,
+            soft_delete: source.soft_delete,
+            resource: None,
+        });
+    resources
+        .chain(data_sources)
+        .find(|parent| parent.read.server == child.server && is_plain_get(parent.read, template))
+}
+
+/// Whether `read` is a `GET` of `template`, whatever it calls the parameters.
+fn is_plain_get(read: &Operation, template: &[&str]) -> bool {
+    let is_parameter = |segment: &str| segment.starts_with('{');
+    let is_same = |(a, b): (&&str, &&str)| a == b || [a, b].iter().all(|one| is_parameter(one));
+    let path = segments(read.path);
+    read.method == Method::Get
+        && read.among.is_empty()
+        && !read.path.contains('?')
+        && path.len() == template.len()
+        && path.iter().zip(template).all(is_same)
 }
 
 fn segments(path: &str) -> Vec<&str> {

@@ -1,15 +1,24 @@
-//! Sends extra requests (*probes*) to find out whether the 404 for an object came from the API or from a proxy.
+//! Finds out whether the 404 for an object came from the API or from a proxy, by sending probes to related paths.
+//!
+//! ```text
+//! GET /stands/north/drinks/7 -> 404 "<html>…"
+//! GET /stands/north/drinks   -> 404 "<html>…"
+//! GET /stands/north          -> 404 "<html>…"
+//! GET /stands                -> 200 []           the API responds, so the object is gone
+//! ```
+//!
+//! If no probe reaches the API, the RPC fails and the object stays in the state.
 
-use super::as_missing;
-use crate::declaration::{Method, Operation};
+use super::{Missing, as_missing, endpoint};
+use crate::declaration::{Method, Operation, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::origin::{ancestors, is_html};
 use crate::failure::Failure;
 use crate::resource::lookup::in_list;
 use crate::resource::plan::provider_defaults;
-use crate::resource::{RestResource, absence, import};
+use crate::resource::{RestResource, import};
 use crate::wire::request::{Content, Request};
-use crate::wire::response::{Response, may_lack_object};
+use crate::wire::response::may_lack_object;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::Template;
 
@@ -17,54 +26,58 @@ use tfsdk_conventions::Template;
 pub(super) fn is_suspect(
     resource: &RestResource,
     exchange: &Exchange<'_>,
-    missing: &(Request, Response),
+    missing: &Missing,
 ) -> bool {
-    // The document says that such a read returns any number of objects.
-    let read = resource.declaration.binding.read.as_ref();
-    if missing.1.is_success() && read.is_some_and(may_lack_object) {
+    let (declaration, (_, response)) = (resource.declaration, missing);
+    // For a read that returns any number of objects, `200 []` is a regular response.
+    if response.is_success()
+        && declaration
+            .binding
+            .read
+            .as_ref()
+            .is_some_and(may_lack_object)
+    {
         return false;
     }
-    // A list without path parameters is a cheap check: it cannot return 404 because of a deleted parent.
-    in_list::collection(resource.declaration)
-        .is_some_and(|list| !Template::new(list.path).has_parameters())
-        || absence::endpoint_changed(resource)
-        || !exchange.is_like_an_api(missing)
+    // A list without path parameters cannot return 404 because of a deleted parent.
+    let is_cheap_to_check = in_list::collection(declaration)
+        .is_some_and(|list| !Template::new(list.path).has_parameters());
+    is_cheap_to_check || endpoint::has_changed(resource) || !exchange.is_like_an_api(missing)
 }
 
-/// Checks that the API itself responds near the path that returned 404.
+/// Fails unless the API itself responds near the path that returned 404.
 pub(super) async fn reach_api(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     operation: &Operation,
-    missing: &(Request, Response),
+    missing: &Missing,
     known: &Value,
 ) -> Result<(), Failure> {
-    let (request, moved) = (&missing.0, absence::endpoint_changed(resource));
-    let returned = as_missing(&missing.1);
+    let (request, response) = missing;
+    let is_new_endpoint = endpoint::has_changed(resource);
     let probes = probes(resource, exchange, operation, request, known);
-    let Err(tried) = exchange.reach_api(probes, missing, moved).await else {
+    let Err(tried) = exchange.reach_api(probes, missing, is_new_endpoint).await else {
         return Ok(());
     };
+    let (call, returned) = (exchange.describe(request), as_missing(response));
     if let Some(advice) = import::import_advice(resource) {
         return Err(Failure::new(format!(
-            "{} returned {returned}, so nothing was imported. {advice} If the ID is \
+            "{call} returned {returned}, so nothing was imported. {advice} If the ID is \
              correct, check the provider's `{}`.",
-            exchange.describe(request),
             request.address()
         )));
     }
+    let change = if is_new_endpoint {
+        ", which has changed since the object was last read,"
+    } else {
+        ""
+    };
     Err(Failure::new(format!(
-        "{} returned {returned}{tried}, and the provider cannot confirm that the response \
-         came from the API. The object stays in the state. Check the provider's `{}`{} and \
+        "{call} returned {returned}{tried}, and the provider cannot confirm that the response \
+         came from the API. The object stays in the state. Check the provider's `{}`{change} and \
          any proxy in front of the API. If the object is really gone, remove it with \
-             `terraform state rm`.",
-        exchange.describe(request),
+         `terraform state rm`.",
         request.address(),
-        if moved {
-            ", which has changed since the object was last read,"
-        } else {
-            ""
-        }
     )))
 }
 
@@ -74,19 +87,13 @@ pub(super) fn warn_of_web_page(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     operation: &Operation,
-    (request, response): &(Request, Response),
+    (request, response): &Missing,
     diagnostics: &mut Diagnostics,
 ) -> bool {
-    let parent = operation
-        .path
-        .trim_end_matches('/')
-        .rsplit_once('/')
-        .unwrap_or_default()
-        .0;
-    if !is_html(response)
-        || !Template::new(parent).has_parameters()
-        || import::import_advice(resource).is_some()
-    {
+    let path = operation.path.trim_end_matches('/');
+    let (above, _) = path.rsplit_once('/').unwrap_or_default();
+    let has_parent = Template::new(above).has_parameters();
+    if !is_html(response) || !has_parent || import::is_first_read(resource) {
         return false;
     }
     diagnostics.warning(
@@ -100,7 +107,8 @@ pub(super) fn warn_of_web_page(
     true
 }
 
-/// The requests to try: the list, then each path above `item` up to one without parameters, as parents may be gone.
+/// The requests to try: the list, each path above `item` up to one without parameters (parents may be gone), and the
+/// path of the create.
 pub(super) fn probes(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -109,20 +117,15 @@ pub(super) fn probes(
     known: &Value,
 ) -> Vec<Request> {
     let declaration = resource.declaration;
-    let list = in_list::collection(declaration).and_then(|list| {
-        query(
-            exchange,
-            list,
-            &in_list::without_filters(declaration, list, known),
-        )
-        .ok()
-    });
-    let mut probes = Vec::from_iter(list);
-    let create = declaration.binding.create.iter();
-    let create = create.filter(|create| create.server == operation.server);
-    let create = create.filter_map(|create| Some(exchange.request(create, known, None).ok()?.path));
-    let above = ancestors(operation.path, &item.path);
-    for path in above.into_iter().chain(create) {
+    let mut probes = Vec::from_iter(list_request(declaration, exchange, known));
+    let mut paths = Vec::from_iter(ancestors(operation.path, &item.path));
+    if let Some(create) = &declaration.binding.create
+        && create.server == operation.server
+        && let Ok(request) = exchange.request(create, known, None)
+    {
+        paths.push(request.path);
+    }
+    for path in paths {
         let mut headers = item.headers.clone();
         headers.retain(|(name, _)| name != http::header::IF_MATCH);
         let mut probe = Request {
@@ -135,22 +138,25 @@ pub(super) fn probes(
             (provider_defaults::scopes(resource), operation),
             known,
         );
-        let is_item = probe.path == item.path && item.method == Method::Get;
-        let is_tried = |other: &Request| other.path == probe.path && other.query == probe.query;
-        if scoped.is_ok() && !is_item && !probes.iter().any(is_tried) {
+        let is_failed_read = probe.path == item.path && item.method == Method::Get;
+        let is_repeated = probes
+            .iter()
+            .any(|other| other.path == probe.path && other.query == probe.query);
+        if scoped.is_ok() && !is_failed_read && !is_repeated {
             probes.push(probe);
         }
     }
     probes
 }
 
-/// The request of a read or a list, which has a body if it is a search.
-fn query(
+fn list_request(
+    declaration: &'static Resource,
     exchange: &Exchange<'_>,
-    operation: &'static Operation,
     known: &Value,
-) -> Result<Request, Failure> {
-    let content = Content::of_arguments(known);
-    let is_search = operation.method == Method::Post;
-    exchange.request(operation, known, is_search.then_some(content))
+) -> Option<Request> {
+    let list = in_list::collection(declaration)?;
+    let arguments = in_list::without_filters(declaration, list, known);
+    let is_search = list.method == Method::Post;
+    let body = is_search.then_some(Content::of_arguments(&arguments));
+    exchange.request(list, &arguments, body).ok()
 }

@@ -1,27 +1,88 @@
-//! Completes a new object: waits until it is ready, sets the arguments that only an update can set, and reads it back.
+//! Completes a new object whose id is known, and saves its state after each step that changes it.
+//!
+//! ```text
+//! GET /drinks/7 -> {"status": "brewing"}, then "ready"    wait
+//! PATCH /drinks/7 {"public": true}                        follow-ups: arguments that the create does not take
+//! POST /drinks/7/tags {"name": "hot"}                     members: sets with one request for each element
+//! GET /drinks/7                                           read back, and compare with the plan
+//! ```
 
 use super::conflict::Before;
-use super::identify::NewObject;
-use super::response::is_unknown_in;
-use super::{Creation, confirm, find};
+use super::creation::{Creation, NewObject};
+use super::find;
+use super::read_back::read_back;
 use crate::convergence::Theirs;
-use crate::declaration::{Attribute, Operation, Resource};
+use crate::declaration::{Attribute, Operation};
+use crate::exchange::check_types;
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{check_types, warn_of_misfits};
 use crate::failure::Failure;
-use crate::resource::preserve::read_first;
-use crate::resource::waiting::{self, Done, consistency};
-use crate::resource::write::{self, FollowUp, Write, follow_ups};
-use crate::resource::{identity, members, read};
-use crate::value::{at, fill, put};
-use crate::wire;
-use crate::wire::request::View;
-use crate::wire::response::Decoded;
+use crate::resource::preserve::{read_first, unmanaged};
+use crate::resource::state::interrupted;
+use crate::resource::state::settle::{self, Enforced, Written};
+use crate::resource::waiting::{self, Done};
+use crate::resource::write::{self, FollowUp, Write, acceptance, follow_ups};
+use crate::resource::{identity, members};
+use crate::value::at;
+use crate::wire::request::{Content, View};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
+/// Returns the values that the server kept against the plan, even after a second write.
+pub(super) async fn complete_created(
+    creation: &Creation<'_>,
+    mut object: NewObject,
+    response: &mut CreateResponse,
+) -> Result<Vec<Enforced>, Failure> {
+    let (resource, exchange) = (creation.resource, creation.exchange);
+    let decision = creation.decision;
+    let content = creation.content();
+    if let Some(returned) = &object.returned
+        && !object.underway.has_operations()
+    {
+        check_types(exchange, returned)?;
+    }
+
+    let Some(waited) = await_created(creation, &object, response).await? else {
+        interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
+        interrupted::stopped_create(resource, creation.config, object.state, response)?;
+        return Ok(Vec::new());
+    };
+    object.read = waited.object.or(object.read);
+    // The id of an asynchronous create can only be checked now.
+    let is_id_unchecked = object.underway.has_operations() && object.read.is_none();
+    if is_id_unchecked && Box::pin(find::confirm_or_find(creation, &mut object)).await {
+        response.created(object.state.clone());
+    }
+
+    let sent_follow_ups = send_follow_ups(creation, &mut object, response).await?;
+    let sent_members = add_members(creation, &mut object.state, response).await?;
+    let has_written_again = sent_follow_ups || sent_members;
+
+    let mut enforced = Vec::new();
+    match read_back(
+        creation,
+        &mut object,
+        has_written_again,
+        &mut response.diagnostics,
+    )
+    .await
+    {
+        Ok(Some(stored)) => enforced = save_state(creation, &object, stored, response).await?,
+        Ok(None) => {}
+        Err(_) if exchange.is_cut_short() => {
+            interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
+            interrupted::warn_of_unconfirmed(resource, "created", &mut response.diagnostics);
+        }
+        Err(failure) => return Err(failure),
+    }
+    let diagnostics = &mut response.diagnostics;
+    write::check::warn_of_uncarried(resource, exchange, decision, diagnostics);
+    unmanaged::warn_of_erased(resource, exchange, &object.state, decision, diagnostics).await;
+    Ok(enforced)
+}
+
 /// Waits until the object is ready; `None` when Terraform asked to stop.
-pub(super) async fn await_created(
+async fn await_created(
     creation: &Creation<'_>,
     object: &NewObject,
     response: &mut CreateResponse,
@@ -33,58 +94,61 @@ pub(super) async fn await_created(
             Ok(done) => return Ok(Some(done)),
             Err(error) => error,
         };
-    // After a failed job, an object with the configured id is this create's only if the id was free before.
-    let may_be_foreign = matches!(error, WaitFailure::Failed(_, None))
-        && identity::missing_identity(resource.declaration, creation.request.plan).is_empty()
-        && (creation.before != Before::Vacant || error.is_conflict());
-    if may_be_foreign {
+    if may_belong_to_others(creation, &error) {
         response.created(Value::Null);
         return Err(error.failure().and(&format!(
             "The resource was not saved in the state, because an object with this ID{} may \
              belong to someone else. If that object exists, import it to manage it.",
-            identity::shown_ids(resource.declaration, creation.exchange, state)
+            creation.shown_ids(state)
         )));
     }
     waiting::steps::keep_unfinished(resource, error, underway, state, response)?;
     Ok(None)
 }
 
-/// Sends the requests that complete the object, and keeps its state current. Returns whether there were any.
-pub(super) async fn follow_up(
+/// After a failed operation, an object with the configured id is this create's only if the id was free before.
+fn may_belong_to_others(creation: &Creation<'_>, error: &WaitFailure) -> bool {
+    let has_operation_failed = matches!(error, WaitFailure::Failed(_, None));
+    let was_id_free = creation.before == Before::Vacant && !error.is_conflict();
+    has_operation_failed
+        && identity::is_complete(creation.declaration, creation.plan)
+        && !was_id_free
+}
+
+/// Returns whether there were any follow-ups.
+async fn send_follow_ups(
     creation: &Creation<'_>,
     object: &mut NewObject,
     response: &mut CreateResponse,
 ) -> Result<bool, Failure> {
-    let due = write::create_follow_ups(creation.resource, creation.content.config);
+    let (resource, exchange) = (creation.resource, creation.exchange);
+    let due = write::create_follow_ups(resource, creation.config);
     if due.is_empty() {
         return Ok(false);
     }
-    Box::pin(read_before_completion(creation, object, &due)).await;
+    Box::pin(preserve_server_values(creation, object, &due)).await;
     let state = &mut object.state;
     let created = (creation.decision, &state.clone());
     let sent = Box::pin(follow_ups::send_follow_ups(
-        creation.resource,
-        creation.exchange,
-        created,
-        &due,
-        state,
+        resource, exchange, created, &due, state,
     ))
     .await;
     response.created(state.clone());
     sent.map(|()| true)
 }
 
-/// Reads the new object if one of the `due` requests could erase what the server has chosen, and has them keep that.
-async fn read_before_completion(creation: &Creation<'_>, object: &NewObject, due: &[FollowUp]) {
-    let resource = creation.resource;
-    let (exchange, content) = (creation.exchange, creation.content);
-    let is_open =
-        |attribute: &Attribute| attribute.returned && at(content.config, attribute.name).is_null();
-    let may_erase = |operation: &Operation| {
-        exchange.is_main(operation)
-            || View::of(operation) == View::Whole
-                && write::in_body(resource.declaration, operation).any(is_open)
+/// A follow-up such as a `PUT` could erase the values that the server has chosen. Records them, so that it sends them back.
+async fn preserve_server_values(creation: &Creation<'_>, object: &NewObject, due: &[FollowUp]) {
+    let (resource, declaration) = (creation.resource, creation.declaration);
+    let exchange = creation.exchange;
+    let is_unconfigured =
+        |attribute: &Attribute| attribute.returned && at(creation.config, attribute.name).is_null();
+    let overwrites_unconfigured = |operation: &Operation| {
+        View::of(operation) == View::Whole
+            && write::in_body(declaration, operation).any(is_unconfigured)
     };
+    let may_erase =
+        |operation: &Operation| exchange.is_main(operation) || overwrites_unconfigured(operation);
     let Some(follow_up) = due.iter().find(|follow_up| may_erase(follow_up.operation)) else {
         return;
     };
@@ -101,82 +165,55 @@ async fn read_before_completion(creation: &Creation<'_>, object: &NewObject, due
     let Some(current) = read.or_else(|| Some(object.last_seen()?.value.clone())) else {
         return;
     };
-    let chosen = Theirs::chosen_in_create(resource.declaration.attributes, content, &current);
+    let chosen = Theirs::chosen_in_create(declaration.attributes, creation.content(), &current);
     exchange.concurrent_changes().record_unconfigured(chosen);
 }
 
 /// Fills the sets that have their own add and remove requests. Returns whether there is such a set.
-pub(super) async fn add_members(
+async fn add_members(
     creation: &Creation<'_>,
-    created: &mut Value,
+    state: &mut Value,
     response: &mut CreateResponse,
 ) -> Result<bool, Failure> {
-    let (exchange, content) = (creation.exchange, creation.content);
-    let mut applied =
-        members::changed_members(creation.resource.declaration, content.plan, &Value::Null);
+    let (exchange, content) = (creation.exchange, creation.content());
+    let mut applied = members::changed_members(creation.declaration, content.plan, &Value::Null);
     let written = members::write_members(
         creation.resource,
         exchange,
         content,
         creation.decision,
-        created,
+        state,
         &mut applied,
     );
     let written = Box::pin(written).await;
     if applied.is_due() {
-        applied.keep_in(created);
-        response.created(created.clone());
+        applied.keep_in(state);
+        response.created(state.clone());
     }
     written
 }
 
-/// Reads the new object, unless an earlier response had all of it and nothing was written since (`followed`).
-pub(super) async fn read_back(
+/// Compares `stored` with the plan, which may send a dropped value again, and saves the final state.
+async fn save_state(
     creation: &Creation<'_>,
-    object: &mut NewObject,
-    followed: bool,
-    diagnostics: &mut tfsdk::Diagnostics,
-) -> Result<Option<Value>, Failure> {
-    let declaration = creation.resource.declaration;
-    let (exchange, state) = (creation.exchange, &object.state);
-    let has_all = |one: &Decoded| one.lacks.is_empty();
-    let is_complete = object.returned.as_ref().is_some_and(has_all)
-        && !object.underway.has_operations()
-        && find::findable(declaration, creation.request.plan).is_none()
-        && !consistency::reads_must_agree(declaration);
-    let returned = object.returned.clone();
-    let is_stale = followed || read::has_further_reads(declaration);
-    let read = object.read.take().filter(|_| !is_stale);
-    let last = if declaration.binding.read.is_none() || is_complete && !is_stale && read.is_none() {
-        returned
-    } else {
-        let found = match read {
-            Some(decoded) => Some(decoded),
-            None => consistency::fetch_new(declaration, exchange, state).await?,
-        };
-        let found = found.ok_or_else(|| confirm::not_found_failure(creation, state))?;
-        let found = consistency::read_until_stable(declaration, exchange, state, found).await?;
-        check_types(exchange, &found)?;
-        Some(found)
+    object: &NewObject,
+    stored: Value,
+    response: &mut CreateResponse,
+) -> Result<Vec<Enforced>, Failure> {
+    let (resource, declaration) = (creation.resource, creation.declaration);
+    let (exchange, config) = (creation.exchange, creation.config);
+    let plan = settle::with_known_unreturned(declaration, creation.plan, &object.state);
+    let written = Written {
+        resource,
+        exchange,
+        content: Content::create(config, &plan),
+        decision: creation.decision,
+        known: &object.state,
+        may_be_stale: false,
     };
-    if let Some(last) = &last {
-        warn_of_misfits(exchange, last, diagnostics);
-    }
-    Ok(last.map(|last| with_identity(declaration, last.value, state, creation.request.plan)))
-}
-
-/// Puts the confirmed id into `object`. A server-assigned id overrides whatever the body calls `id`.
-fn with_identity(
-    declaration: &'static Resource,
-    mut object: Value,
-    confirmed: &Value,
-    plan: &Value,
-) -> Value {
-    identity::take_unusable_ids(declaration, &mut object);
-    let identity = wire::identity(declaration);
-    for name in identity.iter().filter(|name| is_unknown_in(plan, name)) {
-        put(&mut object, name, at(confirmed, name).clone());
-    }
-    fill(&mut object, &identity, confirmed);
-    object
+    let mut settled = settle::settle(written, stored, &mut response.diagnostics).await;
+    acceptance::take_renewed_secrets(declaration, exchange, config, &mut settled.state);
+    response.created(settled.state);
+    exchange.ledger().check_waits()?;
+    Ok(settled.enforced)
 }

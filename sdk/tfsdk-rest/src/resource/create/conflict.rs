@@ -1,36 +1,31 @@
-//! Checks before a create whether the object already exists, and then refuses or adopts it, as `on_conflict` says.
+//! Checks before a create whether the object already exists. Many creates are upserts: `PUT /users/ann` would overwrite
+//! an existing `ann`, and a later destroy would delete her.
+//!
+//! | `on_conflict` | Id | If the object exists | If the check fails |
+//! | --- | --- | --- | --- |
+//! | `Adopt` | any | It is updated and saved in the state | Error |
+//! | `Refuse` | any | Error | Error |
+//! | `AsAnswered`, the default | configured | Error | The create is sent, except for an upsert during an outage |
+//! | `AsAnswered` | assigned | The create must return another object | The create is sent, unless several match |
 
-use super::Creation;
-use crate::convergence::{Against, compare, hide_unconfigured};
+use super::adopt::{self, Adoption, as_state, existing};
+use super::creation::Creation;
 use crate::declaration::{OnConflict, OnDestroy, Resource};
-use crate::exchange::{Exchange, check_types};
+use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
-use crate::resource::lookup::{self, occupant};
-use crate::resource::members::adoption;
-use crate::resource::ownership::shared_collections;
-use crate::resource::update::{self, Occasion};
-use crate::resource::{RestResource, absence, delete, identity, read};
+use crate::resource::lookup::occupant;
+use crate::resource::{RestResource, absence, identity};
 use crate::schema::is_valid;
-use crate::schema::replacement::may_be_change;
-use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
-use crate::wire;
+use crate::value::{declared, look_up, put};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
-use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
+use tfsdk::resource::{CreateRequest, CreateResponse};
 
 const NOT_CREATED: &str = "Nothing was created, because a new object could not be told from these.";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Adoption {
-    /// No object exists, so it must be created.
-    NotFound,
-    /// An existing object was updated and saved in the state.
-    Done,
-}
-
 /// What was found before the create was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Before {
+pub(super) enum Before {
     /// Nothing could be checked.
     Unknown,
     /// No such object existed.
@@ -42,11 +37,16 @@ pub(crate) enum Before {
 }
 
 impl Before {
-    pub(crate) fn namesake(&self) -> Option<&Value> {
+    pub(super) fn namesake(&self) -> Option<&Value> {
         match self {
             Self::Namesake(other) => Some(other),
             _ => None,
         }
+    }
+
+    pub(super) fn is_namesake(&self, declaration: &'static Resource, object: &Value) -> bool {
+        self.namesake()
+            .is_some_and(|namesake| identity::has_same_id(declaration, namesake, object))
     }
 }
 
@@ -57,96 +57,127 @@ pub(super) async fn check_for_existing(
     request: &CreateRequest<'_>,
     response: &mut CreateResponse,
 ) -> Result<Before, Failure> {
-    let declaration = resource.declaration;
-    let (binding, plan) = (declaration.binding, request.plan);
-    let existing = match binding.on_conflict {
+    let (declaration, plan) = (resource.declaration, request.plan);
+    match declaration.binding.on_conflict {
         OnConflict::Adopt => {
-            return Ok(
-                match adopt_existing(resource, exchange, request, response).await? {
-                    Adoption::Done => Before::Adopted,
-                    Adoption::NotFound => Before::Vacant,
-                },
-            );
-        }
-        OnConflict::Refuse => existing(declaration, exchange, plan).await?,
-        OnConflict::AsAnswered if !identity::missing_identity(declaration, plan).is_empty() => {
-            return match existing(declaration, exchange, plan).await {
-                Ok(Some(namesake)) => Ok(Before::Namesake(known(declaration, plan, &namesake))),
-                Err(failure) if failure.is_ambiguous => Err(failure.and(NOT_CREATED)),
-                _ => Ok(Before::Unknown),
-            };
-        }
-        OnConflict::AsAnswered if !needs_free_id(declaration) => return Ok(Before::Unknown),
-        OnConflict::AsAnswered => match occupant::occupant(declaration, exchange, plan).await {
-            Ok(occupant) => occupant,
-            Err(failure) if failure.is_ambiguous => return Err(failure.and(NOT_CREATED)),
-            Err(failure)
-                if failure.is_transient()
-                    && occupant::is_created_in_place(declaration)
-                    && is_unavailable(declaration, exchange, plan).await =>
-            {
-                return Err(failure.and(
-                    "Nothing was created, because the provider could not check whether the \
-                     request would overwrite an existing object.",
-                ));
+            match adopt::adopt_existing(resource, exchange, request, response).await? {
+                Adoption::Done => Ok(Before::Adopted),
+                Adoption::NotFound => Ok(Before::Vacant),
             }
-            Err(failure)
-                if Box::pin(absence::means_gone(resource, exchange, &failure, plan)).await =>
-            {
-                None
-            }
-            // APIs refuse to read a missing object with 400, 403 and even 500.
-            Err(_) => return Ok(Before::Unknown),
-        },
-    };
-    let Some(existing) = existing else {
-        return Ok(lower_case_namesake(declaration, exchange, plan)
-            .await
-            .map_or(Before::Vacant, Before::Namesake));
-    };
-    Err(Failure::new(format!(
-        "The object already exists{}, and creating it could overwrite it. Import it to \
-         manage it, or delete it first.",
-        identity::shown_ids(declaration, exchange, &known(declaration, plan, &existing))
-    )))
+        }
+        OnConflict::Refuse => {
+            let found = existing(declaration, exchange, plan).await?;
+            refuse_if_found(declaration, exchange, plan, found).await
+        }
+        OnConflict::AsAnswered if !identity::is_complete(declaration, plan) => {
+            look_for_namesake(declaration, exchange, plan).await
+        }
+        OnConflict::AsAnswered if needs_free_id(declaration) => {
+            check_configured_id(resource, exchange, plan).await
+        }
+        OnConflict::AsAnswered => Ok(Before::Unknown),
+    }
 }
 
-/// The object with the planned id in lower case, which a server that ignores case would overwrite.
+async fn look_for_namesake(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+) -> Result<Before, Failure> {
+    match existing(declaration, exchange, plan).await {
+        Ok(Some(namesake)) => Ok(Before::Namesake(as_state(declaration, plan, &namesake))),
+        Err(failure) if failure.is_ambiguous => Err(failure.and(NOT_CREATED)),
+        Ok(None) | Err(_) => Ok(Before::Unknown),
+    }
+}
+
+async fn check_configured_id(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+) -> Result<Before, Failure> {
+    let declaration = resource.declaration;
+    let failure = match occupant::occupant(declaration, exchange, plan).await {
+        Ok(found) => return refuse_if_found(declaration, exchange, plan, found).await,
+        Err(failure) => failure,
+    };
+    if failure.is_ambiguous {
+        return Err(failure.and(NOT_CREATED));
+    }
+    let may_overwrite = occupant::is_created_in_place(declaration);
+    if may_overwrite && is_outage(declaration, exchange, plan, &failure).await {
+        return Err(failure.and(
+            "Nothing was created, because the provider could not check whether the \
+             request would overwrite an existing object.",
+        ));
+    }
+    if Box::pin(absence::means_gone(resource, exchange, &failure, plan)).await {
+        return refuse_if_found(declaration, exchange, plan, None).await;
+    }
+    // APIs refuse to read a missing object with 400, 403 and even 500.
+    Ok(Before::Unknown)
+}
+
+async fn refuse_if_found(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+    found: Option<Decoded>,
+) -> Result<Before, Failure> {
+    if let Some(found) = found {
+        return Err(Failure::new(format!(
+            "The object already exists{}, and creating it could overwrite it. Import it to \
+             manage it, or delete it first.",
+            identity::shown_ids(declaration, exchange, &as_state(declaration, plan, &found))
+        )));
+    }
+    let namesake = lower_case_namesake(declaration, exchange, plan).await;
+    Ok(namesake.map_or(Before::Vacant, Before::Namesake))
+}
+
+/// The object `ann` for the planned id `Ann`, which a server that ignores case would overwrite.
 async fn lower_case_namesake(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     plan: &Value,
 ) -> Option<Value> {
-    let name = wire::identity(declaration)
-        .pop()
-        .filter(|_| !occupant::is_created_in_place(declaration))?;
-    let id = look_up(plan, name)?
-        .as_str()
-        .filter(|id| id.contains(char::is_uppercase))?;
-    let mut folded = plan.clone();
-    let attribute = declared(declaration.attributes, name)?;
-    let id = Some(Value::string(id.to_lowercase())).filter(|id| is_valid(attribute, id))?;
-    put(&mut folded, name, id);
-    let found = occupant::occupant(declaration, exchange, &folded)
+    if occupant::is_created_in_place(declaration) {
+        return None;
+    }
+    let name = identity::own_id(declaration)?;
+    let id = look_up(plan, name)?.as_str()?;
+    let lower_case = Value::string(id.to_lowercase());
+    if !id.contains(char::is_uppercase)
+        || !is_valid(declared(declaration.attributes, name)?, &lower_case)
+    {
+        return None;
+    }
+    let mut other = plan.clone();
+    put(&mut other, name, lower_case);
+    let found = occupant::occupant(declaration, exchange, &other)
         .await
         .ok()??;
-    Some(known(declaration, &folded, &found))
+    Some(as_state(declaration, &other, &found))
 }
 
-/// Whether a failed read was an outage, and not the API's usual 500 for a missing object.
-pub(super) async fn is_unavailable(
+/// Whether the read's `failure` is an outage, and not the API's usual 500 for a missing object. Reads once more.
+pub(super) async fn is_outage(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     plan: &Value,
+    failure: &Failure,
 ) -> bool {
+    if !failure.is_transient() {
+        return false;
+    }
     let read = declaration.binding.read.as_ref();
     let Some(Ok(request)) = read.map(|read| exchange.request(read, plan, None)) else {
         return false;
     };
-    !exchange
-        .response(&request)
-        .await
-        .is_ok_and(|response| matches!(response.status, 404 | 500 | 501))
+    match exchange.response(&request).await {
+        Ok(response) => !matches!(response.status, 404 | 500 | 501),
+        Err(_) => true,
+    }
 }
 
 /// Whether an existing object with the planned id is a conflict. Settings that are written in place and never
@@ -154,152 +185,21 @@ pub(super) async fn is_unavailable(
 pub(crate) fn needs_free_id(declaration: &'static Resource) -> bool {
     let binding = declaration.binding;
     let is_deleted = binding.delete.is_some() && !matches!(binding.on_destroy, OnDestroy::Reset(_));
-    occupant::is_keyed(declaration)
-        && binding.element.is_none()
-        && (is_deleted || !occupant::is_created_in_place(declaration))
+    let is_setting = !is_deleted && occupant::is_created_in_place(declaration);
+    occupant::is_keyed(declaration) && binding.element.is_none() && !is_setting
 }
 
-/// Fails if the create has returned the object that had the name before.
+/// Fails if `state` has the id of the object that had the name before the create.
 pub(super) fn refuse_namesake(creation: &Creation<'_>, state: &Value) -> Result<(), Failure> {
-    let declaration = creation.resource.declaration;
-    if !creation
-        .before
-        .namesake()
-        .is_some_and(|other| identity::has_same_id(declaration, other, state))
-    {
+    let declaration = creation.declaration;
+    if !creation.before.is_namesake(declaration, state) {
         return Ok(());
     }
     Err(Failure::new(format!(
         "{} was accepted, but the only matching object{} already existed, and the request \
          may have changed it. Import it to manage it with Terraform.",
         creation.accepted.call,
-        identity::shown_ids(declaration, creation.exchange, state)
+        creation.shown_ids(state)
     ))
     .suggest(declaration.type_name, Some(Observation::ReturnedNamesake)))
-}
-
-/// Updates an existing object to match the plan, and saves it in the state.
-pub(super) async fn adopt_existing(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    request: &CreateRequest<'_>,
-    response: &mut CreateResponse,
-) -> Result<Adoption, Failure> {
-    let declaration = resource.declaration;
-    let Some(mut decoded) = existing(declaration, exchange, request.plan).await? else {
-        return Ok(Adoption::NotFound);
-    };
-    check_types(exchange, &decoded)?;
-    shared_collections::take_foreign(declaration, &[request.plan], &mut decoded.value);
-    let mut prior = known(declaration, request.plan, &decoded);
-    let memory = hide_unconfigured(declaration.attributes, request.plan, &mut prior);
-    resource.private.get().memory = memory.into();
-    let shown_ids = identity::shown_ids(declaration, exchange, &prior);
-    check_updatable(declaration, request.plan, &prior, &shown_ids)?;
-    adoption::disown_members(declaration, request.plan, &mut prior);
-    let mut plan = request.plan.clone();
-    for name in wire::identity(declaration) {
-        if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
-            put(&mut plan, name, value.clone());
-        }
-    }
-    let update = UpdateRequest {
-        context: request.context,
-        config: request.config,
-        plan: &plan,
-        prior: &prior,
-        identity: &Value::Null,
-    };
-    let mut updated = UpdateResponse {
-        state: prior.clone(),
-        ..UpdateResponse::default()
-    };
-    let outcome = update::update_locked(resource, update, Occasion::Adoption, &mut updated).await;
-    response.diagnostics.extend(updated.diagnostics);
-    outcome.map_err(|failure| {
-        failure.and(&format!(
-            "The object{shown_ids} already exists, and the provider could not adopt it. It is \
-             not in the state, and the next apply tries again."
-        ))
-    })?;
-    response.diagnostics.warning(
-        format!("{} was adopted instead of created", declaration.type_name),
-        format!(
-            "The object{shown_ids} already existed, and the provider updated it to match the \
-             configuration. Terraform now manages it, and {}. If that is not intended, run \
-             `terraform state rm`, and change or remove the resource block.",
-            delete::describe_destroy(declaration)
-        ),
-    );
-    response.created(updated.state);
-    Ok(Adoption::Done)
-}
-
-/// Reads the object with the planned id, or else searches for it with `find`.
-async fn existing(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    plan: &Value,
-) -> Result<Option<Decoded>, Failure> {
-    let binding = declaration.binding;
-    if identity::missing_identity(declaration, plan).is_empty() && binding.read.is_some() {
-        return read::fetch(declaration, exchange, plan).await;
-    }
-    match binding.find {
-        Some(list) => lookup::find::find(declaration, exchange, list, plan).await,
-        None => Ok(None),
-    }
-}
-
-/// Converts an object that was found to a state, with the ids of `plan` where it has none.
-fn known(declaration: &'static Resource, plan: &Value, decoded: &Decoded) -> Value {
-    let attributes = declaration.attributes;
-    let mut found = decoded.value.clone();
-    fill(&mut found, &wire::identity(declaration), plan);
-    let mut start = nothing(attributes);
-    for name in wire::identity(declaration) {
-        if let Some(value) = look_up(&found, name) {
-            put_into(attributes, &mut start, name, value.clone());
-        }
-    }
-    compare(attributes, &start, &found, Against::State).value
-}
-
-/// Fails if the existing object `prior` differs from the plan in an attribute that forces replacement.
-fn check_updatable(
-    declaration: &'static Resource,
-    plan: &Value,
-    prior: &Value,
-    shown_ids: &str,
-) -> Result<(), Failure> {
-    let identity = wire::identity(declaration);
-    let fixed = declaration.attributes.iter().filter(|attribute| {
-        let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);
-        let known = prior.attribute(attribute.name).unwrap_or(&Value::Null);
-        attribute.replaces
-            && attribute.returned
-            && planned.is_wholly_known()
-            && !identity.contains(&attribute.name)
-            && changed(attribute, planned, known)
-    });
-    let conditions = declaration.binding.replaced_when.iter();
-    let met = conditions.filter_map(|(name, change)| {
-        let attribute = declared(declaration.attributes, name).filter(|one| one.returned)?;
-        let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
-        let known = look_up(prior, name).unwrap_or(&Value::Null);
-        may_be_change(*change, attribute, known, planned).then_some(*name)
-    });
-    let names = fixed.map(|one| one.name).chain(met);
-    let names = names.chain(adoption::lists_in_conflict(declaration, plan, prior));
-    let mut names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
-    names.dedup();
-    match names.is_empty() {
-        true => Ok(()),
-        false => Err(Failure::new(format!(
-            "The object{shown_ids} already exists, but the provider cannot adopt it: it differs \
-             in {}, which cannot be updated. Change the configuration to match the object, \
-             or delete the object first.",
-            names.join(" and ")
-        ))),
-    }
 }

@@ -1,71 +1,90 @@
 //! Checks the id that a create returned against the `find` operation, which searches a list for the configured values.
 //! A create may return the id of something else, and a delete by that id would wrongly report success.
+//!
+//! ```text
+//! POST /drinks {"name": "Tea"} -> {"id": 900}                  the id of a job
+//! GET /drinks/900              -> 404
+//! GET /drinks                  -> [{"id": 7, "name": "Tea"}]   so the state gets id = 7
+//! ```
 
-use super::Creation;
-use super::confirm::{self, expected};
-use super::identify::NewObject;
-use super::response::is_unknown_in;
+use super::creation::{Creation, NewObject};
 use crate::declaration::Operation;
-use crate::declaration::Resource;
-use crate::resource::identity::evidence::Likeness;
+use crate::resource::identity::likeness::Likeness;
 use crate::resource::waiting::consistency;
-use crate::resource::{lookup, read};
-use crate::value::{look_up, put_into};
-use crate::wire;
+use crate::resource::{identity, lookup, read};
+use crate::value::look_up;
 use tfsdk::Value;
 
-/// The id attribute and the `find` operation, if the server assigns the id and there is also a read.
-pub(super) fn findable(
-    declaration: &'static Resource,
-    plan: &Value,
-) -> Option<(&'static str, &'static Operation)> {
-    let binding = declaration.binding;
-    let name = wire::identity(declaration)
-        .pop()
-        .filter(|id| is_unknown_in(plan, id))?;
-    Some((name, binding.find.filter(|_| binding.read.is_some())?))
+/// A search of `list` for the value of the attribute `id`.
+#[derive(Clone, Copy)]
+pub(super) struct IdSearch {
+    id: &'static str,
+    list: &'static Operation,
+}
+
+/// `None` unless the API assigns the id, and the resource has both `find` and a read.
+pub(super) fn id_search(creation: &Creation<'_>) -> Option<IdSearch> {
+    let binding = creation.declaration.binding;
+    let id = identity::own_id(creation.declaration)?;
+    if !creation.is_assigned(id) || binding.read.is_none() {
+        return None;
+    }
+    Some(IdSearch {
+        id,
+        list: binding.find?,
+    })
 }
 
 /// Keeps the returned id if a read confirms it, or takes the one that `find` shows. Returns whether either did.
 pub(super) async fn confirm_or_find(creation: &Creation<'_>, object: &mut NewObject) -> bool {
-    let declaration = creation.resource.declaration;
-    let (exchange, plan) = (creation.exchange, creation.request.plan);
-    let Some((name, list)) = findable(declaration, plan) else {
+    let (declaration, exchange) = (creation.declaration, creation.exchange);
+    let Some(search) = id_search(creation) else {
         return false;
     };
-    let (attributes, expected) = (declaration.attributes, expected(creation, object));
-    let is_awaited = confirm::polls_new_object(declaration);
+    let expected = creation.expected(object);
     let mut retries = consistency::read_retries(declaration, exchange);
     loop {
         let read = read::fetch_main(declaration, exchange, &object.state).await;
         let is_absent = matches!(read, Ok(None));
         let read = read.ok().flatten();
-        let is_confirmed = read.as_ref().is_some_and(|read| {
-            let likeness = Likeness::of(attributes, name, &expected, &read.value);
-            likeness.same > 0 && !likeness.is_another()
-        });
-        if is_confirmed {
+        if let Some(found) = &read
+            && Likeness::of(declaration.attributes, search.id, &expected, &found.value).is_similar()
+        {
             object.read = read;
             return true;
         }
-        let except = creation.before.namesake();
-        let found =
-            lookup::find::search(declaration, &exchange.confirming(), list, plan, except).await;
-        let found = found.ok().and_then(|one| one.found());
-        let found = found.filter(|one| !creation.is_older(&one.value));
-        let id = found.as_ref().and_then(|one| look_up(&one.value, name));
-        match id.filter(|id| !id.is_null()) {
-            Some(id) if Some(id) == look_up(&object.state, name) => {
+        if let Some(listed_id) = listed_id(creation, search).await {
+            if Some(&listed_id) == look_up(&object.state, search.id) {
                 object.read = read;
-                return true;
+            } else {
+                object.replace_id(declaration, search.id, listed_id);
             }
-            Some(id) => {
-                put_into(attributes, &mut object.state, name, id.clone());
-                (object.returned, object.read) = (None, None);
-                return true;
-            }
-            None if is_absent && !is_awaited && retries.pause().await => {}
-            None => return false,
+            return true;
+        }
+        // Reads may lag behind the create. A declared wait allows for that itself.
+        let may_appear = is_absent && !creation.polls_object();
+        if !may_appear || !retries.pause().await {
+            return false;
         }
     }
+}
+
+/// The id of the one listed object that has the planned values and did not exist before the create.
+async fn listed_id(creation: &Creation<'_>, search: IdSearch) -> Option<Value> {
+    let (exchange, except) = (creation.exchange.confirming(), creation.before.namesake());
+    let found = lookup::find::search(
+        creation.declaration,
+        &exchange,
+        search.list,
+        creation.plan,
+        except,
+    )
+    .await;
+    let found = found.ok()?.found()?;
+    if creation.is_older(&found.value) {
+        return None;
+    }
+    look_up(&found.value, search.id)
+        .filter(|id| !id.is_null())
+        .cloned()
 }

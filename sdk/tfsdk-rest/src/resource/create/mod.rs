@@ -1,30 +1,54 @@
-//! Creates an object, in steps: check that its id is free (`conflict`), `send` the request, `identify` the new object,
-//! check that it is really new (`origin`), `complete` it with waits and further writes, and settle the state.
+//! Creates an object, and makes sure that the id in the state is that of the new object. With a wrong id, Terraform would
+//! later update or delete somebody else's object. The steps, for `name = "Tea"`:
+//!
+//! ```text
+//! conflict   GET /drinks?name=Tea -> []                   no such object exists yet
+//! send       POST /drinks {"name": "Tea"} -> 201 {"id": 7}
+//! identify   GET /drinks/7 -> {"name": "Tea"}             only if the id is in doubt
+//! origin     is the object older than the request?
+//! complete   wait, send what only an update can set, read back, and save the state
+//! ```
+//!
+//! - A *namesake* is an object that had the configured name before the create.
+//! - An *orphan* is an object that a create has made, but that is not in the state.
+//! - A *singleton* always exists, such as `/settings`. Its create is only the first write.
+//! - A *candidate* is a value of the response that may be the id (see `identity::evidence`).
+//! - `find` is the mapping's operation that searches a list for the configured values.
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | Does the object exist already, and is it then refused or adopted? | `conflict` |
-//! | Which id and version does the first write of a singleton take from its read? | `singleton` |
-//! | Did a create that failed with a timeout or a 5xx leave an object? | `send` |
-//! | May this object be the one that a failed create has left? | `orphans` |
-//! | Where in the response are the new object and its id? | `response` |
+//! | Does the object exist already? | `conflict` |
+//! | How is an existing object taken over? | `adopt` |
+//! | What does the first write of a singleton need from a read? | `singleton` |
+//! | Which secrets may that write have erased? | `unread_secrets` |
+//! | When is the request sent again? | `send` |
+//! | Which objects may a create that failed with a timeout or a 5xx have left? | `orphans` |
+//! | What do the steps after the request share? | `creation` |
+//! | Where in the response are the new object, and its id? | `body`, `response` |
 //! | What is the id of the new object? | `identify` |
 //! | Does a read, or a search by the configured values, confirm that id? | `confirm`, `find` |
 //! | Is it the id of something else, such as a first revision? | `other_type` |
+//! | What if the API has not used the configured id? | `changed_id` |
+//! | What is reported if no id leads to the object, and which mapping key would help? | `id_errors`, `observations` |
 //! | Did the API return an existing object? | `origin` |
-//! | Which waits, further writes and reads finish the object? | `complete` |
-//! | Which secrets may the first write of a singleton have erased? | `unread_secrets` |
-//! | Which mapping key would fix a create that could not identify its object? | `observations` |
+//! | Which waits and further writes finish the object? | `complete` |
+//! | Must it be read once more? | `read_back` |
 
+mod adopt;
+mod body;
+mod changed_id;
 mod complete;
-pub(crate) mod confirm;
+mod confirm;
 pub(crate) mod conflict;
+mod creation;
 mod find;
+mod id_errors;
 mod identify;
 mod observations;
 mod origin;
 mod orphans;
 mod other_type;
+mod read_back;
 pub(crate) mod response;
 mod send;
 pub(crate) mod singleton;
@@ -32,37 +56,22 @@ mod unread_secrets;
 
 use super::concurrency::lock;
 use super::preserve::unmanaged;
-use super::state::interrupted;
-use super::state::settle::{self, Enforced, Written};
-use super::write::{self, Write, acceptance};
+use super::write::{self, Write};
 use super::{RestResource, absence};
-use crate::declaration::{OnConflict, Operation};
-use crate::exchange::check_types;
+use crate::declaration::OnConflict;
 use crate::exchange::ledger::{Entry, Outcome};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::wire::request::{Content, Decision};
-use conflict::{Adoption, Before};
-use identify::NewObject;
+use crate::wire::request::Content;
+use adopt::Adoption;
+use conflict::Before;
+use creation::Creation;
 use std::time::Instant;
 use tfsdk::resource::{CreateRequest, CreateResponse};
 
 /// Advice for an object that may exist without being in the state.
 pub(crate) const ORPHAN_ADVICE: &str = "look it up in the API, and delete it there or import it";
-
-/// A create that the API has accepted.
-struct Creation<'a> {
-    resource: &'a RestResource,
-    exchange: &'a Exchange<'a>,
-    request: &'a CreateRequest<'a>,
-    operation: &'static Operation,
-    content: Content<'a>,
-    decision: &'a Decision,
-    before: Before,
-    sent: Instant,
-    accepted: Accepted,
-}
 
 /// Runs the steps of a create. Sets the state in `response` once the id is known, so a later error only taints it.
 pub(super) async fn create_object(
@@ -71,8 +80,7 @@ pub(super) async fn create_object(
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
     let declaration = resource.declaration;
-    let binding = declaration.binding;
-    let Some(create) = &binding.create else {
+    let Some(create) = &declaration.binding.create else {
         return Err(Failure::new(
             "The API cannot create objects of this resource type. Import an existing object \
              instead.",
@@ -83,24 +91,22 @@ pub(super) async fn create_object(
         .exchange(resource.client()?, request.context, known)
         .keeping_originals();
     let _locks = lock::lock(declaration, request.context, &[request.plan]).await?;
-    let completed = Box::pin(singleton::with_ids_from_read(
-        declaration,
-        &exchange,
-        request.plan,
-    ))
-    .await?;
+    let plan_with_ids = singleton::with_ids_from_read(declaration, &exchange, request.plan);
+    let plan_with_ids = Box::pin(plan_with_ids).await?;
     let request = CreateRequest {
-        plan: completed.as_ref().unwrap_or(request.plan),
+        plan: plan_with_ids.as_ref().unwrap_or(request.plan),
         ..request
     };
     let content = Content::create(request.config, request.plan);
     let decision = &write::decision(declaration, content);
-    absence::remember_endpoint(resource);
+    absence::endpoint::remember(resource);
+
     let before = conflict::check_for_existing(resource, &exchange, &request, response).await?;
     if before == Before::Adopted {
         return Ok(());
     }
-    let sent = Instant::now();
+
+    let sent_at = Instant::now();
     let reply = send::request_create(resource, &exchange, create, decision, &before).await?;
     let Some(accepted) =
         accepted_or_adopted(resource, &exchange, &request, reply, response).await?
@@ -117,28 +123,38 @@ pub(super) async fn create_object(
         adaptations,
         has_more: false,
     });
+
     let creation = Creation {
         resource,
+        declaration,
         exchange: &exchange,
-        request: &request,
+        config: request.config,
+        plan: request.plan,
         operation: create,
-        content,
         decision,
         before,
-        sent,
+        sent_at,
         accepted,
     };
-    let object = identify::identify_created(&creation, response).await?;
-    let origin_warning = origin::check_origin(&creation, &object, response)?;
+    identify_and_complete(&creation, response).await
+}
+
+/// The steps after the API has accepted the create.
+async fn identify_and_complete(
+    creation: &Creation<'_>,
+    response: &mut CreateResponse,
+) -> Result<(), Failure> {
+    let object = identify::identify_created(creation, response).await?;
+    let origin_warning = origin::check_origin(creation, &object, response)?;
     response.created(object.state.clone());
-    let known = object.state.clone();
-    let completed = complete_created(&creation, object, response).await;
+    let first_state = object.state.clone();
+    let completed = complete::complete_created(creation, object, response).await;
     if completed.is_err() {
         Box::pin(unmanaged::warn_of_erased(
-            resource,
-            &exchange,
-            &known,
-            decision,
+            creation.resource,
+            creation.exchange,
+            &first_state,
+            creation.decision,
             &mut response.diagnostics,
         ))
         .await;
@@ -148,82 +164,6 @@ pub(super) async fn create_object(
         origin_warning.report(enforced, &mut response.diagnostics);
     }
     completed.map(drop)
-}
-
-/// Waits, sends follow-ups, reads back and stores. Returns the values that the server kept even after a second
-/// write.
-async fn complete_created(
-    creation: &Creation<'_>,
-    mut object: NewObject,
-    response: &mut CreateResponse,
-) -> Result<Vec<Enforced>, Failure> {
-    let resource = creation.resource;
-    let (exchange, request, content) = (creation.exchange, creation.request, creation.content);
-    if let Some(returned) = &object.returned
-        && !object.underway.has_operations()
-    {
-        check_types(exchange, returned)?;
-    }
-    let Some(waited) = complete::await_created(creation, &object, response).await? else {
-        interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
-        return interrupted::stopped_create(resource, request.config, object.state, response)
-            .map(|()| Vec::new());
-    };
-    object.read = waited.object.or(object.read);
-    if object.underway.has_operations()
-        && object.read.is_none()
-        && Box::pin(find::confirm_or_find(creation, &mut object)).await
-    {
-        response.created(object.state.clone());
-    }
-    let followed = complete::follow_up(creation, &mut object, response).await?
-        | complete::add_members(creation, &mut object.state, response).await?;
-    let mut enforced = Vec::new();
-    match complete::read_back(creation, &mut object, followed, &mut response.diagnostics).await {
-        Ok(Some(last)) => {
-            let plan =
-                settle::with_known_unreturned(resource.declaration, content.plan, &object.state);
-            let written = Written {
-                resource,
-                exchange,
-                content: Content::create(content.config, &plan),
-                decision: creation.decision,
-                known: &object.state,
-                may_be_stale: false,
-            };
-            let mut settled = settle::settle(written, last, &mut response.diagnostics).await;
-            enforced = settled.enforced;
-            acceptance::take_renewed_secrets(
-                resource.declaration,
-                exchange,
-                content.config,
-                &mut settled.state,
-            );
-            response.created(settled.state);
-            exchange.ledger().check_waits()?;
-        }
-        Ok(None) => {}
-        Err(_) if exchange.is_cut_short() => {
-            interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
-            interrupted::warn_of_unconfirmed(resource, "created", &mut response.diagnostics);
-        }
-        Err(failure) => return Err(failure),
-    }
-    write::check::warn_of_uncarried(
-        resource,
-        exchange,
-        creation.decision,
-        &mut response.diagnostics,
-    );
-    unmanaged::warn_of_erased(
-        resource,
-        exchange,
-        &object.state,
-        creation.decision,
-        &mut response.diagnostics,
-    )
-    .await;
-    Ok(enforced)
 }
 
 /// The response to the create; `None` if a conflict was resolved by adopting the other object.
@@ -237,7 +177,7 @@ async fn accepted_or_adopted(
     match reply {
         Reply::Refused(failure, Refusal::Conflict) => {
             if resource.declaration.binding.on_conflict == OnConflict::Adopt
-                && conflict::adopt_existing(resource, exchange, request, response).await?
+                && adopt::adopt_existing(resource, exchange, request, response).await?
                     == Adoption::Done
             {
                 return Ok(None);

@@ -1,35 +1,96 @@
-//! Decides whether an object may be the one that a failed create has left. Advice names no other for import, because
-//! Terraform would then overwrite it, and one day destroy it.
+//! Looks for the objects that a failed create may have left, and names their import IDs in the error.
+//!
+//! ```text
+//! POST /drinks {"name": "Tea"} -> 504
+//! GET /drinks                  -> [{"id": 7, "name": "Tea"}]    "… import the one that this request created"
+//! ```
+//!
+//! An object that may be somebody else's is never named, because Terraform would overwrite it, and one day destroy it.
 
 use super::conflict::Before;
 use crate::convergence::{is_proven_equal, is_respelled};
 use crate::declaration::{Attribute, Kind, Resource};
-use crate::exchange::Exchange;
+use crate::exchange::Retries;
+use crate::failure::Failure;
+use crate::resource::identity::likeness::Likeness;
 use crate::resource::identity::{self, instances};
-use crate::resource::write;
+use crate::resource::lookup::{in_list, occupant};
+use crate::resource::write::{self, Write};
+use crate::resource::{import, read};
 use crate::value::secrets::may_be_secret;
 use crate::value::time::{CreationTime, creation_time};
-use crate::value::{elements, member};
+use crate::value::{elements, fill, member};
+use crate::wire;
 use crate::wire::request::{Phase, carries};
 use tfsdk::Value;
 
-pub(super) fn may_be_orphan(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    plan: &Value,
-    before: &Before,
-    object: &Value,
-) -> bool {
+/// Adds the import IDs of the orphans of `create` to its `failure`, if there are any.
+pub(super) async fn with_orphans(create: Write<'_>, before: &Before, failure: Failure) -> Failure {
+    let (declaration, exchange) = (create.resource.declaration, create.exchange);
+    if !occupant::is_keyed(declaration) || exchange.context.is_cancelled() {
+        return failure;
+    }
+    let can_search = in_list::collection(declaration).is_some()
+        || identity::is_complete(declaration, create.arguments);
+    // After a timeout, the API may still be creating the object.
+    let may_appear_later = can_search && matches!(failure.status(), None | Some(504));
+    let mut retries = Retries::new(exchange, None);
+    loop {
+        let found = find_orphans(create, before).await;
+        if !found.is_empty() {
+            return with_import_advice(create, failure, &found);
+        }
+        if !may_appear_later || !retries.pause().await {
+            return failure;
+        }
+    }
+}
+
+pub(super) fn with_import_advice(
+    create: Write<'_>,
+    failure: Failure,
+    orphans: &[Value],
+) -> Failure {
+    let count = match orphans.len() {
+        1 => "an object".to_owned(),
+        count => format!("{count} objects"),
+    };
+    let hint = import::import_hint(create.resource.declaration, create.exchange, orphans);
+    failure.advise(&format!(
+        "The API now has {count} with the configured values. Before you apply again, import the one that this \
+         request created{hint}."
+    ))
+}
+
+/// Reads the object with the planned id, or searches the list if the API assigns ids.
+pub(super) async fn find_orphans(create: Write<'_>, before: &Before) -> Vec<Value> {
+    let (declaration, exchange, plan) = (
+        create.resource.declaration,
+        create.exchange,
+        create.arguments,
+    );
+    let mut found = Vec::new();
+    if !identity::is_complete(declaration, plan) {
+        found = in_list::look_alikes(declaration, exchange, plan, Likeness::is_similar).await;
+    } else if let Ok(Some(mut object)) = read::fetch_main(declaration, exchange, plan).await {
+        fill(&mut object.value, &wire::identity(declaration), plan);
+        found.push(object.value);
+    }
+    found.retain(|object| may_be_orphan(create, before, object));
+    found
+}
+
+fn may_be_orphan(create: Write<'_>, before: &Before, object: &Value) -> bool {
+    let (declaration, plan) = (create.resource.declaration, create.arguments);
     let is_old =
         creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old);
-    let existed =
-        (before.namesake()).is_some_and(|other| identity::has_same_id(declaration, other, object));
-    if is_old || existed || instances::is_created_in_this_run(declaration, exchange.client, object)
+    if is_old
+        || before.is_namesake(declaration, object)
+        || instances::is_created_in_this_run(declaration, create.exchange.client, object)
     {
         return false;
     }
-    let took_free_id =
-        *before == Before::Vacant && identity::missing_identity(declaration, plan).is_empty();
+    let took_free_id = *before == Before::Vacant && identity::is_complete(declaration, plan);
     took_free_id || has_sent_values(declaration, plan, object)
 }
 

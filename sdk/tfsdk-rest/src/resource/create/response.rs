@@ -1,181 +1,72 @@
-//! Extracts the new object and its id from the response to a create: from the body, a returned list, or a header.
+//! Takes the ids that the API assigns from the parts of a response outside the object. The operation's `told` is the
+//! mapping's `id` key, which says where the id is.
+//!
+//! | `told` | Response | Id |
+//! | --- | --- | --- |
+//! | None | `Location: /drinks/7` | 7, unless the body has one |
+//! | `Header("X-Id")` | `X-Id: 7`, or a URL | 7, even if the body has one |
+//! | `Answer("/ref")` | `{"ref": 7}`, or `{"ref": "/drinks/7"}` | 7 |
+//! | `Answer("")` | the plain text `7` | 7 |
 
-use crate::declaration::{Attribute, Operation, Resource, Told};
+use super::creation::Creation;
+use crate::declaration::{Operation, Resource, Told};
 use crate::exchange::{Accepted, Exchange};
-use crate::failure::Failure;
-use crate::resource::identity::{self, evidence};
+use crate::resource::identity;
+use crate::resource::identity::evidence::{self, Evidence, Source};
+use crate::resource::lookup::occupant;
 use crate::value::plain_text::one_line;
-use crate::value::wire_form;
-use crate::value::{
-    View, declared, equal, from_text, look_up, member, nothing, planned_at, pointer, put, put_into,
-};
-use crate::wire;
+use crate::value::{declared, from_text, look_up, nothing, planned_at, pointer, put, put_into};
 use crate::wire::location::{self, last_segment};
 use crate::wire::request::{parameter_attribute, path};
-use crate::wire::response::{self, Decoded};
+use crate::wire::response::parse_quietly;
 use tfsdk::Value;
-use tfsdk::value::json::Json;
 
-/// Decodes the object in the response; `None` if the body is empty or is declared to contain only the id.
-pub(super) fn object_in_response(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    create: &'static Operation,
-    accepted: &Accepted,
-    plan: &Value,
-) -> Result<Option<Decoded>, Failure> {
-    if matches!(create.told, Some(Told::Answer(_))) {
-        return Ok(None);
-    }
-    let Some(json) = exchange.json(create, accepted, declaration.attributes)? else {
-        return Ok(None);
-    };
-    let (list, rest) = match create.unwraps.find("/0") {
-        Some(at) if matches!(create.unwraps[at + 2..].chars().next(), None | Some('/')) => {
-            (&create.unwraps[..at], &create.unwraps[at + 2..])
-        }
-        _ => (create.unwraps, ""),
-    };
-    let Some(Json::Array(elements)) = response::unwrap(&json, list) else {
-        let mut object = exchange.object_in(create, accepted, &json)?;
-        // This response may omit any property, so an omitted one does not imply its zero value.
-        for name in &object.lacks {
-            if declared(declaration.attributes, name).is_some_and(wire_form::has_omitted_value) {
-                put(&mut object.value, name, Value::Null);
-            }
-        }
-        return Ok(Some(object));
-    };
-    let objects = elements.iter().enumerate().filter_map(|(index, element)| {
-        let object = element.pointer(rest)?;
-        object.as_object()?;
-        let base = format!("{}/{index}{rest}", pointer::of(list));
-        Some(exchange.decoded(declaration.attributes, object, &base))
-    });
-    let mut objects: Vec<Decoded> = objects.collect::<Result<_, Failure>>()?;
-    if objects.len() > 1 {
-        objects.retain(|object| agrees_with_plan(declaration, plan, &object.value));
-    }
-    match (objects.len(), objects.pop()) {
-        (1, object) => Ok(object),
-        (found, _) => Err(Failure::new(format!(
-            "{} returned a list of {} elements, of which {} the planned values. Report this \
-             to the provider's maintainer.",
-            accepted.call,
-            elements.len(),
-            match found {
-                0 => "none has",
-                _ => "several have",
-            }
-        ))),
-    }
-}
+/// An id attribute whose name ends like this holds a whole link.
+const LINK_NAMES: [&str; 5] = ["href", "link", "path", "uri", "url"];
 
-/// Whether no value of a returned object contradicts the plan.
-fn agrees_with_plan(declaration: &'static Resource, plan: &Value, object: &Value) -> bool {
-    declaration.attributes.iter().all(|attribute| {
-        let (planned, returned) = (member(plan, attribute.name), member(object, attribute.name));
-        let is_open = !planned.is_wholly_known() || planned.is_null() || returned.is_null();
-        let equality = attribute.sameness();
-        is_open || equal(&attribute.kind, equality, planned, returned, View::Returned)
-    })
-}
-
-/// Fills in the ids of `object` from `Location`, or from the header or property that `create.told` names.
+/// Fills in the ids of `object` that are unknown in `plan`.
 pub(super) fn add_returned_ids(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
-    create: &'static Operation,
+    operation: &'static Operation,
     accepted: &Accepted,
     plan: &Value,
     object: &mut Value,
 ) {
-    match create.told {
+    let assigned_id = identity::own_id(declaration).filter(|id| planned_at(plan, id).is_unknown());
+    match operation.told {
         None => {
             if let Some(location) = &accepted.response.location {
                 fill_from_location(declaration, object, location, plan);
             }
         }
-        Some(Told::Header(name)) => {
-            let header = accepted.response.headers.get(*name);
-            if let Some(text) = header.and_then(|value| value.to_str().ok()) {
-                clear_own_id(declaration, object, plan);
-                fill_from_location(declaration, object, text, plan);
-                if let Some(last) = last_segment(text) {
-                    fill_own_id(declaration, object, &last, plan);
-                }
+        Some(Told::Header(header)) => {
+            let Some(Ok(text)) = accepted
+                .response
+                .headers
+                .get(*header)
+                .map(|value| value.to_str())
+            else {
+                return;
+            };
+            if let Some(id) = assigned_id {
+                put(object, id, Value::Null);
+            }
+            fill_from_location(declaration, object, text, plan);
+            if let Some((id, segment)) = assigned_id.zip(last_segment(text)) {
+                fill_if_null(declaration, object, id, &segment);
             }
         }
         Some(Told::Answer(at)) => {
-            let attributes = declaration.attributes;
-            let json = exchange.json(create, accepted, attributes);
-            let told = match json {
+            let text = match exchange.json(operation, accepted, declaration.attributes) {
                 Ok(json) => json.and_then(|json| json.pointer(&pointer::of(at))?.scalar_text()),
-                // An id as plain text.
-                Err(_) => single_word(&accepted.response.body).filter(|_| at.is_empty()),
+                Err(_) if at.is_empty() => single_word(&accepted.response.body),
+                Err(_) => None,
             };
-            if let Some(told) = told {
-                let in_link = id_in_link(declaration, at, &told);
-                fill_own_id(declaration, object, &in_link.unwrap_or(told), plan);
+            if let Some((id, text)) = assigned_id.zip(text) {
+                let in_link = id_in_link(declaration, id, at, &text);
+                fill_if_null(declaration, object, id, &in_link.unwrap_or(text));
             }
-        }
-    }
-}
-
-/// The id in `text`, the value at `at` in the response. `None` if it is no link, or if ids are links themselves.
-fn id_in_link(declaration: &'static Resource, at: &str, text: &str) -> Option<String> {
-    const LINKS: [&str; 5] = ["href", "link", "path", "uri", "url"];
-    let id = declared(declaration.attributes, wire::identity(declaration).pop()?)?;
-    let evidence = evidence::evidence(declaration);
-    let in_path = evidence.as_ref().and_then(|evidence| evidence.id_in(text));
-    let is_own_place = pointer::of(at).ends_with(&pointer::of_attribute(id));
-    if is_own_place {
-        return in_path.filter(|_| !id.returned);
-    }
-    let takes_links = LINKS.iter().any(|word| id.name.ends_with(word))
-        || identity::item_path(declaration).is_some_and(|path| path.contains("+}"));
-    in_path.or_else(|| last_segment(text).filter(|_| path::is_link(text) && !takes_links))
-}
-
-/// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.
-pub(super) fn add_shown_once(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    create: &'static Operation,
-    accepted: &Accepted,
-    plan: &Value,
-    object: &mut Value,
-) {
-    let (attributes, identity) = (declaration.attributes, wire::identity(declaration));
-    let missing = Vec::from_iter(attributes.iter().filter(|one| {
-        (!one.returned || one.sensitive)
-            && is_unknown_in(plan, one.name)
-            && !identity.contains(&one.name)
-            && member(object, one.name).is_null()
-    }));
-    let is_needed = !missing.is_empty() && declaration.binding.element.is_none();
-    let Some(Ok(Some(json))) = is_needed.then(|| exchange.json(create, accepted, attributes))
-    else {
-        return;
-    };
-    let inner = pointer::of(create.unwraps);
-    // Of several elements, the first may be another object.
-    let is_certain = |at: &&str| {
-        let mut lists = at
-            .match_indices("/0")
-            .map(|(end, _)| json.pointer(&at[..end]));
-        lists.all(|list| !matches!(list, Some(Json::Array(all)) if all.len() > 1))
-    };
-    let outer = inner.rmatch_indices('/').map(|(end, _)| &inner[..end]);
-    let levels = [inner.as_str()].into_iter().chain(outer).filter(is_certain);
-    let levels = Vec::from_iter(levels.filter_map(|at| json.pointer(at)));
-    for attribute in missing {
-        let mut values = levels.iter().map(|level| {
-            let decoded = response::decode(std::slice::from_ref(attribute), level, "");
-            member(&decoded.value, attribute.name).clone()
-        });
-        if let Some(value) = values.find(|value| !value.is_null()) {
-            put(object, attribute.name, value);
         }
     }
 }
@@ -193,22 +84,54 @@ pub(crate) fn returned_ids(
     object
 }
 
-/// Clears the id that was decoded from the body, because the mapping says that the id is elsewhere.
-fn clear_own_id(declaration: &'static Resource, object: &mut Value, plan: &Value) {
-    if let Some(name) = wire::identity(declaration)
-        .pop()
-        .filter(|id| is_unknown_in(plan, id))
-    {
-        put(object, name, Value::Null);
+/// Every value of the create's response that may be the id. `None` if the request determined the id, or there is no read.
+pub(super) fn id_candidates(creation: &Creation<'_>) -> Option<Evidence> {
+    let declaration = creation.declaration;
+    if declaration.binding.read.is_none() || occupant::is_created_in_place(declaration) {
+        return None;
     }
+    let mut evidence = evidence::evidence(declaration)?;
+    let response = &creation.accepted.response;
+    let mapped_header = match creation.operation.told {
+        Some(Told::Header(name)) => Some(*name),
+        _ => None,
+    };
+    for header in mapped_header
+        .into_iter()
+        .chain(["Location", "Content-Location"])
+    {
+        if let Some(url) = response.header(header) {
+            evidence.add_link(&url, &format!("header:{header}"));
+        }
+    }
+    // If the mapping's expression has failed on the body, a read can still confirm an id of the original.
+    let unconverted = || parse_quietly(response.unconverted.as_ref()?);
+    if let Some(json) = parse_quietly(&response.body).or_else(unconverted) {
+        let is_task = response.status == 202;
+        let root = if is_task { Source::Hint } else { Source::Id };
+        evidence.add_body(&json, creation.operation.unwraps, root);
+    }
+    Some(evidence)
 }
 
-/// Sets the object's own id, which is the last of its ids, if the server assigns it.
-fn fill_own_id(declaration: &'static Resource, object: &mut Value, text: &str, plan: &Value) {
-    let identity = wire::identity(declaration);
-    if let Some(name) = identity.last().filter(|name| is_unknown_in(plan, name)) {
-        fill_with(declaration, object, name, text);
+/// The value of the attribute `id` in `text`, which is at `at` in the response. `None` if `text` is the id itself.
+fn id_in_link(declaration: &'static Resource, id: &str, at: &str, text: &str) -> Option<String> {
+    let id = declared(declaration.attributes, id)?;
+    let in_item_path = evidence::evidence(declaration).and_then(|evidence| evidence.id_in(text));
+    if pointer::of(at).ends_with(&pointer::of_attribute(id)) {
+        // If reads return the same property, the state keeps it whole.
+        return if id.returned { None } else { in_item_path };
     }
+    if in_item_path.is_some() {
+        return in_item_path;
+    }
+    // A path parameter such as `{name+}` may contain slashes.
+    let ids_are_links = LINK_NAMES.iter().any(|word| id.name.ends_with(word))
+        || identity::item_path(declaration).is_some_and(|path| path.contains("+}"));
+    if ids_are_links || !path::is_link(text) {
+        return None;
+    }
+    last_segment(text)
 }
 
 fn fill_from_location(
@@ -218,29 +141,25 @@ fn fill_from_location(
     plan: &Value,
 ) {
     let attributes = declaration.attributes;
-    let declared = declaration.binding.path_parameters;
+    let path_parameters = declaration.binding.path_parameters;
     let Some(template) = identity::item_path(declaration) else {
         return;
     };
     for (parameter, text) in location::parameters(template, location) {
-        let name = parameter_attribute(&parameter, attributes, declared);
-        if let Some(name) = name.filter(|name| is_unknown_in(plan, name)) {
-            fill_with(declaration, object, name, &text);
+        let name = parameter_attribute(&parameter, attributes, path_parameters);
+        if let Some(name) = name.filter(|name| planned_at(plan, name).is_unknown()) {
+            fill_if_null(declaration, object, name, &text);
         }
     }
 }
 
-fn fill_with(declaration: &'static Resource, object: &mut Value, name: &str, text: &str) {
-    let attribute: Option<&Attribute> = declared(declaration.attributes, name);
-    let free = look_up(object, name).is_none_or(Value::is_null);
-    if let Some(attribute) = attribute.filter(|_| free) {
+fn fill_if_null(declaration: &'static Resource, object: &mut Value, name: &str, text: &str) {
+    if let Some(attribute) = declared(declaration.attributes, name)
+        && look_up(object, name).is_none_or(Value::is_null)
+    {
         let value = from_text(&attribute.kind, text);
         put_into(declaration.attributes, object, name, value);
     }
-}
-
-pub(super) fn is_unknown_in(plan: &Value, name: &str) -> bool {
-    planned_at(plan, name).is_unknown()
 }
 
 /// The body as text, if it is a single word.

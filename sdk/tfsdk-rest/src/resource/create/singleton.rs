@@ -1,11 +1,17 @@
-//! Gives the first write of a singleton what only its read returns: its version, and the id at which it is written, as in
-//! `PUT /yards/{yard}/rule/{id}` after `GET /yards/{yard}/rule`.
+//! Gives the first write of a singleton what only a read returns: the id at which it is written, its version, and the
+//! values that the configuration does not set.
+//!
+//! ```text
+//! GET /yards/north/rule -> {"id": 7, "version": 3, "color": "red", "size": 1}
+//! PUT /yards/north/rule/7  {"version": 3, "color": "red", "size": 2}            for `size = 2`
+//! ```
 
+use super::conflict;
 use crate::declaration::{Body, IfMatch, Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::lookup::in_list::in_path;
-use crate::resource::preserve::read_first;
+use crate::resource::preserve::{read_first, unmanaged};
 use crate::resource::write::{self, Write};
 use crate::resource::{identity, read};
 use crate::value::{at, declared, places, pointer, put};
@@ -13,32 +19,45 @@ use crate::wire;
 use crate::wire::request::encoded;
 use crate::wire::request::kept::{Kept, Reason};
 use tfsdk::Value;
-use tfsdk_conventions::Template;
-use tfsdk_conventions::placeholder;
+use tfsdk_conventions::{Template, placeholder};
 
 /// The attributes by which the create addresses the object, and whose values come from the read.
 pub(crate) fn ids_from_read(declaration: &'static Resource) -> Vec<&'static str> {
     let binding = declaration.binding;
-    let is_single = binding
-        .read
-        .as_ref()
-        .is_some_and(|read| read.among.is_empty() && !Template::new(read.path).ends_in_parameter());
-    let Some(create) = binding.create.as_ref().filter(|_| is_single) else {
+    let (Some(create), Some(read)) = (&binding.create, &binding.read) else {
         return Vec::new();
     };
-    let (identity, in_path) = (wire::identity(declaration), in_path(declaration, create));
-    let is_from_read = |name: &&'static str| {
-        declared(declaration.attributes, name).is_some_and(|attribute| {
-            let is_assigned = attribute.presence == Presence::Computed
-                || attribute.may_be_computed() && in_path.contains(name);
-            is_assigned && attribute.returned && !identity.contains(name)
-        }) && binding.from_provider.iter().all(|(own, _)| own != name)
-    };
-    let used = write::parameters(declaration, create).chain(in_template(create));
-    used.filter(is_from_read).collect()
+    let read_needs_id = !read.among.is_empty() || Template::new(read.path).ends_in_parameter();
+    if read_needs_id {
+        return Vec::new();
+    }
+    let used = write::parameters(declaration, create).chain(in_body_template(create));
+    used.filter(|name| comes_from_read(declaration, create, name))
+        .collect()
 }
 
-/// `plan` with those ids; `None` if it lacks none.
+fn comes_from_read(declaration: &'static Resource, create: &Operation, name: &'static str) -> bool {
+    let Some(attribute) = declared(declaration.attributes, name) else {
+        return false;
+    };
+    let is_optional_id =
+        attribute.may_be_computed() && in_path(declaration, create).contains(&name);
+    let is_assigned = attribute.presence == Presence::Computed || is_optional_id;
+    is_assigned
+        && attribute.returned
+        && !wire::identity(declaration).contains(&name)
+        && !identity::is_from_provider(declaration, name)
+}
+
+/// The attributes that a fixed body such as `{"id": "{id}"}` names.
+fn in_body_template(operation: &Operation) -> impl Iterator<Item = &'static str> {
+    placeholder::in_template(match operation.body {
+        Body::Fixed(text) => text,
+        _ => "",
+    })
+}
+
+/// `plan` with the values of [`ids_from_read`]; `None` if it lacks none, or the object cannot be read yet.
 pub(super) async fn with_ids_from_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -46,7 +65,7 @@ pub(super) async fn with_ids_from_read(
 ) -> Result<Option<Value>, Failure> {
     let mut names = ids_from_read(declaration);
     names.retain(|name| at(plan, name).is_unknown());
-    if names.is_empty() || !identity::missing_identity(declaration, plan).is_empty() {
+    if names.is_empty() || !identity::is_complete(declaration, plan) {
         return Ok(None);
     }
     let found = read::fetch_main(declaration, exchange, plan)
@@ -69,8 +88,35 @@ pub(super) async fn with_ids_from_read(
     Ok(Some(completed))
 }
 
-/// If the create is the update's operation, reads the object as an update does, and sends its version back.
-pub(super) async fn build_on_singleton(write: Write<'_>) {
+/// Reads the values that the write must preserve. Only an outage is an error.
+pub(super) async fn read_unconfigured_values(write: Write<'_>) -> Result<(), Failure> {
+    let Err(failure) = unmanaged::read_before_write(write).await else {
+        return Ok(());
+    };
+    if conflict::is_outage(
+        write.resource.declaration,
+        write.exchange,
+        write.arguments,
+        &failure,
+    )
+    .await
+    {
+        return Err(failure);
+    }
+    // Before the first write, APIs fail this read with all kinds of statuses.
+    if may_hide_object(&failure) {
+        write.exchange.concurrent_changes().mark_unread();
+    }
+    Ok(())
+}
+
+/// Whether a read has failed as it could for an object that has values: with 403 or 500, but not with 400 or `200 null`.
+fn may_hide_object(failure: &Failure) -> bool {
+    matches!(failure.status(), Some(401 | 403 | 500..)) && !failure.rejection().reports_absence()
+}
+
+/// If the create is the update's operation, reads the object as an update does, and has the write send its version back.
+pub(super) async fn read_version(write: Write<'_>) {
     let Some(update) = write.exchange.update_behind(write.operation) else {
         return;
     };
@@ -82,16 +128,10 @@ pub(super) async fn build_on_singleton(write: Write<'_>) {
     }
 }
 
+/// The version attribute at `address`, as a value for the request body.
 fn version_in(declaration: &'static Resource, object: &Value, address: &str) -> Option<Kept> {
     let chain = places::chain(declaration.attributes, address);
     let version = encoded(&chain.last()?.kind, at(object, address))?;
     let place = String::from_iter(chain.into_iter().map(pointer::in_request));
     (!version.is_null()).then(|| Kept::new(place, version, Reason::Demanded))
-}
-
-fn in_template(operation: &Operation) -> impl Iterator<Item = &'static str> {
-    placeholder::in_template(match operation.body {
-        Body::Fixed(text) => text,
-        _ => "",
-    })
 }

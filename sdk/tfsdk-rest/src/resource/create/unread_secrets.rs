@@ -1,5 +1,10 @@
-//! Names the secrets that the first write of a singleton may have erased: no read returns them, the configuration lacks
+//! Warns of the secrets that the first write of a singleton may have erased: no read returns them, the configuration lacks
 //! them, and the request has replaced the object around them.
+//!
+//! ```text
+//! GET /settings -> {"smtp": {"host": "old"}}    the server may also have `smtp.password`
+//! PUT /settings    {"smtp": {"host": "new"}}    warns of `smtp.password`
+//! ```
 
 use crate::declaration::{Attribute, Kind};
 use crate::resource::members::adoption;
@@ -9,6 +14,7 @@ use crate::value::{at, is_zero, member, pointer};
 use crate::wire::request::{Phase, View, address, carries_nested};
 use tfsdk::{Diagnostics, Value};
 
+/// A nested attribute after those that contain it, such as `smtp` and `password`.
 type Chain = Vec<&'static Attribute>;
 
 pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnostics) {
@@ -22,10 +28,10 @@ pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnos
     for chain in unread_secrets(declaration.attributes, &[], &read.value) {
         let secret = address(&chain);
         let place = String::from_iter(chain.iter().copied().map(pointer::in_request));
-        // The loss of a mask shows in the next read.
-        let is_shown = read.captured.json.pointer(&place).is_some();
+        // If reads return a mask such as `***`, the next one shows whether the secret is lost.
+        let is_masked = read.captured.json.pointer(&place).is_some();
         let is_configured = !at(write.decision.content().config, &secret).is_null();
-        if !is_shown && !is_configured && replaces_object_around(write, &chain) {
+        if !is_masked && !is_configured && replaces_object_around(write, &chain) {
             let summary = format!("The first write may have erased a secret: `{secret}`");
             write.exchange.client.report_caution(&summary);
             diagnostics.warning(
@@ -39,18 +45,21 @@ pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnos
     }
 }
 
+/// Whether the request overwrites the object that has the secret at the end of `chain`, and could have set the secret.
 fn replaces_object_around(write: Write<'_>, chain: &[&Attribute]) -> bool {
     let is_nested = chain.iter().rev().skip(1).any(|outer| !outer.inline);
-    let is_sent = !member(write.decision.content().config, chain[0].name).is_null();
+    let is_outermost_sent = !member(write.decision.content().config, chain[0].name).is_null();
     let is_replaced = match View::of(write.operation) {
+        // A PUT, unless the mapping says that it keeps omitted top-level properties.
         View::Whole => is_nested || !write.resource.options.keeps_omitted,
-        View::Top => is_nested && is_sent,
+        // A PATCH that replaces each top-level property that it has.
+        View::Top => is_nested && is_outermost_sent,
         View::Merge => false,
     };
     is_replaced && carries_nested(write.operation, chain, Phase::Create)
 }
 
-/// The secrets that `stored` may have. An object without any setting has none.
+/// The unreadable secrets that `stored`, the object at `outer`, may have. An object without any setting has none.
 fn unread_secrets(
     attributes: &'static [Attribute],
     outer: &[&'static Attribute],

@@ -1,18 +1,27 @@
-//! Collects the values in a response that may be an object's id ([`Evidence`]), and scores whether an object that was
-//! read by one of them is the expected object ([`Likeness`]). Creates, lists and imports use both when the id is not
-//! where the declaration expects it. No IO.
+//! Collects and ranks the values in a response that may be an object's id (*candidates*), for when the id is not where
+//! the declaration expects it. `lookup::candidates` then reads by them. For an object at `/drinks/{id}`:
+//!
+//! | In the response | Candidate | [`Source`] |
+//! | --- | --- | --- |
+//! | `Location: /drinks/7`, or `{"self": "/drinks/7"}` | 7 | `Link` |
+//! | `{"id": 8}`, or `{"drink": {"uuid": 8}}` | 8 | `Id` |
+//! | `{"drink_id": 9}`, or `Location: /tasks/9` | 9 | `Hint` |
+//! | Nothing, and the configuration has `name = "tea"` | tea | `Name` |
 
-use crate::declaration::Resource;
-use crate::declaration::{Attribute, Operation, Presence, Sent};
+pub(crate) use super::likeness::Likeness;
+
+use crate::declaration::{Attribute, Operation, Presence, Resource};
 use crate::failure::Place;
 use crate::resource::identity;
-use crate::value::{Resemblance, declared, from_text, look_up, pointer};
-use crate::wire;
+use crate::value::{declared, from_text, look_up, pointer, put_into};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{envelope, fold, id};
+
+/// How many levels of a response are searched.
+const MAX_DEPTH: usize = 4;
 
 /// How directly a value points at the object; the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,6 +36,19 @@ pub(crate) enum Source {
     Name,
 }
 
+impl Source {
+    /// Whether an object that was read by such a candidate is like enough. A weaker source needs more.
+    pub(crate) fn is_confirmed_by(self, likeness: Likeness) -> bool {
+        match self {
+            Self::Link => true,
+            Self::Id | Self::Name if likeness.different == 0 => true,
+            Self::Id => likeness.same > likeness.different && !likeness.is_another(),
+            Self::Hint => likeness.is_match(),
+            Self::Name => false,
+        }
+    }
+}
+
 /// A value that may be the id.
 #[derive(Clone, Debug)]
 pub(crate) struct Candidate {
@@ -36,7 +58,7 @@ pub(crate) struct Candidate {
     pub selector: String,
 }
 
-/// The last path parameter of an object, and the candidates for its value.
+/// The last path parameter of an object, and the candidates for its value, the best first.
 #[derive(Debug)]
 pub(crate) struct Evidence {
     /// The attribute that fills the parameter; it may be nested.
@@ -45,7 +67,28 @@ pub(crate) struct Evidence {
     pub parameter: &'static str,
     pub candidates: Vec<Candidate>,
     template: &'static str,
-    resource: &'static crate::declaration::Resource,
+    resource: &'static Resource,
+}
+
+/// An empty [`Evidence`] for the object's id; `None` if no path parameter identifies the object.
+pub(crate) fn evidence(declaration: &'static Resource) -> Option<Evidence> {
+    let binding = declaration.binding;
+    if binding.element.is_some() {
+        return None;
+    }
+    let template = identity::item_path(declaration)?;
+    let parameter = path::parameters(template).last()?;
+    let name = parameter_attribute(parameter, declaration.attributes, binding.path_parameters)
+        .filter(|name| identity::own_id(declaration) == Some(name))?;
+    let attribute = declared(declaration.attributes, name)?;
+    Some(Evidence {
+        name,
+        attribute,
+        parameter,
+        candidates: Vec::new(),
+        template,
+        resource: declaration,
+    })
 }
 
 /// Describes the property `path` of the response to `operation` for a suggestion, and notes whether it is
@@ -57,32 +100,14 @@ pub(crate) fn place(
     path: String,
 ) -> Place {
     let attributes = declaration.attributes;
-    let mut read = attributes.iter().filter(|one| one.returned);
-    let is_known = !path.starts_with('/')
-        || read.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == path);
+    let mut returned = attributes.iter().filter(|one| one.returned);
+    let is_documented = !path.starts_with('/')
+        || returned.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == path);
     let call = format!("{} {}", operation.method.http(), operation.path);
     Place {
         path,
-        undocumented_in: (!is_known).then_some(call),
+        undocumented_in: (!is_documented).then_some(call),
     }
-}
-
-/// An empty [`Evidence`] for the object's id; `None` if no path parameter identifies the object.
-pub(crate) fn evidence(declaration: &'static Resource) -> Option<Evidence> {
-    let binding = declaration.binding;
-    let template = identity::item_path(declaration).filter(|_| binding.element.is_none())?;
-    let parameter = path::parameters(template).last()?;
-    let name = parameter_attribute(parameter, declaration.attributes, binding.path_parameters)
-        .filter(|name| wire::identity(declaration).last() == Some(name))?;
-    let attribute = declared(declaration.attributes, name)?;
-    Some(Evidence {
-        name,
-        attribute,
-        parameter,
-        candidates: Vec::new(),
-        template,
-        resource: declaration,
-    })
 }
 
 impl Evidence {
@@ -95,9 +120,40 @@ impl Evidence {
             .any(|name| fold(self.parameter).ends_with(&name))
     }
 
-    /// The candidate as a value of the attribute, if the type allows it.
-    pub(crate) fn value(&self, candidate: &Candidate) -> Option<Value> {
-        Some(from_text(&self.attribute.kind, &candidate.text)).filter(|value| !value.is_null())
+    /// The id in `object`, as a path would have it.
+    pub(crate) fn current_id(&self, object: &Value) -> Option<String> {
+        look_up(object, self.name).and_then(argument)
+    }
+
+    /// The candidates that differ from the id in `state`.
+    pub(crate) fn other_candidates<'e>(
+        &'e self,
+        state: &Value,
+    ) -> impl Iterator<Item = &'e Candidate> + use<'e> {
+        let id = self.current_id(state);
+        self.candidates
+            .iter()
+            .filter(move |candidate| Some(&candidate.text) != id.as_ref())
+    }
+
+    /// `state` with `candidate` as its id, if the attribute's type allows that value.
+    pub(crate) fn with_id(&self, state: &Value, candidate: &Candidate) -> Option<Value> {
+        let id = from_text(&self.attribute.kind, &candidate.text);
+        if id.is_null() {
+            return None;
+        }
+        let mut state = state.clone();
+        put_into(self.resource.attributes, &mut state, self.name, id);
+        Some(state)
+    }
+
+    /// The id in `url`, if that is the path of such an object.
+    pub(crate) fn id_in(&self, url: &str) -> Option<String> {
+        if !url.trim_matches('/').contains('/') {
+            return None;
+        }
+        let mut found = location::parameters(self.template, url).into_iter();
+        found.find_map(|(name, id)| (name == self.parameter).then_some(id))
     }
 
     /// Adds a candidate in the order of its source. Of two with the same text, the one with the better source stays.
@@ -116,15 +172,7 @@ impl Evidence {
         self.candidates.insert(at, candidate);
     }
 
-    /// The id in `url`, if that is the path of such an object.
-    pub(crate) fn id_in(&self, url: &str) -> Option<String> {
-        if !url.trim_matches('/').contains('/') {
-            return None;
-        }
-        let mut found = location::parameters(self.template, url).into_iter();
-        found.find_map(|(name, id)| (name == self.parameter).then_some(id))
-    }
-
+    /// Adds the id in `url`. Of another URL, adds the last segment, unless that is a fixed one such as `drinks`.
     pub(crate) fn add_link(&mut self, url: &str, selector: &str) {
         match (self.id_in(url), location::last_segment(url)) {
             (Some(id), _) => self.add(id, Source::Link, selector.to_owned()),
@@ -133,87 +181,6 @@ impl Evidence {
             }
             _ => {}
         }
-    }
-
-    /// Adds the candidates in a body, which has the object at `unwraps`. A top-level `id` gets the rank `root`.
-    pub(crate) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
-        // Of a list, only a single element is sure to be the object.
-        let unwraps = unwraps.split("/0").next().unwrap_or_default();
-        if let Some(object) = response::unwrap(json, unwraps).filter(|_| !unwraps.is_empty()) {
-            self.search(object, &pointer::of(unwraps), root);
-        }
-        match json {
-            Json::String(_) | Json::Number(_) => {
-                self.add_property("id", json, "/".to_owned(), Source::Hint)
-            }
-            _ => self.search(json, "", root),
-        }
-    }
-
-    /// Adds the candidates in `json`, which is at the pointer `at`. A plain `id` there gets the source `weight`.
-    fn search(&mut self, json: &Json, at: &str, weight: Source) {
-        let members = match json {
-            _ if at.matches('/').count() > 4 => return,
-            Json::Array(only) if only.len() == 1 => {
-                return self.search(&only[0], &format!("{at}/0"), weight);
-            }
-            Json::Object(members) => members,
-            _ => return,
-        };
-        let is_id = |key: &String| id::OPAQUE.contains(&fold(key).as_str());
-        let has_own_id = members.keys().any(is_id);
-        for (key, value) in members {
-            let mut attributes = self.resource.attributes.iter();
-            let own = attributes.find(|one| one.name == key || one.wire.in_response() == key);
-            if own.is_some_and(|own| own.sensitive || own.write_only) {
-                continue;
-            }
-            let (name, pointer) = (fold(key), format!("{at}{}", pointer::of(key)));
-            let is_argument = own.is_some_and(|own| own.presence != Presence::Computed);
-            match value {
-                // An argument may refer to another object of the same type.
-                Json::String(_) | Json::Number(_) if is_argument => {
-                    self.add_property(&name, value, pointer, Source::Hint)
-                }
-                Json::String(_) | Json::Number(_) => {
-                    self.add_property(&name, value, pointer, weight)
-                }
-                // Servers that store free-form documents put the id into the document.
-                _ if is_argument && envelope::is_generic(&name) && !has_own_id => {
-                    self.search(value, &pointer, weight)
-                }
-                _ if is_argument => {}
-                _ if self.is_noun(&name) || name == "result" => {
-                    self.search(value, &pointer, Source::Id)
-                }
-                _ if envelope::may_hold_id(&name) => self.search(value, &pointer, weight),
-                _ if members.len() == 1 => self.search(value, &pointer, Source::Hint),
-                _ => {}
-            }
-        }
-    }
-
-    fn add_property(&mut self, name: &str, value: &Json, pointer: String, weight: Source) {
-        let Some(text) = value.scalar_text() else {
-            return;
-        };
-        let mut owners = id::in_responses().filter_map(|id| name.strip_suffix(id));
-        let is_own = owners.any(|owner| {
-            self.is_noun(owner) || matches!(owner, "resource" | "object" | "entity" | "target")
-        });
-        let is_plain = id::in_responses().any(|id| id == name);
-        if let Some(id) = self.id_in(&text) {
-            let is_self = id::is_self_link(name) && weight == Source::Id;
-            let source = if is_self { Source::Link } else { Source::Hint };
-            self.add(id, source, pointer);
-        } else if is_plain || is_own || name == fold(self.parameter) {
-            self.add(text, if is_plain { weight } else { Source::Hint }, pointer);
-        }
-    }
-
-    /// Whether `name` names this resource type, as `drink` does `kiosk_drink`.
-    fn is_noun(&self, name: &str) -> bool {
-        name.len() > 2 && fold(self.resource.type_name).ends_with(name)
     }
 
     /// Adds the configured names as candidates: some APIs call the parameter `id` but expect the name.
@@ -226,72 +193,92 @@ impl Evidence {
             }
         }
     }
-}
 
-/// Servers do not truncate strings to fewer bytes than this.
-const SHORTEST_LIMIT: usize = 4;
+    /// Adds the candidates in a body, which has the object at `unwraps`. A top-level `id` gets the source `root`.
+    pub(crate) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
+        // Of a list, only a single element is sure to be the object.
+        let unwraps = unwraps.split("/0").next().unwrap_or_default();
+        if !unwraps.is_empty()
+            && let Some(object) = response::unwrap(json, unwraps)
+        {
+            self.search(object, &pointer::of(unwraps), root);
+        }
+        match json {
+            Json::String(_) | Json::Number(_) => {
+                self.add_property("id", json, "/".to_owned(), Source::Hint)
+            }
+            _ => self.search(json, "", root),
+        }
+    }
 
-/// How the configured scalars of an object compare with those of one that was read.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Likeness {
-    pub same: usize,
-    pub different: usize,
-    /// The number of different values that are neither respelled nor truncated.
-    pub unrelated: usize,
-    /// Whether a name attribute is unrelated.
-    has_other_name: bool,
-}
-
-impl Likeness {
-    /// Counts equal and different scalar arguments. Skips `id`, and booleans and defaults, which many objects share.
-    pub(crate) fn of(attributes: &[Attribute], id: &str, expected: &Value, found: &Value) -> Self {
-        let mut likeness = Self::default();
-        let arguments = attributes.iter().filter(|one| {
-            one.name != id
-                && one.presence != Presence::Computed
-                && !one.sensitive
-                && one.default.is_none()
-                && one.sent != Sent::OnUpdate
-        });
-        for attribute in arguments {
-            let text = |object: &Value| match object.attribute(attribute.name)? {
-                Value::Bool(_) => None,
-                value => argument(value).filter(|text| text.contains(char::is_alphanumeric)),
-            };
-            let Some((expected, found)) = text(expected).zip(text(found)) else {
-                continue;
-            };
-            if expected == found || fold(&expected) == fold(&found) {
-                likeness.same += 1;
+    /// Adds the candidates in `json`, which is at the pointer `at`. A plain `id` there gets the source `rank`.
+    fn search(&mut self, json: &Json, at: &str, rank: Source) {
+        if at.matches('/').count() > MAX_DEPTH {
+            return;
+        }
+        let members = match json {
+            Json::Array(only) if only.len() == 1 => {
+                return self.search(&only[0], &format!("{at}/0"), rank);
+            }
+            Json::Object(members) => members,
+            _ => return,
+        };
+        let has_id = members
+            .keys()
+            .any(|key| id::OPAQUE.contains(&fold(key).as_str()));
+        for (key, value) in members {
+            let mut attributes = self.resource.attributes.iter();
+            let attribute = attributes.find(|one| one.name == key || one.wire.in_response() == key);
+            if attribute.is_some_and(|one| one.sensitive || one.write_only) {
                 continue;
             }
-            likeness.different += 1;
-            let is_truncated = found.len() >= SHORTEST_LIMIT && expected.starts_with(&found);
-            if !is_truncated && Resemblance::of(&expected, &found) == Resemblance::Different {
-                likeness.unrelated += 1;
-                likeness.has_other_name |=
-                    id::UNIQUE.contains(&attribute.name) || id::DISPLAYED.contains(&attribute.name);
+            let (name, pointer) = (fold(key), format!("{at}{}", pointer::of(key)));
+            let is_argument = attribute.is_some_and(|one| one.presence != Presence::Computed);
+            if matches!(value, Json::String(_) | Json::Number(_)) {
+                // An argument may refer to another object of the same type.
+                let rank = if is_argument { Source::Hint } else { rank };
+                self.add_property(&name, value, pointer, rank);
+            } else if is_argument {
+                // Servers that store free-form documents, such as `data`, put the id into the document.
+                if envelope::is_generic(&name) && !has_id {
+                    self.search(value, &pointer, rank);
+                }
+            } else if self.is_noun(&name) || name == "result" {
+                self.search(value, &pointer, Source::Id);
+            } else if envelope::may_hold_id(&name) {
+                self.search(value, &pointer, rank);
+            } else if members.len() == 1 {
+                self.search(value, &pointer, Source::Hint);
             }
         }
-        likeness
     }
 
-    /// Whether the differences indicate another object, and not just a value that the server has replaced.
-    pub(crate) fn is_another(self) -> bool {
-        self.has_other_name || self.unrelated > self.same + self.different - self.unrelated
-    }
-
-    pub(crate) fn is_match(self) -> bool {
-        self.different == 0 && self.same > 0
-    }
-
-    /// Whether this is enough to accept a candidate from `source`.
-    pub(crate) fn confirms(self, source: Source) -> bool {
-        match source {
-            Source::Link => true,
-            Source::Id => self.different == 0 || self.same > self.different && !self.is_another(),
-            Source::Hint => self.is_match(),
-            Source::Name => self.different == 0,
+    /// Adds a string or number if it is a link to such an object, or if its property `name` suggests an id.
+    fn add_property(&mut self, name: &str, value: &Json, pointer: String, rank: Source) {
+        let Some(text) = value.scalar_text() else {
+            return;
+        };
+        if let Some(id) = self.id_in(&text) {
+            let is_self = id::is_self_link(name) && rank == Source::Id;
+            let source = if is_self { Source::Link } else { Source::Hint };
+            self.add(id, source, pointer);
+        } else if id::in_responses().any(|id| id == name) {
+            self.add(text, rank, pointer);
+        } else if self.is_qualified_id(name) || name == fold(self.parameter) {
+            self.add(text, Source::Hint, pointer);
         }
+    }
+
+    /// True for `drinkid` and `resourceid`, and false for `ownerid`.
+    fn is_qualified_id(&self, name: &str) -> bool {
+        let mut prefixes = id::in_responses().filter_map(|id| name.strip_suffix(id));
+        prefixes.any(|prefix| {
+            self.is_noun(prefix) || matches!(prefix, "resource" | "object" | "entity" | "target")
+        })
+    }
+
+    /// Whether `name` names this resource type, as `drink` does `kiosk_drink`.
+    fn is_noun(&self, name: &str) -> bool {
+        name.len() > 2 && fold(self.resource.type_name).ends_with(name)
     }
 }

@@ -1,14 +1,19 @@
-//! Prevents two wrong deletes: of an object that another resource instance has taken over (`create_before_destroy` with
-//! an adopting create), and of a new object to which the server has given a deleted object's id.
+//! Records which objects the resource instances of this run have created, to prevent two wrong deletes.
+//!
+//! - **Takeover.** Under `create_before_destroy`, the create of the new instance returns or adopts object 7, which the old
+//!   instance has too. The destroy of the old instance must then not delete 7. The new instance is its *successor*.
+//! - **Reused id.** Object 7 was deleted outside Terraform, and the server has given the id 7 to somebody's new object. A
+//!   refresh must not take that one into the state.
 
-use super::evidence::Likeness;
+use super::likeness::Likeness;
 use crate::client::Client;
 use crate::declaration::{Attribute, Body, Method, OnDestroy, Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::private_state::Private;
+use crate::resource::absence::endpoint;
 use crate::resource::ownership::shared_collections;
 use crate::resource::waiting::references;
-use crate::resource::{RestResource, absence, identity, write};
+use crate::resource::{RestResource, identity, write};
 use crate::value::time::creation_time;
 use crate::value::{at, declared, is_empty, put, untyped};
 use crate::wire;
@@ -19,59 +24,13 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// The creation times of the new objects that this process has read since. A refresh cannot save that in the private
-/// state. Without it, a long-lived process, as in `gen test`, would wait for each deleted object as if it were new.
-fn found() -> MutexGuard<'static, BTreeSet<u64>> {
-    static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
-    FOUND.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
-/// The values by which requests address the object.
-fn object_key(declaration: &'static Resource, state: &Value) -> String {
-    let binding = declaration.binding;
-    let mut names = wire::identity(declaration);
-    let plain_read = binding
-        .read
-        .as_ref()
-        .filter(|read| read.method == Method::Get);
-    names.extend(
-        plain_read
-            .into_iter()
-            .flat_map(|read| write::parameters(declaration, read)),
-    );
-    if plain_read.is_none() || !binding.owns_listed.is_empty() {
-        // An optional argument of a delete, such as `force`, does not choose the object.
-        let keys = declaration.attributes.iter().filter(|one| {
-            let mut operations = binding.read.iter().chain(&binding.delete);
-            (one.presence == Presence::Required || one.replaces)
-                && !binding.owns_listed.contains(&one.name)
-                && operations.any(|operation| has_parameter_for(declaration, operation, one))
-        });
-        names.extend(keys.map(|one| one.name));
-    }
-    let values = names
-        .iter()
-        .map(|name| untyped::json(at(state, name)).unwrap_or_default());
-    format!("{} {}", declaration.type_name, Json::from_iter(values))
-}
-
-/// Whether a parameter of `operation`, or a body that lists its values, has the top-level `attribute`.
-fn has_parameter_for(
-    declaration: &'static Resource,
-    operation: &Operation,
-    attribute: &Attribute,
-) -> bool {
-    let is_stated = matches!(operation.body, Body::Only(_) | Body::Fixed(_));
-    write::is_parameter(declaration, operation, &[attribute])
-        || is_stated && write::takes(declaration, operation, &[attribute], Phase::Update)
-}
-
 /// Records that this instance has just created or adopted the object.
 pub(crate) fn note_created(resource: &RestResource, client: &Client, state: &Value) {
     let declaration = resource.declaration;
     client
         .recent
         .add_keys(references::referable_values(declaration, state));
+    // The destroy of a predecessor needs to know which shared elements this instance has.
     let shared = match declaration.binding.owns_listed {
         [] => Value::Null,
         _ => state.clone(),
@@ -101,53 +60,66 @@ pub(crate) fn note_new_plan(resource: &RestResource, state: &Value) {
 
 /// Records that a refresh or an update has found the object, which is therefore no longer new.
 pub(crate) fn note_found(resource: &RestResource, client: &Client, state: &Value) {
-    absence::remember_endpoint(resource);
+    endpoint::remember(resource);
     client
         .recent
         .take(|| object_key(resource.declaration, state));
     if let Some(created) = resource.private.get().unread_since.take() {
-        found().insert(created);
+        found_since_create().insert(created);
     }
 }
 
 /// The time of the create, unless the object has been found since.
 pub(crate) fn unread_since(private: &Private) -> Option<SystemTime> {
     let created = private.get().unread_since?;
-    (!found().contains(&created)).then(|| UNIX_EPOCH + Duration::from_micros(created))
+    (!found_since_create().contains(&created)).then(|| UNIX_EPOCH + Duration::from_micros(created))
 }
 
-/// The new state of another instance that has taken the object over in this run, as the replacement does under
-/// `create_before_destroy` if its create adopts. It is null unless the object has shared collections.
+/// The creation times of the new objects that this process has read since. A refresh cannot save that in the private
+/// state. Without it, a long-lived process, as in `gen test`, would wait for each deleted object as if it were new.
+fn found_since_create() -> MutexGuard<'static, BTreeSet<u64>> {
+    static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
+    FOUND.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// The state of the successor, if another instance has created this object in this run. That state is null unless the
+/// object has shared collections.
 pub(crate) fn taken_over(resource: &RestResource, prior: &Value) -> Option<Value> {
-    let created = resource
-        .client
-        .as_ref()?
-        .recent
-        .take(|| object_key(resource.declaration, prior))?;
-    (Some(created.time) != resource.private.get().unread_since).then_some(created.state)
+    let recent = &resource.client.as_ref()?.recent;
+    let created = recent.take(|| object_key(resource.declaration, prior))?;
+    let is_own_create = Some(created.time) == resource.private.get().unread_since;
+    (!is_own_create).then_some(created.state)
 }
 
-/// What is left to destroy of an object that `successor` has taken over: its state, with only the elements of `prior`
-/// that it lacks. `None` if there are none, or if no request can remove just those.
+/// What is left to destroy after a takeover: the state of `successor`, with only the shared elements of `prior` that it
+/// lacks. For the members `[a, b]` and then `[b, c]`, that is `[a]`. `None` if no request could remove any.
 pub(crate) fn left_behind(
     declaration: &'static Resource,
     prior: &Value,
     successor: &Value,
 ) -> Option<Value> {
-    let binding = declaration.binding;
-    let is_removed = |name: &str| match (binding.on_destroy, &binding.delete) {
-        (OnDestroy::Reset(values), _) => values.iter().any(|(own, _)| *own == name),
-        (_, Some(delete)) => declared(declaration.attributes, name)
-            .is_some_and(|one| has_parameter_for(declaration, delete, one)),
-        (_, None) => false,
-    };
-    let (mut rest, mut has_any) = (successor.clone(), false);
-    for name in binding.owns_listed.iter().filter(|name| is_removed(name)) {
-        let elements = shared_collections::without_elements_of(declaration, name, prior, successor);
-        has_any |= !is_empty(&elements);
-        put(&mut rest, name, elements);
+    let mut rest = successor.clone();
+    let mut has_any = false;
+    for name in declaration.binding.owns_listed {
+        if destroy_removes_elements(declaration, name) {
+            let elements =
+                shared_collections::without_elements_of(declaration, name, prior, successor);
+            has_any |= !is_empty(&elements);
+            put(&mut rest, name, elements);
+        }
     }
     has_any.then_some(rest)
+}
+
+/// Whether a destroy can remove single elements of the collection `name`.
+fn destroy_removes_elements(declaration: &'static Resource, name: &str) -> bool {
+    let binding = declaration.binding;
+    match (binding.on_destroy, &binding.delete) {
+        (OnDestroy::Reset(values), _) => values.iter().any(|(reset, _)| *reset == name),
+        (_, Some(delete)) => declared(declaration.attributes, name)
+            .is_some_and(|attribute| has_parameter_for(declaration, delete, attribute)),
+        (_, None) => false,
+    }
 }
 
 pub(crate) fn warn_of_takeover(declaration: &'static Resource, diagnostics: &mut Diagnostics) {
@@ -158,32 +130,79 @@ pub(crate) fn warn_of_takeover(declaration: &'static Resource, diagnostics: &mut
     );
 }
 
-/// Whether the server has given the id of a deleted object to `found`: it is younger, and has another name.
-/// Warns if so.
-pub(crate) fn is_successor(
+/// Whether the server has given the id of a deleted object to `found`: it is younger than `prior`, and has other values.
+pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found: &Value) -> bool {
+    let (Some(prior_created), Some(found_created)) = (creation_time(prior), creation_time(found))
+    else {
+        return false;
+    };
+    let Some(id) = identity::own_id(declaration) else {
+        return false;
+    };
+    prior_created.is_before(found_created.time, Duration::from_secs(1))
+        && declared(declaration.attributes, id).is_some_and(|id| id.presence == Presence::Computed)
+        && Likeness::of(declaration.attributes, id, prior, found).is_another()
+}
+
+pub(crate) fn warn_of_reused_id(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     prior: &Value,
-    found: &Value,
     diagnostics: &mut Diagnostics,
-) -> bool {
-    let attributes = declaration.attributes;
-    let times = creation_time(prior).and_then(|own| Some((own, creation_time(found)?)));
-    let is_successor = times
-        .is_some_and(|(own, other)| own.is_before(other.time, Duration::from_secs(1)))
-        && wire::identity(declaration).last().is_some_and(|id| {
-            declared(attributes, id).is_some_and(|one| one.presence == Presence::Computed)
-                && Likeness::of(attributes, id, prior, found).is_another()
-        });
-    if is_successor {
-        diagnostics.warning(
-            format!("{} counts as deleted", declaration.type_name),
-            format!(
-                "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
-                 resource was removed from the state. If it is the same object, import it before you apply.",
-                identity::shown_ids(declaration, exchange, prior)
-            ),
-        );
+) {
+    diagnostics.warning(
+        format!("{} counts as deleted", declaration.type_name),
+        format!(
+            "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
+             resource was removed from the state. If it is the same object, import it before you apply.",
+            identity::shown_ids(declaration, exchange, prior)
+        ),
+    );
+}
+
+/// The type and the values by which requests address the object, such as `kiosk_drink ["north",7]`.
+fn object_key(declaration: &'static Resource, state: &Value) -> String {
+    let binding = declaration.binding;
+    let mut names = wire::identity(declaration);
+    let plain_read = binding
+        .read
+        .as_ref()
+        .filter(|read| read.method == Method::Get);
+    if let Some(read) = plain_read {
+        names.extend(write::parameters(declaration, read));
     }
-    is_successor
+    if plain_read.is_none() || !binding.owns_listed.is_empty() {
+        let keys = declaration
+            .attributes
+            .iter()
+            .filter(|attribute| chooses_object(declaration, attribute));
+        names.extend(keys.map(|attribute| attribute.name));
+    }
+    let values = names
+        .iter()
+        .map(|name| untyped::json(at(state, name)).unwrap_or_default());
+    format!("{} {}", declaration.type_name, Json::from_iter(values))
+}
+
+/// Whether the read or the delete selects the object by `attribute`. An optional argument, such as `force`, does not.
+fn chooses_object(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    let binding = declaration.binding;
+    let may_be_key = attribute.presence == Presence::Required || attribute.replaces;
+    let mut operations = binding.read.iter().chain(&binding.delete);
+    may_be_key
+        && !binding.owns_listed.contains(&attribute.name)
+        && operations.any(|operation| has_parameter_for(declaration, operation, attribute))
+}
+
+/// Whether a parameter of `operation`, or a body that lists its values, has the top-level `attribute`.
+fn has_parameter_for(
+    declaration: &'static Resource,
+    operation: &Operation,
+    attribute: &Attribute,
+) -> bool {
+    if write::is_parameter(declaration, operation, &[attribute]) {
+        return true;
+    }
+    matches!(operation.body, Body::Only(_) | Body::Fixed(_))
+        && write::takes(declaration, operation, &[attribute], Phase::Update)
 }

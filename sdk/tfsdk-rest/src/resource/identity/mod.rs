@@ -1,28 +1,53 @@
 //! An object's *identity* is the attributes in the paths of its operations, such as `stand` and `id` in
-//! `/stands/{stand}/drinks/{id}`. This file checks, copies, compares and prints their values.
+//! `/stands/{stand}/drinks/{id}`. The last is its *own id*, and the others name its parents. This file checks, copies,
+//! compares and prints their values.
+//!
+//! A parameter called `known` is a state or a plan whose identity addresses the object.
 //!
 //! | Question | Module |
 //! | --- | --- |
 //! | What is Terraform's resource identity, and which values does it have? | `schema` |
-//! | Which values of a response may be the id, and does an object that was read fit them? | `evidence` |
+//! | Which values of a response may be the id? | `evidence` |
+//! | Is an object that was read the expected one? | `likeness` |
 //! | Has another resource instance taken over this object? | `instances` |
 
 pub(crate) mod evidence;
 pub(crate) mod instances;
+pub(crate) mod likeness;
 pub(crate) mod schema;
 
-use crate::declaration::Resource;
+use crate::declaration::{Attribute, Resource};
 use crate::exchange::Exchange;
-use crate::value::{at, look_up, put};
+use crate::value::{at, declared, look_up, put};
 use crate::wire;
 use tfsdk::Value;
 
-/// The path that names one object.
+/// The address of the object's own id; `None` for a singleton without parents.
+pub(super) fn own_id(declaration: &'static Resource) -> Option<&'static str> {
+    wire::identity(declaration).pop()
+}
+
+pub(super) fn own_id_attribute(declaration: &'static Resource) -> Option<&'static Attribute> {
+    declared(declaration.attributes, own_id(declaration)?)
+}
+
+/// Whether the attribute `name` defaults to an argument of the provider block, as `project` often does.
+pub(super) fn is_from_provider(declaration: &Resource, name: &str) -> bool {
+    let mut defaults = declaration.binding.from_provider.iter();
+    defaults.any(|(attribute, _)| *attribute == name)
+}
+
+/// The path that names one object, such as `/drinks/{id}`. A read with `among` searches a list, so its path does not.
 pub(super) fn item_path(declaration: &'static Resource) -> Option<&'static str> {
     let binding = declaration.binding;
     let read = binding.read.as_ref().filter(|read| read.among.is_empty());
     let item = read.or(binding.delete.as_ref()).or(binding.update.as_ref());
     item.map(|operation| operation.path)
+}
+
+/// Whether `known` has every value that is needed to address the object.
+pub(super) fn is_complete(declaration: &'static Resource, known: &Value) -> bool {
+    missing_identity(declaration, known).is_empty()
 }
 
 /// The identity attributes for which `value` has no usable value.
@@ -67,9 +92,9 @@ pub(super) fn shown_ids(
     ids.map_or_else(String::new, |ids| format!(" ({ids})"))
 }
 
-/// Whether two objects of one collection have the same id.
+/// Whether two objects of one collection have the same own id.
 pub(super) fn has_same_id(declaration: &'static Resource, one: &Value, other: &Value) -> bool {
-    wire::identity(declaration).last().is_some_and(|name| {
+    own_id(declaration).is_some_and(|name| {
         look_up(one, name).is_some_and(|id| !id.is_null() && look_up(other, name) == Some(id))
     })
 }

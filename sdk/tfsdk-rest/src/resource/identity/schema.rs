@@ -1,6 +1,14 @@
-//! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. No IO.
+//! Derives Terraform's resource identity, its schema and its values, from the attributes in the import ID. The import ID
+//! `{stand}/{metadata.name}` allows:
+//!
+//! ```text
+//! import {
+//!   identity = { stand = "north", name = "tea" }
+//! }
+//! ```
 
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
+use crate::resource::identity::is_from_provider;
 use crate::resource::plan::headers;
 use crate::value::{declared, look_up, member, put_into};
 use std::borrow::Cow;
@@ -8,68 +16,17 @@ use tfsdk::Value;
 use tfsdk::identity::{IdentityAttribute, IdentitySchema};
 use tfsdk_conventions::Template;
 
-/// The attributes that a template names.
-pub(crate) fn names_in(template: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(Template::new(template).split_first(), |(_, _, rest)| {
-        Template::new(rest).split_first()
-    })
-    .map(|(_, name, _)| name)
-}
-
+/// One attribute of the identity.
 #[derive(Clone, Debug)]
 struct Part {
     /// Its name in the identity, which cannot contain dots.
-    own: Cow<'static, str>,
+    name: Cow<'static, str>,
     /// Its address in the state, such as `metadata.name`.
     address: &'static str,
     attribute: &'static Attribute,
 }
 
-/// The attributes of the identity; `None` for a singleton, or if one is a secret or not a scalar.
-fn parts(resource: &Resource) -> Option<Vec<Part>> {
-    let mut parts = Vec::<Part>::new();
-    let addresses = match resource.binding.identity {
-        [] => names_in(resource.binding.import_id).collect(),
-        declared_parts => declared_parts.to_vec(),
-    };
-    for address in addresses {
-        let attribute = declared(resource.attributes, address)?;
-        let single = matches!(
-            attribute.kind,
-            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
-        );
-        if !single || attribute.sensitive || attribute.write_only {
-            return None;
-        }
-        let last = address.rsplit('.').next().unwrap_or(address);
-        let is_taken = |name: &str| {
-            let mut known = resource.attributes.iter();
-            known.any(|known| known.name == name) || parts.iter().any(|part| part.own == name)
-        };
-        let own = match address.contains('.') && is_taken(last) {
-            true => Cow::Owned(address.replace('.', "_")),
-            false => Cow::Borrowed(last),
-        };
-        parts.push(Part {
-            own,
-            address,
-            attribute,
-        });
-    }
-    (!parts.is_empty()).then_some(parts)
-}
-
-/// Whether an update may change `attribute`.
-fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
-    match attribute.presence {
-        Presence::Computed => {
-            attribute.plan != Plan::KeepsPriorValue
-                || attribute.may_follow_name() && resource.binding.update.is_some()
-        }
-        _ => !attribute.replaces || headers::is_only_header(resource, attribute),
-    }
-}
-
+/// `None` if the resource has no identity.
 pub(crate) fn schema(resource: &Resource) -> Option<IdentitySchema> {
     let mut schema = IdentitySchema::new().version(resource.schema_version);
     if resource.schema_version > 0 {
@@ -77,21 +34,19 @@ pub(crate) fn schema(resource: &Resource) -> Option<IdentitySchema> {
         schema = schema.mutable();
     }
     for part in parts(resource)? {
-        let own = match part.attribute.kind {
+        let mut attribute = match part.attribute.kind {
             Kind::Integer | Kind::Number => IdentityAttribute::number(),
             Kind::Boolean => IdentityAttribute::bool(),
             _ => IdentityAttribute::string(),
         };
-        let mut provided = resource.binding.from_provider.iter();
-        let needed = names_in(resource.binding.import_id).any(|name| name == part.address);
-        let own = match !needed || provided.any(|(name, _)| *name == part.address) {
-            true => own.optional_for_import(),
-            false => own,
-        };
+        let is_in_import_id = names_in(resource.binding.import_id).any(|name| name == part.address);
+        if !is_in_import_id || is_from_provider(resource, part.address) {
+            attribute = attribute.optional_for_import();
+        }
         if may_change(resource, part.attribute) {
             schema = schema.mutable();
         }
-        schema = schema.attribute(part.own, own.description(part.attribute.doc));
+        schema = schema.attribute(part.name, attribute.description(part.attribute.doc));
     }
     Some(schema)
 }
@@ -101,7 +56,7 @@ pub(crate) fn of_state(resource: &Resource, state: &Value) -> Value {
     let known = |part: Part| {
         let value = look_up(state, part.address).filter(|value| value.is_wholly_known());
         let value = value.filter(|value| !value.is_null())?;
-        Some((part.own.into_owned(), value.clone()))
+        Some((part.name.into_owned(), value.clone()))
     };
     let members: Option<Vec<_>> =
         parts(resource).and_then(|parts| parts.into_iter().map(known).collect());
@@ -111,11 +66,72 @@ pub(crate) fn of_state(resource: &Resource, state: &Value) -> Value {
 /// Copies the values of `identity` into `state`, for an import.
 pub(crate) fn copy_to_state(resource: &Resource, identity: &Value, state: &mut Value) {
     for part in parts(resource).unwrap_or_default() {
-        let value = member(identity, &part.own);
+        let value = member(identity, &part.name);
         if !value.is_null() {
             put_into(resource.attributes, state, part.address, value.clone());
         }
     }
+}
+
+/// The attributes that a template names: `stand` and `id` for `{stand}/{id}`.
+pub(crate) fn names_in(template: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Template::new(template).split_first(), |(_, _, rest)| {
+        Template::new(rest).split_first()
+    })
+    .map(|(_, name, _)| name)
+}
+
+/// The attributes of the identity; `None` for a singleton, or if one is a secret or not a scalar.
+fn parts(resource: &Resource) -> Option<Vec<Part>> {
+    let addresses = match resource.binding.identity {
+        [] => names_in(resource.binding.import_id).collect(),
+        declared_parts => declared_parts.to_vec(),
+    };
+    let mut parts = Vec::new();
+    for address in addresses {
+        let attribute = declared(resource.attributes, address)?;
+        let is_scalar = matches!(
+            attribute.kind,
+            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
+        );
+        if !is_scalar || attribute.sensitive || attribute.write_only {
+            return None;
+        }
+        let name = part_name(resource, &parts, address);
+        parts.push(Part {
+            name,
+            address,
+            attribute,
+        });
+    }
+    (!parts.is_empty()).then_some(parts)
+}
+
+/// `name` for `metadata.name`, or `metadata_name` if a top-level attribute or an `earlier` part is called `name`.
+fn part_name(resource: &Resource, earlier: &[Part], address: &'static str) -> Cow<'static, str> {
+    let Some((_, last)) = address.rsplit_once('.') else {
+        return Cow::Borrowed(address);
+    };
+    let is_taken = resource
+        .attributes
+        .iter()
+        .any(|attribute| attribute.name == last)
+        || earlier.iter().any(|part| part.name == last);
+    if is_taken {
+        Cow::Owned(address.replace('.', "_"))
+    } else {
+        Cow::Borrowed(last)
+    }
+}
+
+/// Whether an update may change `attribute`.
+fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
+    if attribute.presence != Presence::Computed {
+        return !attribute.replaces || headers::is_only_header(resource, attribute);
+    }
+    // Such as a slug, which the server derives from the name.
+    let follows_rename = attribute.may_follow_name() && resource.binding.update.is_some();
+    attribute.plan != Plan::KeepsPriorValue || follows_rename
 }
 
 #[cfg(test)]

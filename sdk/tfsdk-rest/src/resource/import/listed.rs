@@ -1,5 +1,12 @@
-//! Imports a create-only collection with `own: listed`. All its elements go into the state, because a configuration
-//! without them would replace the object by one with the server's defaults. The first plan accepts any part of them.
+//! Imports a collection that only a create can set, and of which Terraform manages only the configured elements (the
+//! mapping's `own: listed`). An import usually takes none of its elements. Here it takes all, because a configuration
+//! without them would replace the object by one with the server's defaults.
+//!
+//! ```text
+//! imported state    zones = ["a", "b"]
+//! configuration     zones = ["a"]         no replacement: "b" is left to others
+//!                   zones = ["a", "c"]    a replacement
+//! ```
 
 use crate::convergence::plan::is_idle;
 use crate::private_state::Record;
@@ -7,49 +14,22 @@ use crate::resource::RestResource;
 use crate::resource::ownership::shared_collections;
 use crate::resource::state::settle;
 use crate::value::{at, is_empty, places, put};
-use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Value};
 
-/// The addresses of those collections.
-fn create_only_listed(resource: &RestResource) -> impl Iterator<Item = &'static str> {
-    resource
-        .declaration
-        .binding
-        .owns_listed
-        .iter()
-        .copied()
-        .filter(|address| {
-            let chain = places::chain(resource.declaration.attributes, address);
-            resource.options.has_exact_writes && chain.iter().any(|attribute| attribute.replaces)
-        })
-}
-
-/// Like `managed_part`, with all elements of those collections.
+/// In the first read: the part of `stored` that goes into the state, with all elements of such collections.
 pub(crate) fn imported_part(resource: &RestResource, prior: &Value, stored: Value) -> Value {
     let mut part = settle::managed_part(resource.declaration, prior, stored.clone());
-    for address in create_only_listed(resource).filter(|address| !is_empty(at(&stored, address))) {
+    for address in create_only_collections(resource)
+        .into_iter()
+        .filter(|address| !is_empty(at(&stored, address)))
+    {
         put(&mut part, address, at(&stored, address).clone());
     }
     part
 }
 
-/// Those of which `plan` has no element that the imported `prior` lacks.
-fn accepted_imports(resource: &RestResource, plan: &Value, prior: &Value) -> Vec<&'static str> {
-    let mut all = Vec::from_iter(create_only_listed(resource));
-    all.retain(|address| {
-        let is_open = !at(plan, address).is_wholly_known() || at(prior, address).is_null();
-        !is_open
-            && is_empty(&shared_collections::without_elements_of(
-                resource.declaration,
-                address,
-                plan,
-                prior,
-            ))
-    });
-    all
-}
-
-/// Withdraws the replacement for the imported elements that the configuration leaves to others.
+/// In the first plan: withdraws the replacement for imported elements that the configuration leaves to others.
 pub(crate) fn plan_unlisted_imports(
     resource: &RestResource,
     record: &Record,
@@ -59,16 +39,19 @@ pub(crate) fn plan_unlisted_imports(
     if !record.memory.is_imported() {
         return;
     }
-    let mut unchanged = response.plan.clone();
-    for address in accepted_imports(resource, &response.plan, request.prior) {
-        response.requires_replace.retain(|path| {
-            let path = path.to_string();
-            let rest = path.strip_prefix(address);
-            !rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
-        });
-        if !at(request.config, address).is_null() {
-            put(&mut unchanged, address, at(request.prior, address).clone());
-        } else if !is_empty(at(request.prior, address)) {
+    let (config, prior) = (request.config, request.prior);
+    let mut with_imported_elements = response.plan.clone();
+    for address in without_new_elements(resource, &response.plan, prior) {
+        response
+            .requires_replace
+            .retain(|path| !is_at_or_below(path, address));
+        if !at(config, address).is_null() {
+            put(
+                &mut with_imported_elements,
+                address,
+                at(prior, address).clone(),
+            );
+        } else if !is_empty(at(prior, address)) {
             response.diagnostics.warning(
                 format!("A replacement would not keep `{address}`"),
                 format!(
@@ -78,14 +61,16 @@ pub(crate) fn plan_unlisted_imports(
             );
         }
     }
+    // If those elements are the only difference, no update is needed either.
     let attributes = resource.declaration.attributes;
-    if unchanged != response.plan && is_idle(attributes, &record.memory, request.prior, &unchanged)
+    if with_imported_elements != response.plan
+        && is_idle(attributes, &record.memory, prior, &with_imported_elements)
     {
-        response.plan.clone_from(request.prior);
+        response.plan.clone_from(prior);
     }
 }
 
-/// `prior` without those elements, which the update only takes out of the state.
+/// In the first update: `prior` without the elements that are left to others, so that no request removes them.
 pub(crate) fn without_unlisted_imports(
     resource: &RestResource,
     plan: &Value,
@@ -93,9 +78,50 @@ pub(crate) fn without_unlisted_imports(
 ) -> Value {
     let mut listed = prior.clone();
     if resource.memory().is_imported() {
-        for address in accepted_imports(resource, plan, prior) {
+        for address in without_new_elements(resource, plan, prior) {
             put(&mut listed, address, at(plan, address).clone());
         }
     }
     listed
+}
+
+/// The addresses of such collections. Mappings without `exact_writes` keep their released behaviour.
+fn create_only_collections(resource: &RestResource) -> Vec<&'static str> {
+    if !resource.options.has_exact_writes {
+        return Vec::new();
+    }
+    let declaration = resource.declaration;
+    let is_create_only = |address: &&str| {
+        let chain = places::chain(declaration.attributes, address);
+        chain.iter().any(|attribute| attribute.replaces)
+    };
+    declaration
+        .binding
+        .owns_listed
+        .iter()
+        .copied()
+        .filter(is_create_only)
+        .collect()
+}
+
+/// Those of the collections in which `plan` has no element that the imported `prior` lacks.
+fn without_new_elements(resource: &RestResource, plan: &Value, prior: &Value) -> Vec<&'static str> {
+    let mut collections = create_only_collections(resource);
+    collections.retain(|address| {
+        let can_compare = at(plan, address).is_wholly_known() && !at(prior, address).is_null();
+        can_compare
+            && is_empty(&shared_collections::without_elements_of(
+                resource.declaration,
+                address,
+                plan,
+                prior,
+            ))
+    });
+    collections
+}
+
+fn is_at_or_below(path: &AttributePath, address: &str) -> bool {
+    let path = path.to_string();
+    path.strip_prefix(address)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }

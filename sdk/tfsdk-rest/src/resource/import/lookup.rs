@@ -1,14 +1,22 @@
-//! Imports the one listed object that has the values of an ID such as `slug:oslo`, and stores its real id.
+//! Imports the one listed object that has the values of a lookup, and stores its real id.
+//!
+//! ```text
+//! terraform import kiosk_drink.tea north/slug:tea
+//! GET /stands/north/drinks/slug:tea -> 404                          a real id may have a colon, and would win
+//! GET /stands/north/drinks          -> [{"id": 7, "slug": "tea"}]   the state gets stand = "north", id = 7
+//! ```
 
 use super::terms::{Grammar, Terms};
+use super::{id, put_parts};
 use crate::client::parameters;
 use crate::declaration::{DataSource, Operation, Presence, Resource};
 use crate::exchange::lookup::{Asker, Query};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::resource::identity::schema::names_in;
+use crate::resource::identity::{self, is_from_provider};
 use crate::resource::lookup::in_list;
-use crate::resource::{RestResource, identity, import, read};
+use crate::resource::{RestResource, read};
 use crate::value::{at, declared};
 use crate::wire;
 use crate::wire::request::{parameter_attribute, path};
@@ -18,39 +26,64 @@ use tfsdk::resource::ImportRequest;
 /// The most attributes that advice names.
 const MAX_KEYS: usize = 30;
 
-pub(crate) const NEEDS_LIST: &str =
+const NEEDS_LIST: &str =
     "an import by other values than the ID needs the resource's `list` in the mapping.";
 
-/// A list of the resource's objects, and the data source that declares it, unless the resource does.
-type List = (&'static Operation, Option<&'static DataSource>);
+/// An operation that lists the resource's objects.
+#[derive(Clone, Copy)]
+struct List {
+    operation: &'static Operation,
+    /// The data source that declares it; `None` if the resource does.
+    data_source: Option<&'static DataSource>,
+}
 
-/// The state for an ID that is a lookup. `None` for any other, and if one of the resource's formats finds an object.
+impl List {
+    /// Whether the list has a query parameter for the attribute `name`.
+    fn filters_by(self, name: &str) -> bool {
+        let mut query = self.operation.query.iter();
+        query.any(|(_, argument)| argument.source() == Some(name))
+    }
+}
+
+/// The state for an ID that is a lookup, built on the empty state `blank`. `None` for any other ID.
 pub(super) async fn import_by_lookup(
     resource: &RestResource,
     request: &ImportRequest<'_>,
     blank: &Value,
 ) -> Result<Option<Value>, Failure> {
-    let Some(list) = lookup_list(resource, &[]).filter(|_| request.id.contains(':')) else {
+    if !request.id.contains(':') {
+        return Ok(None);
+    }
+    let Some(list) = best_list(resource, &[]) else {
         return Ok(None);
     };
     let Some(terms) = grammar(resource.declaration, list).parse(request.id) else {
         return Ok(None);
     };
-    if is_literal(resource, request, blank.clone()).await? {
+    if is_real_id(resource, request, blank.clone()).await? {
         return Ok(None);
     }
-    let terms = terms.and_then(|terms| with_parents(resource, list, terms));
-    let terms =
-        terms.map_err(|failure| failure.and(&lookup_advice(resource).unwrap_or_default()))?;
-    let list = lookup_list(resource, &terms.sought).unwrap_or(list);
+    let terms = terms
+        .and_then(|terms| with_parents(resource, list, terms))
+        .map_err(|failure| failure.and(&lookup_advice(resource).unwrap_or_default()))?;
+    let list = best_list(resource, &terms.sought).unwrap_or(list);
     find_by(resource, request, list, &terms, blank)
         .await
         .map(Some)
 }
 
-/// The form of a lookup; `None` if the resource has no list.
+/// Adds to the `failure` for a malformed `id` how to write a lookup, or what the mapping lacks for one.
+pub(super) fn suggest_lookup(resource: &RestResource, id: &str, failure: Failure) -> Failure {
+    match lookup_advice(resource) {
+        Some(advice) => failure.and(&advice),
+        None if id.contains(':') => failure.for_maintainer(NEEDS_LIST),
+        None => failure,
+    }
+}
+
+/// Explains the format of a lookup; `None` if the resource has no list.
 pub(super) fn lookup_advice(resource: &RestResource) -> Option<String> {
-    let grammar = grammar(resource.declaration, lookup_list(resource, &[])?);
+    let grammar = grammar(resource.declaration, best_list(resource, &[])?);
     let parents = String::from_iter(grammar.parents.iter().map(|name| format!("<{name}>/")));
     let keys = grammar
         .keys()
@@ -62,105 +95,107 @@ pub(super) fn lookup_advice(resource: &RestResource) -> Option<String> {
     ))
 }
 
-/// Whether the imported `state` has an id such as `nmae:tea`.
+/// Whether the imported `state` has an id that looks like a misspelled lookup, such as `nmae:tea`.
 pub(crate) fn resembles_lookup(resource: &RestResource, state: &Value) -> bool {
     let mut texts = wire::identity(resource.declaration)
         .into_iter()
         .filter_map(|name| at(state, name).as_str());
-    texts.any(|text| text.contains(':')) && lookup_list(resource, &[]).is_some()
+    texts.any(|text| text.contains(':')) && best_list(resource, &[]).is_some()
 }
 
-/// The list with the most filters for the `sought` attributes.
-fn lookup_list(resource: &RestResource, sought: &[String]) -> Option<List> {
-    let binding = resource.declaration.binding;
-    let read = binding
-        .read
-        .as_ref()
-        .filter(|_| !binding.import_id.is_empty())?;
-    let own = binding
+/// Of the lists of the resource and of its data source, the one with the most filters for the `sought` attributes.
+fn best_list(resource: &RestResource, sought: &[String]) -> Option<List> {
+    let declaration = resource.declaration;
+    let binding = declaration.binding;
+    if binding.import_id.is_empty() {
+        return None;
+    }
+    let read = binding.read.as_ref()?;
+    let searching_read = (!read.among.is_empty()).then_some(read);
+    let of_resource = binding
         .list
         .iter()
-        .chain((!read.among.is_empty()).then_some(read));
-    let sources = resource
-        .client
-        .iter()
-        .flat_map(|one| one.provider)
-        .flat_map(|one| one.data_sources);
-    let sources = sources.filter(|one| {
-        one.type_name == resource.declaration.type_name && one.read.path == read.path
-    });
-    let shared = sources.filter_map(|one| Some((&one.search?.list, Some(*one))));
-    let unfiltered = |(list, _): &List| {
-        let is_filter = |name: &str| list.query.iter().any(|(_, one)| one.source() == Some(name));
-        sought.iter().filter(|name| !is_filter(name)).count()
-    };
-    own.map(|list| (list, None))
-        .chain(shared)
-        .min_by_key(unfiltered)
+        .chain(searching_read)
+        .map(|operation| List {
+            operation,
+            data_source: None,
+        });
+    let provider = resource.client.as_ref().and_then(|client| client.provider);
+    let of_data_source = provider
+        .into_iter()
+        .flat_map(|provider| provider.data_sources)
+        .filter(|source| source.type_name == declaration.type_name && source.read.path == read.path)
+        .filter_map(|source| {
+            Some(List {
+                operation: &source.search?.list,
+                data_source: Some(*source),
+            })
+        });
+    let unfiltered = |list: &List| sought.iter().filter(|name| !list.filters_by(name)).count();
+    of_resource.chain(of_data_source).min_by_key(unfiltered)
 }
 
-fn grammar(declaration: &'static Resource, (list, source): List) -> Grammar {
+fn grammar(declaration: &'static Resource, list: List) -> Grammar {
     let (attributes, binding) = (declaration.attributes, declaration.binding);
-    let pairs = source.map_or(binding.path_parameters, |one| one.path_parameters);
-    let parents = Vec::from_iter(
-        path::parameters(list.path).filter_map(|one| parameter_attribute(one, attributes, pairs)),
+    let path_parameters = list
+        .data_source
+        .map_or(binding.path_parameters, |source| source.path_parameters);
+    let in_path = Vec::from_iter(
+        path::parameters(list.operation.path)
+            .filter_map(|parameter| parameter_attribute(parameter, attributes, path_parameters)),
     );
-    let mut own_parents = parents.clone();
-    own_parents.retain(|name| binding.from_provider.iter().all(|(one, _)| one != name));
-    // A parameter that every read needs, and no response shows, locates the object too.
-    let is_unseen = |name: &&str| {
-        !parents.contains(name) && declared(attributes, name).is_some_and(|one| !one.returned)
+    // No element shows such a value, so it has to come from the import ID or the provider block.
+    let is_unreturned = |name: &&str| {
+        !in_path.contains(name) && declared(attributes, name).is_some_and(|one| !one.returned)
     };
-    let needed = Vec::from_iter(
-        names_in(binding.import_id)
-            .filter(is_unseen)
-            .filter(|name| in_list::scope(declaration).any(|one| one == *name)),
-    );
-    let provided = binding
-        .from_provider
-        .iter()
-        .map(|(name, _)| *name)
-        .filter(is_unseen);
-    let scope = provided
-        .filter(|name| list.query.iter().any(|(_, one)| one.source() == Some(name)))
-        .collect();
+    let needed_by_read = names_in(binding.import_id)
+        .filter(is_unreturned)
+        .filter(|name| in_list::scope(declaration).any(|one| one == *name));
+    let from_provider = binding.from_provider.iter().map(|(name, _)| *name);
     Grammar {
         attributes,
-        parents: [parents, needed].concat(),
-        scope,
-        own_parents,
+        parents: in_path.iter().copied().chain(needed_by_read).collect(),
+        own_parents: in_path
+            .iter()
+            .copied()
+            .filter(|name| !is_from_provider(declaration, name))
+            .collect(),
+        scope: from_provider
+            .filter(is_unreturned)
+            .filter(|name| list.filters_by(name))
+            .collect(),
     }
 }
 
-/// Whether the ID, read in one of the resource's formats, is that of an object.
-async fn is_literal(
+/// Whether the ID, parsed in one of the resource's ordinary formats, finds an object.
+async fn is_real_id(
     resource: &RestResource,
     request: &ImportRequest<'_>,
     mut state: Value,
 ) -> Result<bool, Failure> {
     let declaration = resource.declaration;
-    if import::parse_import_id(declaration, request.id)
-        .and_then(|values| import::address(resource, values, &mut state))
-        .is_err()
-    {
+    let parsed =
+        id::parse(declaration, request.id).and_then(|parts| put_parts(resource, parts, &mut state));
+    if parsed.is_err() {
         return Ok(false);
     }
     let exchange = resource.exchange(resource.client()?, request.context, Known::nothing());
-    let key = wire::identity(declaration)
-        .pop()
-        .and_then(|name| declared(declaration.attributes, name));
-    let is_assigned = key.is_some_and(|one| one.presence != Presence::Required);
     match read::fetch_main(declaration, &exchange, &state).await {
-        Err(failure) if failure.is_invalid_request() => Ok(false),
-        // Servers fail in these ways on an id that they cannot have assigned.
-        Err(failure)
-            if is_assigned
-                && (failure.is_forbidden() || matches!(failure.status(), Some(405 | 500))) =>
-        {
-            Ok(false)
-        }
-        found => Ok(found?.is_some()),
+        Ok(found) => Ok(found.is_some()),
+        Err(failure) if rejects_id(declaration, &failure) => Ok(false),
+        Err(failure) => Err(failure),
     }
+}
+
+fn rejects_id(declaration: &'static Resource, failure: &Failure) -> bool {
+    if failure.is_invalid_request() {
+        return true;
+    }
+    // Servers fail in these ways on an id that they cannot have assigned.
+    let is_odd_refusal = failure.is_forbidden() || matches!(failure.status(), Some(405 | 500));
+    is_odd_refusal
+        && identity::own_id_attribute(declaration)
+            .is_some_and(|id| id.presence != Presence::Required)
 }
 
 /// Adds the provider's defaults, and checks that the list can be addressed.
@@ -184,6 +219,7 @@ fn with_parents(resource: &RestResource, list: List, mut terms: Terms) -> Result
     }
 }
 
+/// Searches `list`, and returns the state with the ids of the one element that has the values of `terms`.
 async fn find_by(
     resource: &RestResource,
     request: &ImportRequest<'_>,
@@ -196,44 +232,37 @@ async fn find_by(
     let parents = [grammar.parents, grammar.scope].concat();
     let known = Known::nothing().config(&terms.values);
     let mut exchange = resource.exchange(resource.client()?, request.context, known);
-    if let Some(source) = list.1 {
+    if let Some(source) = list.data_source {
         exchange = exchange.with_hooks(Owner::DataSource(source), known);
         exchange.path_parameters = source.path_parameters;
     }
+    // The parents come from the import ID, and the other ids from the element.
     let state_of = |element: &Value| {
-        let names = names_in(binding.import_id)
-            .chain(wire::identity(declaration))
-            .chain(parents.iter().copied());
-        let value = |name: &str| {
-            at(
-                if parents.contains(&name) {
-                    &terms.values
-                } else {
-                    element
-                },
-                name,
-            )
-            .clone()
-        };
+        let mut parts = id::Parts::new();
+        let ids = names_in(binding.import_id).chain(wire::identity(declaration));
+        for name in ids.chain(parents.iter().copied()) {
+            let source = if parents.contains(&name) {
+                &terms.values
+            } else {
+                element
+            };
+            parts.push((name.to_owned(), at(source, name).clone()));
+        }
         let mut state = blank.clone();
-        import::address(
-            resource,
-            names.map(|name| (name.to_owned(), value(name))).collect(),
-            &mut state,
-        )
-        .map(|()| state)
+        put_parts(resource, parts, &mut state).map(|()| state)
     };
-    let provided = binding.from_provider.iter().map(|(name, _)| *name);
+    let import_id_of = |element: &Value| id::of_object(declaration, &state_of(element).ok()?);
+    let from_provider = binding.from_provider.iter().map(|(name, _)| *name);
     let query = Query {
-        list: list.0,
+        list: list.operation,
         attributes: declaration.attributes,
         soft_delete: binding.soft_delete,
         arguments: &terms.values,
         sought: terms.sought.iter().map(String::as_str).collect(),
-        scope: provided.filter(|name| !parents.contains(name)).collect(),
-        asker: Asker::Import(&|element| {
-            import::import_id_of(declaration, &state_of(element).ok()?)
-        }),
+        scope: from_provider
+            .filter(|name| !parents.contains(name))
+            .collect(),
+        asker: Asker::Import(&import_id_of),
     };
     let state = state_of(&query.find(&exchange).await?)?;
     match identity::missing_identity(declaration, &state).first() {

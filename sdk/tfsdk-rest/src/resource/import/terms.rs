@@ -1,4 +1,10 @@
-//! Parses an import ID that looks an object up: `PARENT/name:eth0,labels.env:prod`. A backslash escapes `,`, `:` and itself.
+//! Parses an import ID that looks an object up. It has the parents, and then *terms* of the form `key:value`.
+//!
+//! ```text
+//! acme/7/name:eth0,labels.env:prod    org = "acme", rack = 7, name = "eth0", labels = { env = "prod" }
+//! 7/name:eth0                         `org` comes from the provider block
+//! org:acme,rack:7,name:a\,b           parents may be terms too; a backslash escapes `,`, `:` and itself
+//! ```
 
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
@@ -25,57 +31,75 @@ pub(crate) struct Grammar {
     pub scope: Vec<&'static str>,
 }
 
+#[derive(Default)]
+struct Term {
+    key: String,
+    /// `None` if the term has no colon.
+    value: Option<String>,
+}
+
+/// What the key of a term names.
+struct Target<'k> {
+    address: &'k str,
+    /// The type of the term's value.
+    kind: Kind,
+    /// For a map, the key of the entry: `env` in `labels.env`.
+    entry: Option<&'k str>,
+}
+
 impl Grammar {
     /// `None` unless the first term names an attribute. The fewest parents win, since values and labels may have slashes.
     pub(crate) fn parse(&self, id: &str) -> Option<Result<Terms, Failure>> {
-        [&[][..], &self.own_parents, &self.parents]
+        let formats = [&[][..], &self.own_parents, &self.parents];
+        let terms = formats
             .into_iter()
-            .find_map(|parents| {
-                let mut parts = id.splitn(parents.len() + 1, '/');
-                let located = parents.iter().zip(parts.by_ref());
-                let mut pairs = Vec::from_iter(
-                    located.map(|(name, text)| ((*name).to_owned(), Some(text.to_owned()))),
-                );
-                pairs.extend(split(parts.next()?));
-                let (first, value) = pairs.get(parents.len())?;
-                (value.is_some() && self.resolve(first.trim()).is_some())
-                    .then(|| self.terms(&pairs))
-            })
+            .find_map(|parents| self.split_after(parents, id))?;
+        Some(self.evaluate(&terms))
     }
 
-    fn locates(&self, name: &str) -> bool {
-        self.parents.contains(&name) || self.scope.contains(&name)
+    /// The terms of `id`, if it is a lookup that starts with the values of `parents`. Those become terms too.
+    fn split_after(&self, parents: &[&str], id: &str) -> Option<Vec<Term>> {
+        let mut segments = id.splitn(parents.len() + 1, '/');
+        let mut terms = Vec::new();
+        for parent in parents {
+            terms.push(Term {
+                key: (*parent).to_owned(),
+                value: Some(segments.next()?.to_owned()),
+            });
+        }
+        terms.extend(split_terms(segments.next()?));
+        let first = terms.get(parents.len())?;
+        let is_lookup = first.value.is_some() && self.resolve(first.key.trim()).is_some();
+        is_lookup.then_some(terms)
     }
 
-    /// The top-level keys, for messages.
-    pub(crate) fn keys(&self) -> impl Iterator<Item = String> {
-        let open = self
-            .attributes
-            .iter()
-            .filter(|one| is_open(one) && !self.parents.contains(&one.name));
-        open.filter_map(|one| match one.kind {
-            Kind::Map(kind) => is_scalar(kind).then(|| format!("{}.<key>", one.name)),
-            kind => is_scalar(&kind).then(|| one.name.to_owned()),
-        })
-    }
-
-    fn terms(&self, pairs: &[(String, Option<String>)]) -> Result<Terms, Failure> {
+    fn evaluate(&self, terms: &[Term]) -> Result<Terms, Failure> {
         let (mut values, mut sought) = (nothing(self.attributes), Vec::new());
-        for (index, (key, text)) in pairs.iter().enumerate() {
-            let key = key.trim();
+        for (index, term) in terms.iter().enumerate() {
+            let key = term.key.trim();
             let wrong = |what| {
                 Failure::new(format!(
                     "In the import ID, \"{}\" {what}.",
                     one_line(key, 80)
                 ))
             };
-            let text = text.as_deref().ok_or_else(|| {
-                wrong("has no colon and value. Write a comma inside a value as `\\,`")
-            })?;
-            let (address, kind, entry) = self
-                .resolve(key)
-                .ok_or_else(|| wrong("is not an attribute by which an object can be found"))?;
-            if pairs[..index].iter().any(|(other, _)| other.trim() == key) {
+            let Some(text) = &term.value else {
+                return Err(wrong(
+                    "has no colon and value. Write a comma inside a value as `\\,`",
+                ));
+            };
+            let Some(Target {
+                address,
+                kind,
+                entry,
+            }) = self.resolve(key)
+            else {
+                return Err(wrong("is not an attribute by which an object can be found"));
+            };
+            if terms[..index]
+                .iter()
+                .any(|earlier| earlier.key.trim() == key)
+            {
                 return Err(wrong("appears twice"));
             }
             if text.is_empty() && entry.is_none() {
@@ -92,37 +116,58 @@ impl Grammar {
                 sought.push(address.to_owned());
             }
         }
-        match sought.is_empty() {
-            true => Err(Failure::new(
+        if sought.is_empty() {
+            return Err(Failure::new(
                 "The import ID names only the object's parents.",
-            )),
-            false => Ok(Terms { values, sought }),
+            ));
         }
+        Ok(Terms { values, sought })
     }
 
-    /// The address of the attribute that `key` names, the type of the value, and for a map the key of the entry.
-    fn resolve<'k>(&self, key: &'k str) -> Option<(&'k str, Kind, Option<&'k str>)> {
-        for end in key
-            .match_indices('.')
-            .map(|(dot, _)| dot)
-            .chain([key.len()])
-        {
+    /// Follows the dots of `key` to a scalar attribute, or to a map of scalars, whose entry may have more dots.
+    fn resolve<'k>(&self, key: &'k str) -> Option<Target<'k>> {
+        let dots = key.match_indices('.').map(|(dot, _)| dot);
+        for end in dots.chain([key.len()]) {
             let (address, entry) = (&key[..end], key.get(end + 1..));
-            let attribute = declared(self.attributes, address)
-                .filter(|one| is_open(one) || self.locates(key))?;
-            match (attribute.kind, entry) {
-                (Kind::Map(kind), Some(_)) if is_scalar(kind) => {
-                    return Some((address, *kind, entry));
-                }
-                (kind, None) if is_scalar(&kind) => return Some((address, kind, None)),
-                _ => {}
+            let attribute = declared(self.attributes, address)?;
+            if !is_searchable(attribute) && !self.locates(key) {
+                return None;
+            }
+            let kind = match (attribute.kind, entry) {
+                (Kind::Map(element), Some(_)) => *element,
+                (kind, None) => kind,
+                _ => continue,
+            };
+            if is_scalar(&kind) {
+                return Some(Target {
+                    address,
+                    kind,
+                    entry,
+                });
             }
         }
         None
     }
+
+    /// Whether the attribute `name` selects the list, and not an element.
+    fn locates(&self, name: &str) -> bool {
+        self.parents.contains(&name) || self.scope.contains(&name)
+    }
+
+    /// The top-level keys, for messages.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = String> {
+        let searchable = self
+            .attributes
+            .iter()
+            .filter(|one| is_searchable(one) && !self.parents.contains(&one.name));
+        searchable.filter_map(|one| match one.kind {
+            Kind::Map(kind) => is_scalar(kind).then(|| format!("{}.<key>", one.name)),
+            kind => is_scalar(&kind).then(|| one.name.to_owned()),
+        })
+    }
 }
 
-fn is_open(attribute: &Attribute) -> bool {
+fn is_searchable(attribute: &Attribute) -> bool {
     attribute.is_shown() && attribute.returned && !attribute.write_only && !attribute.sensitive
 }
 
@@ -133,26 +178,24 @@ fn is_scalar(kind: &Kind) -> bool {
     )
 }
 
-/// The keys between commas, each with what follows its first colon.
-fn split(text: &str) -> Vec<(String, Option<String>)> {
-    let (mut pairs, mut key, mut value) = (Vec::new(), String::new(), None);
+/// Splits `text` at its commas, and each term at its first colon.
+fn split_terms(text: &str) -> Vec<Term> {
+    let (mut terms, mut term) = (Vec::new(), Term::default());
     let mut characters = text.chars().peekable();
     while let Some(character) = characters.next() {
         match character {
-            ',' => pairs.push((std::mem::take(&mut key), value.take())),
-            ':' if value.is_none() => value = Some(String::new()),
+            ',' => terms.push(std::mem::take(&mut term)),
+            ':' if term.value.is_none() => term.value = Some(String::new()),
             _ => {
                 let escaped =
                     characters.next_if(|next| character == '\\' && ",:\\".contains(*next));
-                value
-                    .as_mut()
-                    .unwrap_or(&mut key)
-                    .push(escaped.unwrap_or(character));
+                let current = term.value.as_mut().unwrap_or(&mut term.key);
+                current.push(escaped.unwrap_or(character));
             }
         }
     }
-    pairs.push((key, value));
-    pairs
+    terms.push(term);
+    terms
 }
 
 #[cfg(test)]

@@ -1,15 +1,19 @@
-//! Finds an object by searching a list for the element with given values, such as `name = "Tea"`. Used for the `find`
-//! operation, and for reads of APIs that cannot return a single object.
+//! Finds an object by searching a list for the element with given values. Used for the `find` operation, and for reads of
+//! APIs that cannot return a single object. For `name = "Tea"`:
+//!
+//! | All pages of `GET /drinks` have | Result |
+//! | --- | --- |
+//! | One `{"name": "Tea"}` | That object |
+//! | None | It is absent, or an error if part of the list could not be read |
+//! | Several | An error that names them |
 
-use crate::declaration::Resource;
-use crate::declaration::{Attribute, Equality, Kind, Operation};
+use crate::declaration::{Attribute, Equality, Kind, Operation, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
 use crate::resource::identity;
 use crate::resource::read::Lookup;
-use crate::value::wire_form;
-use crate::value::{View, declared, decode_exactly, equal, look_up, pointer, selection};
+use crate::value::{View, declared, decode_exactly, equal, look_up, pointer, selection, wire_form};
 use crate::wire::response::{self, Decoded};
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -19,7 +23,168 @@ use tfsdk_conventions::PropertyPath;
 /// The most elements that an error message names.
 const MAX_NAMED: usize = 5;
 
-/// One search criterion: the property at `pointer` must equal `value`. Of several values there, any may.
+/// The only element of `list` that matches `known`; `None` if none does.
+pub(crate) async fn find(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    list: &'static Operation,
+    known: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    Ok(search(declaration, exchange, list, known, None)
+        .await?
+        .found())
+}
+
+/// Reads all pages of `list` for the one element that matches `known`, ignoring `except`. Fails if several match.
+pub(crate) async fn search(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    list: &'static Operation,
+    known: &Value,
+    except: Option<&Value>,
+) -> Result<Lookup, Failure> {
+    let criteria = criteria(declaration.attributes, list, known)?;
+    let search = Search {
+        declaration,
+        exchange,
+        list,
+        criteria,
+        except,
+    };
+    let mut elements = Elements::new(exchange, list, known, None)?;
+    let mut matches = Matches::default();
+    let mut is_second_pass = false;
+    loop {
+        match elements.next().await? {
+            Found::Element(element) if search.is_new_match(&element, &matches) => {
+                if search.is_the_read() {
+                    elements.skip_probes();
+                }
+                matches.add(element);
+            }
+            Found::Element(_) => {}
+            // The list's parent is gone.
+            Found::Gone(_) => return Ok(Lookup::NotFound),
+            // An element that has moved between two pages was missed, or seen twice.
+            Found::End if matches.count != 1 && !is_second_pass && elements.may_have_shifted() => {
+                elements = Elements::new(exchange, list, known, None)?;
+                matches = Matches::default();
+                is_second_pass = true;
+            }
+            Found::End => break,
+        }
+    }
+    match matches.first.as_slice() {
+        [only] => {
+            let decoded = response::decode(declaration.attributes, &only.json, &only.at);
+            exchange.capture_object(&only.json);
+            Ok(Lookup::Found(decoded))
+        }
+        [] => match elements.unread() {
+            None => Ok(Lookup::Absent),
+            Some(unread) => Err(Failure::new(format!(
+                "{unread} None of the objects read has {}, so it is not known whether the \
+                 object exists. Report this to the provider's maintainer.",
+                describe_criteria(exchange, &search.criteria)
+            ))),
+        },
+        _ => {
+            let call = exchange.describe(&exchange.request(list, known, None)?);
+            Err(search.ambiguity_failure(&call, &matches))
+        }
+    }
+}
+
+#[derive(Default)]
+struct Matches {
+    /// At most [`MAX_NAMED`] of them.
+    first: Vec<Element>,
+    count: usize,
+}
+
+impl Matches {
+    fn add(&mut self, element: Element) {
+        self.count += 1;
+        if self.first.len() < MAX_NAMED {
+            self.first.push(element);
+        }
+    }
+}
+
+struct Search<'a> {
+    declaration: &'static Resource,
+    exchange: &'a Exchange<'a>,
+    list: &'static Operation,
+    criteria: Vec<Criterion<'a>>,
+    except: Option<&'a Value>,
+}
+
+impl Search<'_> {
+    /// Whether the list serves as the resource's read, and not as its `find`.
+    fn is_the_read(&self) -> bool {
+        let read = self.declaration.binding.read.as_ref();
+        read.is_some_and(|read| std::ptr::eq(read, self.list))
+    }
+
+    fn is_new_match(&self, element: &Element, earlier: &Matches) -> bool {
+        let soft_delete = self.declaration.binding.soft_delete;
+        if soft_delete.is_some_and(|marker| response::is_deleted(marker, &element.json)) {
+            return false;
+        }
+        if !self.meets_criteria(&element.json) || self.is_excepted(&element.json) {
+            return false;
+        }
+        // In a list of groups, such as `groups.*.members`, one object may appear in several.
+        let is_grouped = PropertyPath::new(self.list.unwraps)
+            .split_at_each()
+            .is_some();
+        !is_grouped || earlier.first.iter().all(|other| other.json != element.json)
+    }
+
+    /// Several criteria for one attribute are alternatives, such as an id and a name.
+    fn meets_criteria(&self, element: &Json) -> bool {
+        let has_value_of = |name| {
+            self.criteria
+                .iter()
+                .any(|one| one.name == name && one.is_in(element))
+        };
+        self.criteria
+            .iter()
+            .all(|criterion| has_value_of(criterion.name))
+    }
+
+    fn is_excepted(&self, element: &Json) -> bool {
+        self.except.is_some_and(|except| {
+            let object = response::decode(self.declaration.attributes, element, "").value;
+            identity::has_same_id(self.declaration, except, &object)
+        })
+    }
+
+    fn ambiguity_failure(&self, call: &str, matches: &Matches) -> Failure {
+        let count = matches.count;
+        let mut named = Vec::from_iter(matches.first.iter().map(|element| self.describe(element)));
+        if count > matches.first.len() {
+            named.push(format!("{} more", count - matches.first.len()));
+        }
+        let mut failure = Failure::new(format!(
+            "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
+             Rename or delete the duplicates in the API.",
+            describe_criteria(self.exchange, &self.criteria),
+            named.join("; ")
+        ));
+        failure.is_ambiguous = true;
+        failure
+    }
+
+    /// Describes an element for messages, by its ids if it has any.
+    fn describe(&self, element: &Element) -> String {
+        let decoded = response::decode(self.declaration.attributes, &element.json, &element.at);
+        let ids = identity::describe_ids(self.declaration, self.exchange, &decoded.value);
+        ids.unwrap_or_else(|| format!("the object at {}", element.at))
+    }
+}
+
+/// One search criterion: the property at `pointer` must equal `value`, which is that of the attribute `name`.
 #[derive(Clone, Debug)]
 pub(crate) struct Criterion<'a> {
     name: &'static str,
@@ -29,19 +194,20 @@ pub(crate) struct Criterion<'a> {
 }
 
 impl Criterion<'_> {
+    /// Of several values at the pointer, or in an array there, one is enough.
     pub(crate) fn is_in(&self, element: &Json) -> bool {
         let found = selection::each(element, &self.pointer);
-        let matches = |json: &Json| self.matches(Some(json));
-        let has_match = |json: &Json| {
-            matches(json) || json.as_array().is_some_and(|all| all.iter().any(matches))
-        };
+        let equals = |json: &Json| self.equals(Some(json));
+        let has_match =
+            |json: &Json| equals(json) || json.as_array().is_some_and(|all| all.iter().any(equals));
         match found.is_empty() {
-            true => self.matches(None),
+            true => self.equals(None),
             false => found.into_iter().any(has_match),
         }
     }
 
-    fn matches(&self, found: Option<&Json>) -> bool {
+    /// Compares as the attribute does. A missing property may stand for a value, such as an omitted `false`.
+    fn equals(&self, found: Option<&Json>) -> bool {
         let mut found = found.map(Cow::Borrowed);
         if let Some(attribute) = self.attribute {
             found = wire_form::decode(attribute, found);
@@ -65,7 +231,7 @@ pub(crate) fn criteria<'a>(
     list: &'static Operation,
     known: &'a Value,
 ) -> Result<Vec<Criterion<'a>>, Failure> {
-    let same = list.among.iter().map(|(property, name)| {
+    let criteria = list.among.iter().map(|(property, name)| {
         let value = look_up(known, name).filter(|value| value.is_wholly_known());
         let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
             Failure::of_attribute(
@@ -83,145 +249,7 @@ pub(crate) fn criteria<'a>(
             value,
         })
     });
-    same.collect()
-}
-
-/// The only element of `list` that matches `known`; `None` if none does.
-pub(crate) async fn find(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    list: &'static Operation,
-    known: &Value,
-) -> Result<Option<Decoded>, Failure> {
-    Ok(search(declaration, exchange, list, known, None)
-        .await?
-        .found())
-}
-
-/// Reads all pages of `list` for the one element that matches `known`, ignoring `except`. Fails if several match.
-pub(crate) async fn search(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    list: &'static Operation,
-    known: &Value,
-    except: Option<&Value>,
-) -> Result<Lookup, Failure> {
-    let attributes = declaration.attributes;
-    let criteria = criteria(attributes, list, known)?;
-    let (mut found, mut count) = (Vec::new(), 0_usize);
-    let mut elements = Elements::new(exchange, list, known, None)?;
-    let mut repeated = false;
-    loop {
-        let element = match elements.next().await? {
-            Found::Element(element) => element,
-            // The list's parent is gone.
-            Found::Gone(_) => return Ok(Lookup::NotFound),
-            Found::End if count != 1 && !repeated && elements.may_have_shifted() => {
-                elements = Elements::new(exchange, list, known, None)?;
-                (found, count, repeated) = (Vec::new(), 0, true);
-                continue;
-            }
-            Found::End => break,
-        };
-        let marker = declaration.binding.soft_delete;
-        if marker.is_some_and(|marker| response::is_deleted(marker, &element.json)) {
-            continue;
-        }
-        let has_id_of = |other| {
-            identity::has_same_id(
-                declaration,
-                other,
-                &response::decode(attributes, &element.json, "").value,
-            )
-        };
-        // Several properties for one attribute are alternatives, such as an id and a name.
-        let has = |name| {
-            criteria
-                .iter()
-                .any(|one| one.name == name && one.is_in(&element.json))
-        };
-        // One object may be in several groups.
-        let is_repeated = || {
-            PropertyPath::new(list.unwraps).split_at_each().is_some()
-                && found
-                    .iter()
-                    .any(|other: &Element| other.json == element.json)
-        };
-        if criteria.iter().all(|one| has(one.name))
-            && !except.is_some_and(has_id_of)
-            && !is_repeated()
-        {
-            count += 1;
-            let read = declaration.binding.read.as_ref();
-            if read.is_some_and(|read| std::ptr::eq(read, list)) {
-                elements.skip_probes();
-            }
-            if found.len() < MAX_NAMED {
-                found.push(element);
-            }
-        }
-    }
-    match found.as_slice() {
-        [only] => {
-            let decoded = response::decode(attributes, &only.json, &only.at);
-            exchange.capture_object(&only.json);
-            Ok(Lookup::Found(decoded))
-        }
-        [] => match elements.unread() {
-            None => Ok(Lookup::Absent),
-            Some(unread) => Err(Failure::new(format!(
-                "{unread} None of the objects read has {}, so it is not known whether the \
-                 object exists. Report this to the provider's maintainer.",
-                describe_criteria(exchange, &criteria)
-            ))),
-        },
-        several => {
-            let call = exchange.describe(&exchange.request(list, known, None)?);
-            Err(ambiguity_failure(
-                declaration,
-                exchange,
-                &call,
-                (several, count),
-                &criteria,
-            ))
-        }
-    }
-}
-
-fn ambiguity_failure(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    call: &str,
-    (found, count): (&[Element], usize),
-    criteria: &[Criterion<'_>],
-) -> Failure {
-    let mut named: Vec<_> = found
-        .iter()
-        .map(|element| describe_element(declaration, exchange, element))
-        .collect();
-    if count > found.len() {
-        named.push(format!("{} more", count - found.len()));
-    }
-    let mut failure = Failure::new(format!(
-        "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
-         Rename or delete the duplicates in the API.",
-        describe_criteria(exchange, criteria),
-        named.join("; ")
-    ));
-    failure.is_ambiguous = true;
-    failure
-}
-
-/// Describes an element for messages, by its ids if it has any.
-fn describe_element(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    element: &Element,
-) -> String {
-    let attributes = declaration.attributes;
-    let decoded = response::decode(attributes, &element.json, &element.at);
-    let ids = identity::describe_ids(declaration, exchange, &decoded.value);
-    ids.unwrap_or_else(|| format!("the object at {}", element.at))
+    criteria.collect()
 }
 
 pub(crate) fn describe_criteria(exchange: &Exchange<'_>, criteria: &[Criterion<'_>]) -> String {

@@ -1,16 +1,23 @@
 //! Reads all pages of a resource's list (a *walk*) to check whether it contains an object, or to find the objects with
-//! given values. Refreshes, creates and deletes use this when a single read is inconclusive.
+//! given values. Refreshes, creates and deletes use this when a single read is inconclusive. For `id = "tea"`:
+//!
+//! | `GET /drinks` | [`Listed`] |
+//! | --- | --- |
+//! | `[{"id": "tea"}]` | `Yes` |
+//! | `[{"id": "cola"}]` | `No` |
+//! | `[{"id": "TEA"}]`, `[{"name": "Cola"}]`, or an error on page 2 | `Unknown` |
 
 use crate::convergence::is_respelled;
 use crate::declaration::{Operation, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Elements, Found};
 use crate::resource::identity;
-use crate::resource::identity::evidence::Likeness;
+use crate::resource::identity::likeness::Likeness;
 use crate::value::{at, fill, put};
 use crate::wire;
 use crate::wire::request::{parameter_attribute, path};
 use crate::wire::response;
+use std::ops::ControlFlow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -32,20 +39,157 @@ pub(crate) enum Seen {
     AllElements,
 }
 
-/// The attributes that fill the path of `operation`.
-pub(crate) fn in_path(resource: &Resource, operation: &Operation) -> Vec<&'static str> {
-    let declared = resource.binding.path_parameters;
-    let attribute = |name| parameter_attribute(name, resource.attributes, declared);
-    Vec::from_iter(path::parameters(operation.path).filter_map(attribute))
+/// What a list shows of one object.
+pub(crate) struct Listing {
+    pub listed: Listed,
+    /// The object's element, if it is listed.
+    pub element: Option<Json>,
 }
 
+impl Listing {
+    pub(crate) fn without_element(listed: Listed) -> Self {
+        Self {
+            listed,
+            element: None,
+        }
+    }
+}
+
+/// Whether the list has the object that `known` identifies. `Unknown` if the read itself searches the list.
+pub(crate) async fn listed(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Listed {
+    let (listing, _) = walk_list(declaration, exchange, known, |_| {}).await;
+    listing.listed
+}
+
+/// Searches the list for the object, and calls `on_id` with each listed id on the way.
+pub(crate) async fn walk_list(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    mut on_id: impl FnMut(&Value),
+) -> (Listing, Seen) {
+    let Some((id, wanted)) = listed_id(declaration, known) else {
+        return (Listing::without_element(Listed::Unknown), Seen::Part);
+    };
+    let mut listing = Listing::without_element(Listed::No);
+    let seen = each_listed(declaration, exchange, known, |object, json| {
+        let found = at(&object, id);
+        on_id(found);
+        if wanted == found && !has_other_parent(declaration, known, &object) {
+            listing.listed = Listed::Yes;
+            listing.element = Some(json.clone());
+            return ControlFlow::Break(());
+        }
+        if found.is_null() || is_respelled(wanted, found) {
+            listing.listed = Listed::Unknown;
+        }
+        ControlFlow::Continue(())
+    })
+    .await;
+    if listing.listed == Listed::No && seen != Seen::AllElements {
+        listing.listed = Listed::Unknown;
+    }
+    (listing, seen)
+}
+
+/// A list may span several parents or projects, in each of which the same id can occur.
+fn has_other_parent(declaration: &'static Resource, known: &Value, listed: &Value) -> bool {
+    let mut names = wire::identity(declaration)
+        .into_iter()
+        .chain(scope(declaration));
+    names.any(|name| {
+        let (wanted, found) = (at(known, name), at(listed, name));
+        !wanted.is_null() && !found.is_null() && !is_respelled(wanted, found)
+    })
+}
+
+/// The attribute and the value by which the list would show the object. `None` if the read itself searches the list.
+pub(crate) fn listed_id<'a>(
+    declaration: &'static Resource,
+    known: &'a Value,
+) -> Option<(&'static str, &'a Value)> {
+    if !declaration.binding.read.as_ref()?.among.is_empty() {
+        return None;
+    }
+    let name = identity::own_id(declaration)?;
+    let id = at(known, name);
+    (!id.is_null()).then_some((name, id))
+}
+
+/// The listed objects for which `fits` accepts the comparison with `expected`, with their parents' ids filled in.
+pub(crate) async fn look_alikes(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    expected: &Value,
+    fits: fn(Likeness) -> bool,
+) -> Vec<Value> {
+    let identity = wire::identity(declaration);
+    let Some((id, parents)) = identity.split_last() else {
+        return Vec::new();
+    };
+    let location = Vec::from_iter(scope(declaration).chain(parents.iter().copied()));
+    let mut found = Vec::new();
+    each_listed(declaration, exchange, expected, |mut object, _| {
+        if fits(Likeness::of(declaration.attributes, id, expected, &object)) {
+            fill(&mut object, &location, expected);
+            let is_repeated = found
+                .iter()
+                .any(|other| identity::has_same_id(declaration, other, &object));
+            if !is_repeated && identity::is_complete(declaration, &object) {
+                found.push(object);
+            }
+        }
+        ControlFlow::Continue(())
+    })
+    .await;
+    found
+}
+
+/// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted or are otherwise excluded.
+async fn each_listed(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    mut visit: impl FnMut(Value, &Json) -> ControlFlow<()>,
+) -> Seen {
+    let (attributes, soft_delete) = (declaration.attributes, declaration.binding.soft_delete);
+    let Some(list) = collection(declaration) else {
+        return Seen::Part;
+    };
+    let arguments = without_filters(declaration, list, known);
+    let Ok(mut elements) = Elements::new(exchange, list, &arguments, None) else {
+        return Seen::Part;
+    };
+    loop {
+        match elements.next().await {
+            Ok(Found::Element(element))
+                if response::is_excluded(attributes, soft_delete, &element.json) => {}
+            Ok(Found::Element(element)) => {
+                let object = response::decode(attributes, &element.json, "").value;
+                if visit(object, &element.json).is_break() {
+                    return Seen::Part;
+                }
+            }
+            Ok(Found::End) if elements.unread().is_some() => return Seen::Part,
+            Ok(Found::End) if elements.may_have_shifted() => return Seen::AllPages,
+            Ok(Found::End) => return Seen::AllElements,
+            Ok(Found::Gone(_)) | Err(_) => return Seen::Part,
+        }
+    }
+}
+
+/// The operation that lists the resource's objects.
 pub(crate) fn collection(declaration: &'static Resource) -> Option<&'static Operation> {
     let binding = declaration.binding;
     binding.list.as_ref().or(binding.find)
 }
 
-/// `known` without the values that would only filter `list`. Those that locate the object, such as a
-/// project, stay.
+/// `known` without the values that would only filter `list`, such as `?color=red`, which may have changed. Those that
+/// locate the object, such as a project, stay.
 pub(crate) fn without_filters(
     declaration: &'static Resource,
     list: &Operation,
@@ -63,7 +207,7 @@ pub(crate) fn without_filters(
     arguments
 }
 
-/// The attributes that locate the object without being in its path.
+/// The attributes that locate the object without being in its path, such as `?project=` of its read.
 pub(crate) fn scope(declaration: &'static Resource) -> impl Iterator<Item = &'static str> + use<> {
     let binding = declaration.binding;
     let of_item = binding
@@ -77,132 +221,9 @@ pub(crate) fn scope(declaration: &'static Resource) -> impl Iterator<Item = &'st
         .chain(provided)
 }
 
-/// Whether the list has the object that `known` identifies. `Unknown` if the read itself searches the list.
-pub(crate) async fn listed(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-) -> Listed {
-    walk_list(declaration, exchange, known, &mut None, |_| {})
-        .await
-        .0
-}
-
-/// The attribute and the value by which the list would show the object.
-pub(crate) fn listed_id<'a>(
-    declaration: &'static Resource,
-    known: &'a Value,
-) -> Option<(&'static str, &'a Value)> {
-    let read = declaration.binding.read.as_ref();
-    let name = wire::identity(declaration)
-        .pop()
-        .filter(|_| read.is_some_and(|read| read.among.is_empty()))?;
-    Some((name, at(known, name))).filter(|(_, id)| !id.is_null())
-}
-
-/// Searches the list for the object, and also returns how much of the list was read. Sets `found` to the object's
-/// element, and calls `see` with each listed id.
-pub(crate) async fn walk_list(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    found: &mut Option<Json>,
-    mut see: impl FnMut(&Value),
-) -> (Listed, Seen) {
-    let Some((id, _)) = listed_id(declaration, known) else {
-        return (Listed::Unknown, Seen::Part);
-    };
-    let identity = wire::identity(declaration);
-    let mut listed = Listed::No;
-    let seen = each_listed(declaration, exchange, known, |element, json| {
-        let is_elsewhere = |name: &str| {
-            let [wanted, other] = [known, &element].map(|object| at(object, name));
-            !wanted.is_null() && !other.is_null() && !is_respelled(wanted, other)
-        };
-        let [wanted, other] = [known, &element].map(|object| at(object, id));
-        see(other);
-        if wanted == other
-            && !identity
-                .iter()
-                .copied()
-                .chain(scope(declaration))
-                .any(is_elsewhere)
-        {
-            (listed, *found) = (Listed::Yes, Some(json.clone()));
-        } else if other.is_null() || is_respelled(wanted, other) {
-            listed = Listed::Unknown;
-        }
-        listed != Listed::Yes
-    });
-    match (seen.await, listed) {
-        (seen, Listed::No) if seen != Seen::AllElements => (Listed::Unknown, seen),
-        (seen, listed) => (listed, seen),
-    }
-}
-
-/// The listed objects for which `fits` accepts the comparison with `expected`, with their parents' ids filled in.
-pub(crate) async fn look_alikes(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    expected: &Value,
-    fits: fn(Likeness) -> bool,
-) -> Vec<Value> {
-    let identity = wire::identity(declaration);
-    let Some((id, parents)) = identity.split_last() else {
-        return Vec::new();
-    };
-    let (mut found, scope) = (
-        Vec::new(),
-        Vec::from_iter(scope(declaration).chain(parents.iter().copied())),
-    );
-    each_listed(declaration, exchange, expected, |mut element, _| {
-        if fits(Likeness::of(declaration.attributes, id, expected, &element)) {
-            fill(&mut element, &scope, expected);
-            let is_new = !found
-                .iter()
-                .any(|other| identity::has_same_id(declaration, other, &element));
-            if is_new && identity::missing_identity(declaration, &element).is_empty() {
-                found.push(element);
-            }
-        }
-        true
-    })
-    .await;
-    found
-}
-
-/// Calls `goes_on` with each listed object, until it returns false.
-async fn each_listed(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    mut goes_on: impl FnMut(Value, &Json) -> bool,
-) -> Seen {
-    let (attributes, deleted) = (declaration.attributes, declaration.binding.soft_delete);
-    let open = |list| {
-        Elements::new(
-            exchange,
-            list,
-            &without_filters(declaration, list, known),
-            None,
-        )
-        .ok()
-    };
-    let Some(mut elements) = collection(declaration).and_then(open) else {
-        return Seen::Part;
-    };
-    loop {
-        match elements.next().await {
-            Ok(Found::Element(one)) if response::is_excluded(attributes, deleted, &one.json) => {}
-            Ok(Found::Element(one)) => {
-                if !goes_on(response::decode(attributes, &one.json, "").value, &one.json) {
-                    return Seen::Part;
-                }
-            }
-            Ok(Found::End) if elements.unread().is_some() => return Seen::Part,
-            Ok(Found::End) if elements.may_have_shifted() => return Seen::AllPages,
-            Ok(Found::End) => return Seen::AllElements,
-            Ok(Found::Gone(_)) | Err(_) => return Seen::Part,
-        }
-    }
+/// The attributes that fill the path of `operation`.
+pub(crate) fn in_path(resource: &Resource, operation: &Operation) -> Vec<&'static str> {
+    let declared = resource.binding.path_parameters;
+    let attribute = |name| parameter_attribute(name, resource.attributes, declared);
+    Vec::from_iter(path::parameters(operation.path).filter_map(attribute))
 }

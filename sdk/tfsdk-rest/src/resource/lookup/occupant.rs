@@ -1,50 +1,22 @@
-//! Checks whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
+//! Checks whether an id is in use, and by which object (its *occupant*). A successful read is not enough:
+//!
+//! | `GET /tags/tea` succeeds, but | So |
+//! | --- | --- |
+//! | It has only `{"name": "tea", "values": []}` | The id is free |
+//! | `GET /tags/terraform-probe-7c1e94` succeeds too | The API returns a placeholder for any id |
+//! | A moment later it returns 404 | The read lagged behind a delete |
 
 use super::in_list::in_path;
-use crate::declaration::Resource;
-use crate::declaration::{Attribute, Validator};
+use crate::declaration::{Attribute, Resource, Validator};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::create::singleton;
-use crate::resource::read;
 use crate::resource::waiting::consistency;
-use crate::value::{declared, look_up, put};
+use crate::resource::{identity, read};
+use crate::value::{look_up, put};
 use crate::wire;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
-
-/// Whether objects have a key of their own, unlike singletons and a fixed set of settings.
-///
-/// | Requests | Keyed |
-/// | --- | --- |
-/// | The object is found in `GET /users` | Yes |
-/// | `POST /users`, then `GET /user?id=7` | Yes: the path of the create lacks the key |
-/// | `PUT` and `GET /users/{name}` | Yes |
-/// | `PUT` and `GET /settings/{section}`, with an enum of sections | No |
-/// | `PUT` and `GET /users/{name}/profile` | No: the key is the parent's |
-pub(crate) fn is_keyed(declaration: &'static Resource) -> bool {
-    let Some(read) = &declaration.binding.read else {
-        return false;
-    };
-    let key = wire::identity(declaration)
-        .pop()
-        .and_then(|name| declared(declaration.attributes, name));
-    let is_found_in_list = !read.among.is_empty();
-    let has_key_outside_create_path = key.is_some() && !is_created_in_place(declaration);
-    let path_ends_in_free_key =
-        has_parameter_in_last_segment(read.path) && !key.is_some_and(is_enum);
-    is_found_in_list || has_key_outside_create_path || path_ends_in_free_key
-}
-
-/// Whether the path of the create has the whole identity, or an id that was read by it.
-pub(crate) fn is_created_in_place(declaration: &'static Resource) -> bool {
-    let create = declaration.binding.create.as_ref();
-    let named = create.map_or_else(Vec::new, |create| in_path(declaration, create));
-    wire::identity(declaration)
-        .iter()
-        .all(|name| named.contains(name))
-        || !singleton::ids_from_read(declaration).is_empty()
-}
 
 /// The object with the id in `known`, unless it is a placeholder or was deleted a moment ago.
 pub(crate) async fn occupant(
@@ -78,7 +50,7 @@ pub(crate) async fn finds_any_id(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> bool {
-    let Some(name) = wire::identity(declaration).pop() else {
+    let Some(name) = identity::own_id(declaration) else {
         return false;
     };
     let unused = match look_up(known, name) {
@@ -91,6 +63,37 @@ pub(crate) async fn finds_any_id(
         read::fetch(declaration, exchange, &other).await,
         Ok(Some(_))
     )
+}
+
+/// Whether objects have a key of their own, unlike singletons and a fixed set of settings.
+///
+/// | Requests | Keyed |
+/// | --- | --- |
+/// | The object is found in `GET /users` | Yes |
+/// | `POST /users`, then `GET /user?id=7` | Yes: the path of the create lacks the key |
+/// | `PUT` and `GET /users/{name}` | Yes |
+/// | `PUT` and `GET /settings/{section}`, with an enum of sections | No |
+/// | `PUT` and `GET /users/{name}/profile` | No: the key is the parent's |
+pub(crate) fn is_keyed(declaration: &'static Resource) -> bool {
+    let Some(read) = &declaration.binding.read else {
+        return false;
+    };
+    let key = identity::own_id_attribute(declaration);
+    let is_found_in_list = !read.among.is_empty();
+    let has_key_outside_create_path = key.is_some() && !is_created_in_place(declaration);
+    let path_ends_in_free_key =
+        has_parameter_in_last_segment(read.path) && !key.is_some_and(is_enum);
+    is_found_in_list || has_key_outside_create_path || path_ends_in_free_key
+}
+
+/// Whether the path of the create has the whole identity, as in `PUT /users/{name}`, or an id that was read by it.
+pub(crate) fn is_created_in_place(declaration: &'static Resource) -> bool {
+    let create = declaration.binding.create.as_ref();
+    let named = create.map_or_else(Vec::new, |create| in_path(declaration, create));
+    wire::identity(declaration)
+        .iter()
+        .all(|name| named.contains(name))
+        || !singleton::ids_from_read(declaration).is_empty()
 }
 
 /// True for `/users/{name}/` and `/users/{name}.json`, and false for `/user?name={name}`.

@@ -1,7 +1,13 @@
-//! Warns of an object that has failed or expired. Its arguments are as configured, so the plan would be silent.
+//! Warns of an object that has failed or expired. Its arguments are as configured, so the plan would be silent. For a
+//! `kiosk_certificate`:
+//!
+//! | State | Warning |
+//! | --- | --- |
+//! | `status = "failed"`, `certificate_state = "expired"` | Yes |
+//! | `last_run_status = "failed"` | No: that is the status of something else |
+//! | `status = "failed"`, and a wait lists that value under `done` | No |
 
-use crate::declaration::Resource;
-use crate::declaration::{Presence, Sign};
+use crate::declaration::{Presence, Resource, Sign};
 use crate::failure::{Observation, paragraph};
 use crate::value::plain_text::one_line;
 use crate::value::{at, declared};
@@ -11,6 +17,7 @@ use tfsdk_conventions::{fold, is_listed};
 
 /// Final statuses in which an object has no effect, and a new one would.
 const LAPSED: &str = "expired revoked";
+
 /// The same where somebody has refused it, and may not want to be asked again.
 const REFUSED: &str = "rejected declined denied";
 
@@ -21,12 +28,13 @@ pub(crate) fn warn_of_failed_status(
 ) {
     let (type_name, binding) = (declaration.type_name, declaration.binding);
     let mut statuses =
-        statuses(declaration).filter_map(|name| Some((name, at(state, name).as_str()?)));
+        status_attributes(declaration).filter_map(|name| Some((name, at(state, name).as_str()?)));
     let Some((name, value)) = statuses.find(|(name, value)| is_failure(declaration, name, value))
     else {
         return;
     };
     let value = one_line(value, 80);
+    // If the mapping counted this status as deleted, the plan would create a new object.
     let is_lapsed = is_listed(&value.to_lowercase(), LAPSED) && binding.soft_delete.is_none();
     let observed = is_lapsed.then(|| Observation::Lapsed([name.to_owned(), value.clone()]));
     diagnostics.warning(
@@ -39,17 +47,14 @@ pub(crate) fn warn_of_failed_status(
     );
 }
 
-/// The attributes with the status of the object itself, unlike `last_run_status`.
-fn statuses(declaration: &'static Resource) -> impl Iterator<Item = &'static str> {
-    let is_own = |name: &&str| {
-        let subject = name.strip_suffix("status").or(name.strip_suffix("state"));
-        subject.is_some_and(|subject| {
-            declaration
-                .type_name
-                .ends_with(subject.trim_end_matches('_'))
-        })
-    };
-    let awaited = declaration
+/// The computed attributes with the status of the object itself: those named so, and those that a wait polls.
+fn status_attributes(declaration: &'static Resource) -> impl Iterator<Item = &'static str> {
+    let names = declaration
+        .attributes
+        .iter()
+        .map(|attribute| attribute.name);
+    let named = names.filter(|name| names_own_status(declaration.type_name, name));
+    let polled = declaration
         .binding
         .waits
         .iter()
@@ -57,31 +62,41 @@ fn statuses(declaration: &'static Resource) -> impl Iterator<Item = &'static str
             Sign::Attribute(name) => Some(name),
             _ => None,
         });
-    let all = declaration
-        .attributes
-        .iter()
-        .map(|one| one.name)
-        .filter(is_own)
-        .chain(awaited);
-    all.filter(|name| {
+    named.chain(polled).filter(|name| {
         declared(declaration.attributes, name)
             .is_some_and(|one| one.presence == Presence::Computed && !one.sensitive)
     })
 }
 
-/// The waits decide, and else the word.
+fn names_own_status(type_name: &str, attribute: &str) -> bool {
+    let subject = attribute
+        .strip_suffix("status")
+        .or(attribute.strip_suffix("state"));
+    subject.is_some_and(|subject| type_name.ends_with(subject.trim_end_matches('_')))
+}
+
+/// The waits on the attribute `name` decide. If they do not list `value`, its wording does.
 fn is_failure(declaration: &'static Resource, name: &'static str, value: &str) -> bool {
-    let mut waits = declaration
-        .binding
-        .waits
-        .iter()
-        .filter(|one| one.sign == Sign::Attribute(name));
-    let has = |all: &[&str]| all.iter().any(|one| one.eq_ignore_ascii_case(value));
-    !waits.clone().any(|one| has(one.done))
-        && (waits.any(|one| has(one.fail))
-            || status::is_failed(value)
-            || status::of_object(value) == State::Failed && !fold(value).starts_with("no")
-            || [LAPSED, REFUSED]
-                .iter()
-                .any(|list| is_listed(&fold(value), list)))
+    let waits = || {
+        declaration
+            .binding
+            .waits
+            .iter()
+            .filter(|wait| wait.sign == Sign::Attribute(name))
+    };
+    let has_value = |statuses: &[&str]| statuses.iter().any(|one| one.eq_ignore_ascii_case(value));
+    if waits().any(|wait| has_value(wait.done)) {
+        return false;
+    }
+    waits().any(|wait| has_value(wait.fail)) || sounds_failed(value)
+}
+
+fn sounds_failed(value: &str) -> bool {
+    let folded = fold(value);
+    // `sync_error` is a failure, and `no_error` is not.
+    let mentions_failure = status::of_object(value) == State::Failed && !folded.starts_with("no");
+    status::is_failed(value)
+        || mentions_failure
+        || is_listed(&folded, LAPSED)
+        || is_listed(&folded, REFUSED)
 }

@@ -1,26 +1,20 @@
 //! Plans changes to arguments that are only sent as headers or cookies. Such an argument may merely describe the
-//! request, like `From`, or select another object, like a tenant; only the second needs a replacement.
+//! request, or select another object. A read with the new value shows which:
+//!
+//! ```text
+//! GET /drinks/7, From: bob@example.com -> the same object    no replacement
+//! GET /drinks/7, X-Tenant: south       -> 404, or another    a replacement
+//! ```
 
-use crate::declaration::{Argument, Attribute, Operation, Plan, Resource, Sent};
+use crate::declaration::{Argument, Attribute, Plan, Resource, Sent};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::state::settle;
-use crate::resource::{RestResource, read};
+use crate::resource::{RestResource, identity, read};
 use crate::value::{member, put};
-use crate::wire::identity;
-use tfsdk::AttributePath;
+use crate::wire;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-
-/// Whether the read takes `attribute` as a header, and in no other way.
-pub(crate) fn is_only_header(resource: &Resource, attribute: &Attribute) -> bool {
-    let is_source = |(_, one): &(&str, Argument)| one.source() == Some(attribute.name);
-    let is_header = |read: &Operation| {
-        read.headers.iter().chain(read.cookies).any(is_source) && !read.query.iter().any(is_source)
-    };
-    (attribute.sent, attribute.returned) == (Sent::Never, false)
-        && resource.binding.read.as_ref().is_some_and(is_header)
-        && !identity(resource).contains(&attribute.name)
-}
+use tfsdk::{AttributePath, Value};
 
 /// Withdraws a replacement for new header values if a read with them returns the same object.
 pub(super) async fn avoid_replacement_for_headers(
@@ -28,33 +22,17 @@ pub(super) async fn avoid_replacement_for_headers(
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) -> Result<(), Failure> {
-    let declaration = resource.declaration;
-    let (attributes, prior) = (declaration.attributes, request.prior);
-    let mut arguments = prior.clone();
-    for path in &response.requires_replace {
-        let attribute = attributes
-            .iter()
-            .find(|one| *path == AttributePath::root().attribute(one.name));
-        let header = attribute.filter(|one| is_only_header(declaration, one));
-        match header.map(|one| (one.name, member(&response.plan, one.name))) {
-            Some((name, planned)) if planned.is_wholly_known() => {
-                put(&mut arguments, name, planned.clone())
-            }
-            _ => return Ok(()),
-        }
-    }
-    let Some(client) = resource.client.as_deref().filter(|_| arguments != *prior) else {
+    let (declaration, prior) = (resource.declaration, request.prior);
+    let Some(client) = resource.client.as_deref() else {
+        return Ok(());
+    };
+    let Some(arguments) = with_new_headers(declaration, prior, response) else {
         return Ok(());
     };
     let exchange = resource.exchange(client, request.context, Known::nothing().prior(&arguments));
     match read::fetch(declaration, &exchange, &arguments).await {
-        Ok(Some(mut found)) => {
-            crate::resource::identity::keep_identity(declaration, &mut found.value, prior);
-            let state = settle::refreshed(resource, prior, found.value);
-            let mut stable = attributes
-                .iter()
-                .filter(|one| one.plan != Plan::ChangesOnUpdate);
-            if stable.all(|one| member(&state, one.name) == member(prior, one.name)) {
+        Ok(Some(found)) => {
+            if is_same_object(resource, prior, found.value) {
                 response.requires_replace.clear();
             }
             Ok(())
@@ -63,4 +41,46 @@ pub(super) async fn avoid_replacement_for_headers(
             .and("The provider cannot check whether the new header value selects another object.")),
         Ok(None) | Err(_) => Ok(()),
     }
+}
+
+/// `prior` with the planned headers. `None` unless changed, known headers are the only reason for the replacement.
+fn with_new_headers(
+    declaration: &Resource,
+    prior: &Value,
+    response: &ModifyPlanResponse,
+) -> Option<Value> {
+    let mut arguments = prior.clone();
+    for path in &response.requires_replace {
+        let mut attributes = declaration.attributes.iter();
+        let attribute =
+            attributes.find(|one| *path == AttributePath::root().attribute(one.name))?;
+        let planned = member(&response.plan, attribute.name);
+        if !is_only_header(declaration, attribute) || !planned.is_wholly_known() {
+            return None;
+        }
+        put(&mut arguments, attribute.name, planned.clone());
+    }
+    (arguments != *prior).then_some(arguments)
+}
+
+/// Ignores attributes such as `updated_at`.
+fn is_same_object(resource: &RestResource, prior: &Value, mut found: Value) -> bool {
+    identity::keep_identity(resource.declaration, &mut found, prior);
+    let state = settle::refreshed(resource, prior, found);
+    let attributes = resource.declaration.attributes.iter();
+    let mut stable = attributes.filter(|one| one.plan != Plan::ChangesOnUpdate);
+    stable.all(|one| member(&state, one.name) == member(prior, one.name))
+}
+
+/// Whether the read takes `attribute` as a header or cookie, and no body, query or path has it.
+pub(crate) fn is_only_header(resource: &Resource, attribute: &Attribute) -> bool {
+    let Some(read) = &resource.binding.read else {
+        return false;
+    };
+    let is_source = |(_, argument): &(&str, Argument)| argument.source() == Some(attribute.name);
+    let is_in_body = attribute.sent != Sent::Never || attribute.returned;
+    !is_in_body
+        && read.headers.iter().chain(read.cookies).any(is_source)
+        && !read.query.iter().any(is_source)
+        && !wire::identity(resource).contains(&attribute.name)
 }

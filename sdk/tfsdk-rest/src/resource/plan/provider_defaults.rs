@@ -1,6 +1,17 @@
-//! Plans the attributes that default to a provider argument, such as `project`, as if they were configured.
+//! Plans the attributes that default to a provider argument (*scopes*), such as `project`, as if they were configured. An
+//! *optional* scope is one that requests may omit. For a resource block without `project`:
+//!
+//! | Provider block | Prior state | Plan |
+//! | --- | --- | --- |
+//! | `"a"` | A new object | `"a"` |
+//! | `"b"` | `"a"` | `"b"`, with a replacement if no update can change it |
+//! | None, or unknown | `"a"` | Unchanged |
+//! | None | A new object | An error, unless the scope is optional |
+//! | `"a"` | Created without this optional scope | Unchanged |
 
+use crate::client::Client;
 use crate::client::parameters::is_optional;
+use crate::declaration::Resource;
 use crate::failure::Failure;
 use crate::private_state::{Private, Record};
 use crate::resource::lookup::in_list::in_path;
@@ -10,27 +21,113 @@ use crate::wire::request::Scopes;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
-pub(crate) fn scopes(resource: &RestResource) -> Scopes {
-    let binding = resource.declaration.binding;
-    let both = binding.create.as_ref().zip(binding.read.as_ref());
-    Scopes {
-        from_provider: binding.from_provider,
-        create_and_read: both.map(Into::into),
-        polls: resource.options.polls,
+enum Planned {
+    Unchanged,
+    Set(Value),
+    SetAndReplace(Value),
+}
+
+/// Plans the provider's value for each scope that is not configured.
+pub(crate) fn plan_provided(
+    resource: &RestResource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) -> Result<(), Failure> {
+    let Some(client) = resource.client.as_deref() else {
+        return Ok(());
+    };
+    if response.plan.is_null() {
+        return Ok(());
     }
+    for (name, source) in resource.declaration.binding.from_provider {
+        if request
+            .config
+            .attribute(name)
+            .is_some_and(|configured| !configured.is_null())
+        {
+            continue;
+        }
+        match plan_scope(
+            resource.declaration,
+            client,
+            record,
+            request.prior,
+            name,
+            source,
+        )? {
+            Planned::Unchanged => {}
+            Planned::Set(value) => put(&mut response.plan, name, value),
+            Planned::SetAndReplace(value) => {
+                response
+                    .requires_replace
+                    .push(AttributePath::root().attribute(*name));
+                put(&mut response.plan, name, value);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Plans the attribute `name`, which defaults to the provider argument `source`.
+fn plan_scope(
+    declaration: &'static Resource,
+    client: &Client,
+    record: &Record,
+    prior_state: &Value,
+    name: &'static str,
+    source: &'static str,
+) -> Result<Planned, Failure> {
+    let is_new = prior_state.is_null();
+    let prior = prior_state.attribute(name).unwrap_or(&Value::Null);
+    // The object was created without this scope, and no request shows that it is in the default one.
+    let was_unset = prior.is_null() || record.unset_scopes.contains(name);
+    if is_optional(source) && was_unset && !is_new {
+        return Ok(Planned::Unchanged);
+    }
+    let create = declaration.binding.create.as_ref();
+    let is_in_path = create.is_some_and(|create| in_path(declaration, create).contains(&name));
+    let value = client
+        .parameters()
+        .value(declaration.attributes, name, source)?;
+    if value.is_null() {
+        let is_needed = is_new || is_in_path;
+        if is_needed && prior.is_null() && !is_optional(source) {
+            return Err(client.parameters().missing(name, source));
+        }
+        return Ok(Planned::Unchanged);
+    }
+    if prior.is_null() {
+        return Ok(Planned::Set(value));
+    }
+    // It is not known yet whether the object must be replaced, so the next plan decides.
+    if value.is_unknown() {
+        return Ok(Planned::Unchanged);
+    }
+    // Outside a path, another spelling of the same value is no change.
+    let attribute = declared(declaration.attributes, name);
+    if !is_in_path && attribute.is_some_and(|attribute| !changed(attribute, &value, prior)) {
+        return Ok(Planned::Unchanged);
+    }
+    let is_create_only = is_in_path || attribute.is_none_or(|attribute| attribute.replaces);
+    if is_create_only && *prior != value {
+        return Ok(Planned::SetAndReplace(value));
+    }
+    Ok(Planned::Set(value))
 }
 
 /// Records the optional scopes of the read that `object`, a new or imported one, lacks. Responses may fill them in.
 pub(crate) fn note_unset_scopes(resource: &RestResource, object: &Value) {
-    let binding = resource.declaration.binding;
-    for (name, source) in binding.from_provider {
+    let declaration = resource.declaration;
+    let Some(read) = &declaration.binding.read else {
+        return;
+    };
+    for (name, source) in declaration.binding.from_provider {
         let value = member(object, name);
-        let mut reads = binding.read.iter();
+        let is_unset = value.is_null() || value.is_unknown();
         if is_optional(source)
-            && (value.is_null() || value.is_unknown())
-            && reads.any(|read| {
-                write::parameters(resource.declaration, read).any(|parameter| parameter == *name)
-            })
+            && is_unset
+            && write::parameters(declaration, read).any(|parameter| parameter == *name)
         {
             resource
                 .private
@@ -41,64 +138,19 @@ pub(crate) fn note_unset_scopes(resource: &RestResource, object: &Value) {
     }
 }
 
+/// A scope that an update configures no longer counts as unset.
 pub(crate) fn note_configured_scopes(private: &Private, config: &Value) {
     let unset = &mut private.get().unset_scopes;
     unset.retain(|name| member(config, name).is_null());
 }
 
-/// Plans the provider's value for each such attribute that is not configured. Without one, the prior value stays,
-/// and so does the lack of an optional one.
-pub(crate) fn plan_provided(
-    resource: &RestResource,
-    record: &Record,
-    request: &ModifyPlanRequest<'_>,
-    response: &mut ModifyPlanResponse,
-) -> Result<(), Failure> {
-    let declaration = resource.declaration;
-    let from = declaration.binding.from_provider;
-    let Some(client) = resource.client.as_deref().filter(|_| !from.is_empty()) else {
-        return Ok(());
-    };
-    if response.plan.is_null() {
-        return Ok(());
+/// What a poll or a probe needs to send the same scopes as the resource's own requests.
+pub(crate) fn scopes(resource: &RestResource) -> Scopes {
+    let binding = resource.declaration.binding;
+    let create_and_read = binding.create.as_ref().zip(binding.read.as_ref());
+    Scopes {
+        from_provider: binding.from_provider,
+        create_and_read: create_and_read.map(Into::into),
+        polls: resource.options.polls,
     }
-    let parameters = client.parameters();
-    for (name, source) in from {
-        let of = |object: &Value| object.attribute(name).cloned().unwrap_or_default();
-        if !of(request.config).is_null() {
-            continue;
-        }
-        let prior = of(request.prior);
-        // The object was created without this scope, and no request shows that it is in the default one.
-        let is_unset = prior.is_null() || record.unset_scopes.contains(*name);
-        if is_optional(source) && is_unset && !request.prior.is_null() {
-            continue;
-        }
-        let mut create = declaration.binding.create.iter();
-        let is_in_path = create.any(|one| in_path(declaration, one).contains(name));
-        let value = parameters.value(declaration.attributes, name, source)?;
-        match (value.is_null(), prior.is_null()) {
-            (true, true) if !is_optional(source) && (request.prior.is_null() || is_in_path) => {
-                return Err(parameters.missing(name, source));
-            }
-            (true, _) => continue,
-            (false, _) => {}
-        }
-        // It is not known yet whether the object must be replaced, so the next plan decides.
-        if value.is_unknown() && !prior.is_null() {
-            continue;
-        }
-        let attribute = declared(declaration.attributes, name);
-        let is_same = attribute.is_some_and(|one| !changed(one, &value, &prior));
-        if is_same && !prior.is_null() && !is_in_path {
-            continue;
-        }
-        let is_fixed = is_in_path || attribute.is_none_or(|one| one.replaces);
-        if is_fixed && !prior.is_null() && prior != value {
-            let path = AttributePath::root().attribute(*name);
-            response.requires_replace.push(path);
-        }
-        put(&mut response.plan, name, value);
-    }
-    Ok(())
 }

@@ -1,5 +1,12 @@
-//! Plans the version attribute of each write-only argument, such as `password_wo_version`, so that a new value causes
-//! an update. The state cannot hold the value, so the private state keeps a salted digest to compare with.
+//! Plans the version attribute of each write-only argument (a *secret*), so that a new value causes an update. The state
+//! cannot hold the value, so the private state keeps a salted digest to compare with.
+//!
+//! | `password_wo` | `password_wo_version`, which was 1 |
+//! | --- | --- |
+//! | Matches the digest | 1 |
+//! | Has changed | 2, with a replacement if no update can send it |
+//! | Is no longer configured | null if an update can clear it, and otherwise 1 |
+//! | Any, and the configuration sets the version | As configured |
 
 use crate::convergence::observations::chain;
 use crate::declaration::{Attribute, Clear, Resource, Sent};
@@ -9,89 +16,189 @@ use crate::resource::write::{self, warn_of_fixed};
 use crate::value::{at, declared, digest, put, untyped};
 use crate::wire::request::{Content, is_of_another_variant};
 use std::collections::BTreeMap;
-use tfsdk::collect::IntoMap as _;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Number, Value};
 
-/// Increments each automatic version whose write-only value differs from the one last sent. A change that no update
-/// can send replaces the object, unless an import has left open what the object has.
 pub(crate) fn plan_versions(
     resource: &RestResource,
     record: &Record,
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
-    let declaration = resource.declaration;
-    let is_new = request.prior.is_null();
-    let versions = declaration.binding.versions.iter();
-    for (secret, version) in versions.filter(|_| !request.config.is_null()) {
-        let (value, prior) = (at(request.config, secret), at(request.prior, version));
-        let stated = at(request.config, version);
-        // Terraform plans the new object of a replacement with the private data of the old one, and again
-        // without them before it applies.
-        let digest = record.write_only.get(*secret).filter(|_| !is_new);
-        let is_untracked = record.untracked.contains(*secret);
-        let was_unset = record.created && prior.is_null() && !is_untracked;
-        let is_compared = if stated.is_null() {
-            digest.is_some()
-        } else {
-            !prior.is_null()
+    if request.config.is_null() {
+        return;
+    }
+    for (address, version_address) in resource.declaration.binding.versions {
+        let around_version = chain(resource.declaration, &path(version_address));
+        let secret = Secret {
+            resource,
+            record,
+            address,
+            version_address,
+            value: at(request.config, address),
+            configured_version: at(request.config, version_address),
+            prior_version: at(request.prior, version_address),
+            is_new_object: request.prior.is_null(),
+            is_create_only: around_version.iter().any(|attribute| attribute.replaces),
         };
-        let is_known = was_unset || is_compared;
-        let around = chain(declaration, &path(version));
-        let is_create_only = around.iter().any(|one| one.replaces);
-
-        let starts_tracking = is_create_only
-            && !is_new
-            && is_untracked
-            && !record.was_imported()
-            && text(value).is_some();
-        if starts_tracking {
-            warn_of_tracking(secret, &mut response.diagnostics);
+        let version = secret.planned_version(&response.plan, &mut response.diagnostics);
+        if secret.changes_with(&version) {
+            secret.replace_unless_updatable(response);
         }
-
-        let planned = match text(value) {
-            _ if !stated.is_null() => stated.clone(),
-            Some(text) if digest.is_some_and(|one| digest::matches(one, &text)) => prior.clone(),
-            Some(_) if starts_tracking => next(prior),
-            _ if is_create_only && !is_new && (!is_known || record.was_imported()) => {
-                if record.was_imported() && !value.is_null() {
-                    let detail = format!(
-                        "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \
-                         it to replace the object with a new value."
-                    );
-                    (response.diagnostics).warning("A write-only value is not tracked", detail);
-                }
-                prior.clone()
-            }
-            _ if !value.is_wholly_known() => Value::unknown(),
-            None if is_in_other_variant(declaration, secret, &response.plan) => Value::Null,
-            None if clears(resource, secret) => Value::Null,
-            None => prior.clone(),
-            Some(_) => next(prior),
-        };
-        let is_changed = !is_new && is_known && planned != *prior && !value.is_null();
-        if is_changed
-            && (is_create_only
-                || !write::check::can_update(resource, &chain(declaration, &path(secret))))
-        {
-            match record.was_imported() && stated.is_null() {
-                true => warn_of_fixed(
-                    &chain(declaration, &path(secret)),
-                    &mut response.diagnostics,
-                ),
-                false => response.requires_replace.push(path(version)),
-            }
-        }
-        put(&mut response.plan, version, planned);
+        put(&mut response.plan, version_address, version);
     }
 }
 
-/// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.
-fn clears(resource: &RestResource, address: &str) -> bool {
-    let chain = chain(resource.declaration, &path(address));
-    let has_way = |one: &&Attribute| matches!(one.clear, Clear::Null | Clear::Empty);
-    chain.last().is_some_and(has_way) && write::check::can_update(resource, &chain)
+/// One write-only argument in a plan.
+struct Secret<'a> {
+    resource: &'a RestResource,
+    record: &'a Record,
+    address: &'static str,
+    version_address: &'static str,
+    value: &'a Value,
+    configured_version: &'a Value,
+    prior_version: &'a Value,
+    is_new_object: bool,
+    is_create_only: bool,
+}
+
+impl Secret<'_> {
+    fn planned_version(&self, plan: &Value, diagnostics: &mut Diagnostics) -> Value {
+        let text = digest_input(self.value);
+        let is_fixed = self.is_create_only && !self.is_new_object;
+        let was_imported = self.record.was_imported();
+        let starts_tracking = is_fixed && self.is_untracked() && !was_imported && text.is_some();
+        if starts_tracking {
+            warn_of_tracking(self.address, diagnostics);
+        }
+
+        if !self.configured_version.is_null() {
+            return self.configured_version.clone();
+        }
+        if let (Some(digest), Some(text)) = (self.digest(), &text)
+            && digest::matches(digest, text)
+        {
+            return self.prior_version.clone();
+        }
+        if starts_tracking {
+            return next(self.prior_version);
+        }
+        // A new version would replace the object, although the value may be the same.
+        if is_fixed && (was_imported || !self.can_detect_change()) {
+            if was_imported && !self.value.is_null() {
+                warn_of_no_tracking(self.address, self.version_address, diagnostics);
+            }
+            return self.prior_version.clone();
+        }
+        if !self.value.is_wholly_known() {
+            return Value::unknown();
+        }
+        if text.is_some() {
+            return next(self.prior_version);
+        }
+        // The secret is not configured.
+        if is_in_other_variant(self.resource.declaration, self.address, plan)
+            || can_clear(self.resource, self.address)
+        {
+            return Value::Null;
+        }
+        self.prior_version.clone()
+    }
+
+    /// The digest of the value that was last sent. Terraform plans the new object of a replacement with the private state
+    /// of the old one, whose digest must not count.
+    fn digest(&self) -> Option<&String> {
+        if self.is_new_object {
+            return None;
+        }
+        self.record.write_only.get(self.address)
+    }
+
+    /// Whether an earlier release of the provider may have sent the value, when it had no version attribute.
+    fn is_untracked(&self) -> bool {
+        self.record.untracked.contains(self.address)
+    }
+
+    /// Whether there is anything to compare with: a digest, a configured version, or a create without the value.
+    fn can_detect_change(&self) -> bool {
+        if self.record.created && self.prior_version.is_null() && !self.is_untracked() {
+            return true;
+        }
+        if self.configured_version.is_null() {
+            self.digest().is_some()
+        } else {
+            !self.prior_version.is_null()
+        }
+    }
+
+    fn changes_with(&self, version: &Value) -> bool {
+        !self.is_new_object
+            && self.can_detect_change()
+            && version != self.prior_version
+            && !self.value.is_null()
+    }
+
+    /// An imported object may have the value already, so it only gets a warning, unless the user has raised the version.
+    fn replace_unless_updatable(&self, response: &mut ModifyPlanResponse) {
+        let chain = chain(self.resource.declaration, &path(self.address));
+        if !self.is_create_only && write::check::can_update(self.resource, &chain) {
+            return;
+        }
+        if self.record.was_imported() && self.configured_version.is_null() {
+            warn_of_fixed(&chain, &mut response.diagnostics);
+        } else {
+            response.requires_replace.push(path(self.version_address));
+        }
+    }
+}
+
+fn warn_of_tracking(secret: &str, diagnostics: &mut Diagnostics) {
+    let detail = format!(
+        "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
+         value. From now on, a change replaces the object."
+    );
+    diagnostics.warning("A write-only value is tracked from now on", detail);
+}
+
+fn warn_of_no_tracking(secret: &str, version: &str, diagnostics: &mut Diagnostics) {
+    let detail = format!(
+        "No plan notices a change of `{secret}`, which the import could not read. Set `{version}`, and raise \
+         it to replace the object with a new value."
+    );
+    diagnostics.warning("A write-only value is not tracked", detail);
+}
+
+/// After a write, replaces `digests` by those of the values in `config`. A secret with a configured version needs none.
+pub(crate) fn remember(
+    declaration: &Resource,
+    config: &Value,
+    digests: &mut BTreeMap<String, String>,
+) {
+    let earlier = std::mem::take(digests);
+    for (secret, version) in declaration.binding.versions {
+        if !at(config, version).is_null() {
+            continue;
+        }
+        let earlier = earlier.get(*secret);
+        let is_create_only = || {
+            chain(declaration, &path(secret))
+                .iter()
+                .any(|one| one.sent == Sent::OnCreate)
+        };
+        let digest = match digest_input(at(config, secret)) {
+            // A new digest would have another salt.
+            Some(text) if earlier.is_some_and(|digest| digest::matches(digest, &text)) => {
+                earlier.cloned()
+            }
+            Some(text) => digest::of(&text),
+            // The object keeps a create-only value that is no longer configured.
+            None if is_create_only() => earlier.cloned(),
+            None => None,
+        };
+        if let Some(digest) = digest {
+            digests.insert((*secret).to_owned(), digest);
+        }
+    }
 }
 
 /// The write-only values that an update clears: they are no longer configured, and their version changes.
@@ -105,43 +212,9 @@ pub(crate) fn removed_secrets(
         at(content.config, secret).is_null()
             && !prior.is_null()
             && at(content.plan, version) != prior
-            && clears(resource, secret)
+            && can_clear(resource, secret)
     });
     removed.map(|(secret, _)| *secret)
-}
-
-fn warn_of_tracking(secret: &str, diagnostics: &mut Diagnostics) {
-    let detail = format!(
-        "The provider cannot tell whether `{secret}` has changed, and takes the object to have the configured \
-         value. From now on, a change replaces the object."
-    );
-    diagnostics.warning("A write-only value is tracked from now on", detail);
-}
-
-/// Replaces `digests` by those of the values that were sent.
-pub(crate) fn remember(
-    declaration: &Resource,
-    config: &Value,
-    digests: &mut BTreeMap<String, String>,
-) {
-    let versions = declaration.binding.versions.iter();
-    let counted = versions.filter(|(_, version)| at(config, version).is_null());
-    let sent = counted.filter_map(|(secret, _)| {
-        let Some(text) = text(at(config, secret)) else {
-            // The object keeps a create-only value that is no longer configured.
-            let is_kept = chain(declaration, &path(secret))
-                .iter()
-                .any(|one| one.sent == Sent::OnCreate);
-            let known = digests.get(*secret).filter(|_| is_kept)?;
-            return Some(((*secret).to_owned(), known.clone()));
-        };
-        let known = digests
-            .get(*secret)
-            .filter(|digest| digest::matches(digest, &text));
-        let digest = known.cloned().or_else(|| digest::of(&text))?;
-        Some(((*secret).to_owned(), digest))
-    });
-    *digests = sent.into_map();
 }
 
 /// The write-only values whose version does not change, each with that version.
@@ -157,11 +230,20 @@ pub(crate) fn unchanged(
     .collect()
 }
 
+/// Converts an address such as `auth.password` to Terraform's path.
 pub(crate) fn path(name: &str) -> AttributePath {
     let steps = name.split('.');
     steps.fold(AttributePath::root(), |path, step| path.attribute(step))
 }
 
+/// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.
+fn can_clear(resource: &RestResource, address: &str) -> bool {
+    let chain = chain(resource.declaration, &path(address));
+    let has_clear_value = |one: &&Attribute| matches!(one.clear, Clear::Null | Clear::Empty);
+    chain.last().is_some_and(has_clear_value) && write::check::can_update(resource, &chain)
+}
+
+/// Whether the secret at `address` belongs to another variant of a union than the one that `plan` selects.
 fn is_in_other_variant(resource: &Resource, address: &str, plan: &Value) -> bool {
     let holder = address
         .rsplit_once('.')
@@ -175,7 +257,7 @@ fn next(prior: &Value) -> Value {
 }
 
 /// The JSON text to digest; `None` for a null or unknown value.
-fn text(value: &Value) -> Option<String> {
+fn digest_input(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,
         value if !value.is_wholly_known() => None,

@@ -1,7 +1,14 @@
 //! Implements `refresh: list`: the refreshes of one resource type share one list request, and an object whose element
 //! equals its state is not read on its own.
 //!
-//! The list is never trusted to show a change or an absence. In those cases the object is read as usual.
+//! ```text
+//! GET /drinks     once for all drinks
+//! GET /drinks/1   the first drink is read too, to check that the list shows the same as reads
+//!                 drinks 2 to 99 are listed as in the state, and need no request
+//! GET /drinks/100 is listed with other values, or not at all
+//! ```
+//!
+//! The list is never trusted to show a change or an absence.
 
 use crate::convergence::compare_read;
 use crate::declaration::{Attribute, Method, Operation, Resource};
@@ -35,16 +42,17 @@ pub(super) async fn read_from_list(
 
 /// The list operation, unless reads depend on the state, involve ETags or further reads, or follow an import.
 fn list_for_reads(resource: &RestResource, exchange: &Exchange<'_>) -> Option<&'static Operation> {
+    if !resource.options.refreshes_from_list || exchange.client.list_bytes() == 0 {
+        return None;
+    }
     let binding = resource.declaration.binding;
-    let is_plain = resource.options.refreshes_from_list
-        && exchange.client.list_bytes() > 0
-        && binding.read?.method == Method::Get
+    let list = binding.list.as_ref()?;
+    let is_plain_read = binding.read?.method == Method::Get
         && exchange.transforms.is_none_or(Transforms::reads_alike)
         && !etag::is_used(binding)
-        && !read::has_further_reads(resource.declaration)
-        && !resource.memory().is_imported();
-    let list = binding.list.as_ref();
-    list.filter(|list| is_plain && list.method == Method::Get)
+        && !read::has_further_reads(resource.declaration);
+    (is_plain_read && list.method == Method::Get && !resource.memory().is_imported())
+        .then_some(list)
 }
 
 async fn take_listed(
@@ -55,51 +63,86 @@ async fn take_listed(
 ) -> Option<Decoded> {
     let declaration = resource.declaration;
     let arguments = in_list::without_filters(declaration, list, prior);
-    let (of_list, of_element) = key_attributes(declaration, list);
-    let parent = (declaration.type_name, key(&of_list, &arguments)?);
-    let shared = SharedList::join(exchange, parent, list, arguments);
-    let key_of = |element: &Json| key_of(declaration, &of_element, element);
-    let element = shared.take(&key(&of_element, prior)?, key_of).await?;
+    let keys = Keys::of(declaration, list);
+    let list_key = (
+        declaration.type_name,
+        key_of_state(&keys.of_list, &arguments)?,
+    );
+    let shared = SharedList::join(exchange, list_key, list, arguments);
+    let key_of = |element: &Json| key_of_element(declaration, &keys.of_element, element);
+    let element = shared
+        .take(&key_of_state(&keys.of_element, prior)?, key_of)
+        .await?;
     let mut listed = response::decode(declaration.attributes, &element, "");
     identity::keep_identity(declaration, &mut listed.value, prior);
-    let mut read = None;
-    let compare = async {
-        read = Box::pin(read::fetch(declaration, exchange, prior))
-            .await
-            .ok()
-            .flatten();
-        read.as_mut().is_some_and(|read| {
-            identity::keep_identity(declaration, &mut read.value, prior);
-            read.value == listed.value && is_as_complete(declaration, &listed, read)
-        })
+
+    // Only the first object of a list runs this.
+    let mut own_read = None;
+    let compare_with_read = async {
+        let Ok(Some(mut found)) = Box::pin(read::fetch(declaration, exchange, prior)).await else {
+            return false;
+        };
+        identity::keep_identity(declaration, &mut found.value, prior);
+        let is_equal = found.value == listed.value && is_as_complete(declaration, &listed, &found);
+        own_read = Some(found);
+        is_equal
     };
-    let equals_reads = shared.equals_reads(compare).await;
-    if read.is_some() || !equals_reads || !is_unchanged(resource, &listed, prior) {
-        return read;
+    let is_list_reliable = shared.equals_reads(compare_with_read).await;
+    if own_read.is_some() {
+        return own_read;
+    }
+    if !is_list_reliable || !is_unchanged(resource, &listed, prior) {
+        return None;
     }
     shared.count_saved();
     Some(listed)
 }
 
-/// Returns the attributes that select the list, and those that identify the object among its elements.
-fn key_attributes(
-    declaration: &'static Resource,
-    list: &Operation,
-) -> (Vec<&'static str>, Vec<&'static str>) {
-    let (binding, mut of_list) = (declaration.binding, in_path(declaration, list));
-    let scope = Vec::from_iter(in_list::scope(declaration));
-    let is_filter = |name: &str| {
-        let mut query = list.query.iter();
-        !scope.contains(&name) && query.any(|(_, one)| one.source() == Some(name))
-    };
-    of_list.extend(sources(list).filter(|name| !is_filter(name)));
-    let of_read = binding.read.iter().flat_map(sources);
-    let mut of_element = Vec::from_iter(wire::identity(declaration).into_iter().chain(of_read));
-    of_element.retain(|name| !of_list.contains(name));
-    (of_list, of_element)
+/// The attributes that locate an object. For `/stands/{stand}/drinks/{id}`, they are `stand` and `id`.
+struct Keys {
+    /// Those that select the list.
+    of_list: Vec<&'static str>,
+    /// Those that identify the object among its elements.
+    of_element: Vec<&'static str>,
 }
 
-fn key_of(
+impl Keys {
+    fn of(declaration: &'static Resource, list: &Operation) -> Self {
+        let scope = Vec::from_iter(in_list::scope(declaration));
+        let is_filter = |name: &str| {
+            let mut query = list.query.iter();
+            !scope.contains(&name) && query.any(|(_, argument)| argument.source() == Some(name))
+        };
+        let mut of_list = in_path(declaration, list);
+        of_list.extend(outside_path(list).filter(|name| !is_filter(name)));
+        let mut of_element = wire::identity(declaration);
+        of_element.extend(declaration.binding.read.iter().flat_map(outside_path));
+        of_element.retain(|name| !of_list.contains(name));
+        Self {
+            of_list,
+            of_element,
+        }
+    }
+}
+
+/// The attributes in the query, headers and cookies.
+fn outside_path(operation: &Operation) -> impl Iterator<Item = &'static str> + use<> {
+    let all = (operation.query.iter())
+        .chain(operation.headers)
+        .chain(operation.cookies);
+    all.filter_map(|(_, argument)| argument.source())
+}
+
+/// The values of `names` as JSON text, such as `["north",7]`.
+fn key_of_state(names: &[&'static str], object: &Value) -> Option<String> {
+    let values = names
+        .iter()
+        .map(|name| untyped::json(at(object, name)).ok());
+    Some(values.collect::<Option<Json>>()?.to_string())
+}
+
+/// The same for an element of the list; `None` if it is excluded, such as by a mark of deletion.
+fn key_of_element(
     declaration: &'static Resource,
     names: &[&'static str],
     element: &Json,
@@ -110,38 +153,25 @@ fn key_of(
     }
     // Most elements of a long list are never needed, so only their keys are decoded.
     let value = |name: &&str| {
-        let root = |one: &&Attribute| name.split('.').next() == Some(one.name);
-        let root = std::slice::from_ref(attributes.iter().find(root)?);
+        let is_root = |one: &&Attribute| name.split('.').next() == Some(one.name);
+        let root = std::slice::from_ref(attributes.iter().find(is_root)?);
         untyped::json(at(&response::decode(root, element, "").value, name)).ok()
     };
     let values: Option<Json> = names.iter().map(value).collect();
     Some(values?.to_string())
 }
 
+/// Whether the element has every property that the read has, apart from the ids.
 fn is_as_complete(declaration: &'static Resource, listed: &Decoded, read: &Decoded) -> bool {
     let identity = wire::identity(declaration);
     (listed.lacks.iter()).all(|name| read.lacks.contains(name) || identity.contains(name))
 }
 
+/// Whether a refresh that had read `listed` would leave the state as it is.
 fn is_unchanged(resource: &RestResource, listed: &Decoded, prior: &Value) -> bool {
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
     let stored = settle::managed_part(declaration, prior, listed.value.clone());
     let state = compare_read(attributes, &resource.memory(), prior, &stored);
     listed.misfits.is_empty() && read::is_same_state(declaration, &state, prior)
-}
-
-/// The attributes in the query, headers and cookies.
-fn sources(operation: &Operation) -> impl Iterator<Item = &'static str> + use<> {
-    let all = (operation.query.iter())
-        .chain(operation.headers)
-        .chain(operation.cookies);
-    all.filter_map(|(_, argument)| argument.source())
-}
-
-fn key(names: &[&'static str], object: &Value) -> Option<String> {
-    let values = names
-        .iter()
-        .map(|name| untyped::json(at(object, name)).ok());
-    Some(values.collect::<Option<Json>>()?.to_string())
 }

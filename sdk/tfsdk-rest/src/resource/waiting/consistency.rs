@@ -1,12 +1,19 @@
 //! Retries reads for eventually consistent APIs, whose replicas lag behind a create, an update or a delete.
+//!
+//! ```text
+//! POST /drinks  -> 201 {"id": 7}
+//! GET /drinks/7 -> 404, 404, 200
+//! ```
+//!
+//! The mapping's `consistency` may set for how long such reads are retried (`read_retry`; otherwise three times), and how
+//! many equal responses in a row end a read-back (`alike`). Other times are multiples of the client's first pause.
 
 use crate::declaration::{Operation, Resource};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::resource::identity::instances;
 use crate::resource::lookup::in_list::{self, Listed};
-use crate::resource::lookup::{self};
-use crate::resource::{RestResource, read};
+use crate::resource::{RestResource, lookup, read};
 use crate::wire::response::Decoded;
 use std::time::{Duration, Instant};
 use tfsdk::Value;
@@ -14,21 +21,25 @@ use tfsdk::Value;
 /// How long reads may differ before the last one is taken as it is.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// How to look for an object.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Sought<'a> {
-    ByItsId,
-    /// In `list`, ignoring the object `except`, which existed before.
-    In {
-        list: &'static Operation,
-        except: Option<&'a Value>,
-    },
+pub(crate) fn read_retries<'a>(
+    declaration: &'static Resource,
+    exchange: &'a Exchange<'a>,
+) -> Retries<'a> {
+    let consistency = declaration.binding.consistency;
+    Retries::new(exchange, consistency.map(|mapped| mapped.read_retry))
 }
 
-/// Whether the mapping requires several equal reads in a row, so that a write's response is not enough.
-pub(crate) fn reads_must_agree(declaration: &'static Resource) -> bool {
+/// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
+pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Duration {
     let consistency = declaration.binding.consistency;
-    consistency.is_some_and(|consistency| consistency.alike > 1)
+    let mapped = consistency.map_or(Duration::ZERO, |consistency| consistency.read_retry);
+    mapped.max(exchange.client.first_pause() * 30)
+}
+
+/// The rest of that time, for an object that no refresh has found yet.
+pub(crate) fn lag_left(resource: &RestResource, exchange: &Exchange<'_>) -> Option<Duration> {
+    let created = instances::unread_since(&resource.private)?;
+    lag(resource.declaration, exchange).checked_sub(created.elapsed().ok()?)
 }
 
 /// Reads an object that was just created, and retries while it is not found.
@@ -37,30 +48,48 @@ pub(crate) async fn fetch_new(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> Result<Option<Decoded>, Failure> {
-    find_with_retries(declaration, exchange, Sought::ByItsId, known).await
-}
-
-/// Looks for an object, and retries while it is not found.
-pub(crate) async fn find_with_retries(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    sought: Sought<'_>,
-    known: &Value,
-) -> Result<Option<Decoded>, Failure> {
     let mut retries = read_retries(declaration, exchange);
     loop {
-        let found = match sought {
-            Sought::ByItsId => read::fetch(declaration, exchange, known).await?,
-            Sought::In { list, except } => {
-                lookup::find::search(declaration, &exchange.confirming(), list, known, except)
-                    .await?
-                    .found()
-            }
-        };
+        let found = read::fetch(declaration, exchange, known).await?;
         if found.is_some() || !pause_for_new(declaration, exchange, &mut retries, known).await {
             return Ok(found);
         }
     }
+}
+
+/// Like `fetch_new`, but searches `list` for the values of `plan`. Ignores the object `except`, which existed before.
+pub(crate) async fn find_new(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    list: &'static Operation,
+    plan: &Value,
+    except: Option<&Value>,
+) -> Result<Option<Decoded>, Failure> {
+    let mut retries = read_retries(declaration, exchange);
+    loop {
+        let found = lookup::find::search(declaration, &exchange.confirming(), list, plan, except)
+            .await?
+            .found();
+        if found.is_some() || !pause_for_new(declaration, exchange, &mut retries, plan).await {
+            return Ok(found);
+        }
+    }
+}
+
+/// Pauses before a new object is read again; false if no retry is left.
+pub(crate) async fn pause_for_new(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    retries: &mut Retries<'_>,
+    known: &Value,
+) -> bool {
+    if retries.pause().await {
+        return true;
+    }
+    // An object that the list has certainly exists, so it gets more time, once.
+    retries.extend(lag(declaration, exchange) * 4)
+        && Box::pin(in_list::listed(declaration, exchange, known)).await == Listed::Yes
+        && retries.pause().await
 }
 
 /// Whether an object that was just read disappears, as it does after a delete that reads lag behind.
@@ -78,38 +107,10 @@ pub(crate) async fn vanishes(
     false
 }
 
-pub(crate) fn read_retries<'a>(
-    declaration: &'static Resource,
-    exchange: &'a Exchange<'a>,
-) -> Retries<'a> {
+/// Whether the mapping requires several equal reads in a row, so that a write's response is not enough.
+pub(crate) fn reads_must_agree(declaration: &'static Resource) -> bool {
     let consistency = declaration.binding.consistency;
-    Retries::new(exchange, consistency.map(|own| own.read_retry))
-}
-
-/// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
-pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Duration {
-    let consistency = declaration.binding.consistency;
-    let mapped = consistency.map_or(Duration::ZERO, |own| own.read_retry);
-    mapped.max(exchange.client.first_pause() * 30)
-}
-
-/// The rest of that time, for an object that no refresh has found yet.
-pub(crate) fn lag_left(resource: &RestResource, exchange: &Exchange<'_>) -> Option<Duration> {
-    let created = instances::unread_since(&resource.private)?;
-    lag(resource.declaration, exchange).checked_sub(created.elapsed().ok()?)
-}
-
-/// Pauses before a new object is read again; false if no retry is left. An object that the list has gets more time.
-pub(crate) async fn pause_for_new(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    retries: &mut Retries<'_>,
-    known: &Value,
-) -> bool {
-    retries.pause().await
-        || retries.extend(lag(declaration, exchange) * 4)
-            && Box::pin(in_list::listed(declaration, exchange, known)).await == Listed::Yes
-            && retries.pause().await
+    consistency.is_some_and(|consistency| consistency.alike > 1)
 }
 
 /// Reads until as many responses in a row are equal as the mapping requires.
@@ -123,20 +124,20 @@ pub(crate) async fn read_until_stable(
         return Ok(last);
     };
     let started = Instant::now();
-    let mut alike = 1;
-    while alike < consistency.alike
+    let mut equal_in_a_row = 1;
+    while equal_in_a_row < consistency.alike
         && started.elapsed() < PATIENCE
         && !exchange.read_context().is_cancelled()
     {
         let (client, context) = (exchange.client, exchange.read_context());
         client.pause_for(context, client.first_pause()).await;
         match read::fetch(declaration, exchange, known).await? {
-            Some(next) if next.value == last.value => alike += 1,
+            Some(next) if next.value == last.value => equal_in_a_row += 1,
             Some(next) => {
-                alike = 1;
+                equal_in_a_row = 1;
                 last = next;
             }
-            None => alike = 0,
+            None => equal_in_a_row = 0,
         }
     }
     Ok(last)

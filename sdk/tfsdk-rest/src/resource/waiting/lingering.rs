@@ -1,21 +1,28 @@
-//! Waits for an object that can still be read after its delete was accepted, where no wait is declared.
+//! Waits for an object that can still be read after its delete was accepted, where no wait is declared. Otherwise the
+//! objects that it uses could refuse their own deletion.
+//!
+//! | The read after the delete returns | [`Deletion`] | Result |
+//! | --- | --- | --- |
+//! | 404, or another object | none | Done |
+//! | `{"status": "deleted"}` | `Recorded` | Done |
+//! | `{"status": "deleting"}` | `Running` | Polls until the timeout |
+//! | `{"status": "delete_failed"}` | `Failed` | An error |
+//! | The object as it was | `Unmarked` | It may be cached, a setting or soft-deleted: polls while reads may lag, then warns |
 
 use super::consistency;
-use super::steps::{INTERRUPTED, STILL_THERE};
+use super::deletion::{INTERRUPTED, STILL_THERE};
 use crate::client::deletions::Deleted;
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
-use crate::resource::identity::evidence::Likeness;
+use crate::resource::identity::likeness::Likeness;
 use crate::resource::lookup::occupant;
-use crate::resource::read;
+use crate::resource::{identity, read};
 use crate::schema::timeouts::LIMIT;
 use crate::value::untyped;
-use crate::wire;
 use crate::wire::response::{Deletion, with_own_statuses};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
-use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 /// The wait ends this long before the timeout, so that it can say what it has seen.
@@ -31,24 +38,24 @@ pub(crate) async fn await_lingering(
     if exchange.context.is_cancelled() {
         return Ok(());
     }
-    let deleted = exchange.client.deletions.of(declaration.type_name);
+    let of_type = exchange.client.deletions.of(declaration.type_name);
     // The delete has succeeded, so a failure of this read is ignored.
-    let Ok(Some(seen)) = Box::pin(deletion(declaration, exchange, known)).await else {
+    let Ok(Some(seen)) = Box::pin(read_deletion(declaration, exchange, known)).await else {
         return Ok(());
     };
     Box::pin(poll_until_gone(
         declaration,
         exchange,
         known,
-        &deleted,
+        &of_type,
         seen,
         diagnostics,
     ))
     .await
 }
 
-/// Reads how far the deletion has come; `None` if the object is gone.
-async fn deletion(
+/// Reads how far the deletion has come; `None` if the object is gone, or is a singleton, which stays readable.
+async fn read_deletion(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
@@ -58,57 +65,52 @@ async fn deletion(
     }
     let reader = exchange.capturing(Vec::new(), false);
     let limit = consistency::lag(declaration, exchange).min(time_left(exchange));
-    let found = tokio::time::timeout(
-        limit,
-        Box::pin(read::fetch_with(declaration, &reader, known, "")),
-    )
-    .await;
-    let found = found.map_err(|_| Failure::new("The read timed out.").transient())??;
-    let Some(found) = found.filter(|found| !occupant::is_blank(declaration, found)) else {
+    let read = Box::pin(read::fetch_with(declaration, &reader, known, ""));
+    let Ok(found) = tokio::time::timeout(limit, read).await else {
+        return Err(Failure::new("The read timed out.").transient());
+    };
+    let Some(found) = found?.filter(|found| !occupant::is_blank(declaration, found)) else {
         return Ok(None);
     };
-    // The response may have a status that the document lacks.
-    let mut object = reader.into_captured().json;
-    let json = |value| untyped::json(value).unwrap_or_default();
-    if object.is_null() || !item_is_read(declaration) {
-        object = json(&found.value);
+    // The raw response may have a status that the document lacks.
+    let as_json = |value| untyped::json(value).unwrap_or_default();
+    let mut raw = reader.into_captured().json;
+    if raw.is_null() || !reads_single_object(declaration) {
+        raw = as_json(&found.value);
     }
-    let id = wire::identity(declaration).pop().unwrap_or_default();
+    let before = with_own_statuses(declaration.type_name, &as_json(known));
+    let after = with_own_statuses(declaration.type_name, &raw);
+    let id = identity::own_id(declaration).unwrap_or_default();
     let likeness = Likeness::of(declaration.attributes, id, known, &found.value);
-    let own = |object: &Json| with_own_statuses(declaration.type_name, object);
-    let (before, object) = (own(&json(known)), own(&object));
     // A new object has taken the id, or the delete has reset a setting.
-    if Deletion::of(&object) == Deletion::Unmarked && likeness.is_another() {
+    if Deletion::of(&after) == Deletion::Unmarked && likeness.is_another() {
         return Ok(None);
     }
-    Ok(Some(Deletion::since(&before, &object)))
+    Ok(Some(Deletion::since(&before, &after)))
 }
 
-fn item_is_read(declaration: &'static Resource) -> bool {
+fn reads_single_object(declaration: &'static Resource) -> bool {
     let read = declaration.binding.read.as_ref();
     read.is_some_and(|read| read.among.is_empty())
 }
 
-/// Polls until the object is gone. One without a sign of deletion (`Unmarked`) may be cached, a setting or
-/// soft-deleted, so it only gets as long as reads may lag.
+/// `of_type` is what the deletes of this resource type have learned in this run, so that only the first waits in vain.
 async fn poll_until_gone(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
-    deleted: &Deleted,
+    of_type: &Deleted,
     mut seen: Deletion,
     diagnostics: &mut Diagnostics,
 ) -> Result<(), Failure> {
-    let (started, limit, lag) = (
-        Instant::now(),
-        time_left(exchange),
-        consistency::lag(declaration, exchange),
-    );
+    let started = Instant::now();
+    let limit = time_left(exchange);
+    let lag = consistency::lag(declaration, exchange);
     let mut retries = Retries::new(exchange, Some(lag.min(limit)));
-    let stays = || deleted.stays.load(Ordering::Relaxed);
     if seen == Deletion::Unmarked && declaration.binding.element.is_none() {
+        // If the API returns an object for any id, no read can show the deletion.
         let probe = || occupant::finds_any_id(declaration, exchange, known);
-        if *deleted.is_always_there.get_or_init(probe).await {
+        if *of_type.is_always_there.get_or_init(probe).await {
             return Ok(());
         }
     }
@@ -121,8 +123,10 @@ async fn poll_until_gone(
                     exchange.shown_text(status)
                 )));
             }
-            Deletion::Unmarked if stays() || started.elapsed() >= lag => {
-                deleted.stays.store(true, Ordering::Relaxed);
+            Deletion::Unmarked
+                if of_type.stays.load(Ordering::Relaxed) || started.elapsed() >= lag =>
+            {
+                of_type.stays.store(true, Ordering::Relaxed);
                 break;
             }
             Deletion::Unmarked => {}
@@ -130,18 +134,17 @@ async fn poll_until_gone(
         }
         let may_go_on =
             retries.pause().await && !exchange.context.is_cancelled() && started.elapsed() < limit;
-        match (may_go_on, &seen) {
-            (true, _) => {}
-            (false, Deletion::Running(sign)) => {
-                return still_deleting(declaration, exchange, sign, diagnostics);
-            }
-            (false, _) => break,
+        if !may_go_on {
+            break;
         }
-        match deletion(declaration, exchange, known).await {
+        match read_deletion(declaration, exchange, known).await {
             Ok(Some(next)) => seen = next,
             Err(failure) if failure.is_transient() || exchange.context.is_cancelled() => {}
             Ok(None) | Err(_) => return Ok(()),
         }
+    }
+    if let Deletion::Running(sign) = &seen {
+        return still_deleting(declaration, exchange, sign, diagnostics);
     }
     diagnostics.warning(
         format!("{} can still be read after its deletion", declaration.type_name),

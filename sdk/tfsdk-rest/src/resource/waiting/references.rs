@@ -1,48 +1,20 @@
 //! Repeats a write that the API refuses because it does not see an object yet which this run has just created.
+//!
+//! ```text
+//! POST /teams                 -> 201 {"id": 7}
+//! POST /users {"team_id": 7}  -> 400 "team not found"    7 is the id of a new object: pause, and send again
+//! ```
 
 use super::consistency;
-use crate::declaration::{Presence, Resource};
+use crate::declaration::{Attribute, Presence, Resource};
 use crate::exchange::{Exchange, Refusal, Reply, Retries};
 use crate::failure::Rejection;
+use crate::resource::identity;
 use crate::value::{at, member};
-use crate::wire;
 use crate::wire::request::{Decision, Phase, argument};
 use std::time::Duration;
 use tfsdk::Value;
 use tfsdk_conventions::id;
-
-/// How long a write is repeated for a new parent or another new object: three pauses, or as the mapping allows.
-pub(crate) fn patience_for_new(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-) -> Duration {
-    let mapped = declaration.binding.consistency.map(|own| own.read_retry);
-    mapped
-        .unwrap_or_default()
-        .max(exchange.client.first_pause() * 7)
-}
-
-/// The object's key, ids and names, and what the server has assigned in the shape of a URL, a URN or an address.
-pub(crate) fn referable_values(
-    declaration: &'static Resource,
-    state: &Value,
-) -> impl Iterator<Item = String> {
-    let others = declaration.attributes.iter().filter(|one| {
-        let is_locator = || {
-            member(state, one.name)
-                .as_str()
-                .is_some_and(|text| text.contains([':', '/', '@']))
-        };
-        !one.sensitive
-            && (id::KEYS.contains(&one.name)
-                || id::is_name(one.name)
-                || one.presence == Presence::Computed && is_locator())
-    });
-    let names = others
-        .map(|one| one.name)
-        .chain(wire::identity(declaration).pop());
-    names.filter_map(|name| argument(at(state, name)))
-}
 
 /// Pauses and returns true if the write is to be sent again. The first such refusal starts the `retries`.
 pub(crate) async fn awaits_reference<'a>(
@@ -53,7 +25,7 @@ pub(crate) async fn awaits_reference<'a>(
     retries: &mut Option<Retries<'a>>,
 ) -> bool {
     let content = decision.content();
-    let says_absent = match reply {
+    let says_not_found = match reply {
         // With `patience`, the request has been repeated already.
         Reply::Gone(_) if content.phase == Phase::Create && exchange.patience().is_none() => true,
         Reply::Refused(failure, Refusal::Other | Refusal::Conflict) if !failure.is_transient() => {
@@ -61,24 +33,30 @@ pub(crate) async fn awaits_reference<'a>(
         }
         _ => return false,
     };
-    let is_missed = |key: &str| {
-        let is_named = |word| rejection.mentions(word);
-        let is_unknown = is_named(key) && (is_named("unknown") || is_named("invalid"));
-        (says_absent || is_unknown)
-            && exchange
-                .client
-                .recent
-                .has_key_within(key, consistency::lag(declaration, exchange))
+    let lag = consistency::lag(declaration, exchange);
+    let is_unseen_reference = |value: &str| {
+        let is_refused = says_not_found || calls_unknown(rejection, value);
+        is_refused && exchange.client.recent.has_key_within(value, lag)
     };
-    let changes = Vec::from_iter(decision.changes());
-    let is_due = retries.is_some() && says_absent
-        || changes
-            .iter()
-            .any(|attribute| has_scalar(member(content.plan, attribute.name), &is_missed));
+    let is_still_not_found = retries.is_some() && says_not_found;
+    let is_due = is_still_not_found
+        || decision.changes().any(|attribute| {
+            has_scalar(member(content.plan, attribute.name), &is_unseen_reference)
+        });
+    // A write that may have been applied must not be repeated.
+    if !is_due || exchange.is_doubtful() {
+        return false;
+    }
     let start = || Retries::new(exchange, Some(patience_for_new(declaration, exchange)));
-    is_due && !exchange.is_doubtful() && retries.get_or_insert_with(start).pause().await
+    retries.get_or_insert_with(start).pause().await
 }
 
+/// Such as "unknown team 7" or "invalid team 7".
+fn calls_unknown(rejection: &Rejection, value: &str) -> bool {
+    rejection.mentions(value) && (rejection.mentions("unknown") || rejection.mentions("invalid"))
+}
+
+/// Whether `fits` accepts a string or number at any depth of `value`.
 fn has_scalar(value: &Value, fits: &dyn Fn(&str) -> bool) -> bool {
     match value.undynamic() {
         Value::Object(all) | Value::Map(all) => all.values().any(|one| has_scalar(one, fits)),
@@ -86,4 +64,44 @@ fn has_scalar(value: &Value, fits: &dyn Fn(&str) -> bool) -> bool {
         // JSON text, such as a policy, has the value in quotes.
         scalar => argument(scalar).is_some_and(|text| text.split('"').any(fits)),
     }
+}
+
+/// How long a write is repeated for a new parent or another new object: three pauses, or as the mapping allows.
+pub(crate) fn patience_for_new(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+) -> Duration {
+    let mapped = declaration
+        .binding
+        .consistency
+        .map(|consistency| consistency.read_retry);
+    mapped
+        .unwrap_or_default()
+        .max(exchange.client.first_pause() * 7)
+}
+
+/// The values by which other objects may refer to the new object `state`.
+pub(crate) fn referable_values(
+    declaration: &'static Resource,
+    state: &Value,
+) -> impl Iterator<Item = String> {
+    let attributes = declaration.attributes.iter();
+    let referable = attributes.filter(|attribute| is_referable(attribute, state));
+    let names = referable
+        .map(|attribute| attribute.name)
+        .chain(identity::own_id(declaration));
+    names.filter_map(|name| argument(at(state, name)))
+}
+
+/// True for ids and names, and for what the server has assigned in the shape of a URL, a URN or an address.
+fn is_referable(attribute: &Attribute, state: &Value) -> bool {
+    if attribute.sensitive {
+        return false;
+    }
+    if id::KEYS.contains(&attribute.name) || id::is_name(attribute.name) {
+        return true;
+    }
+    let text = member(state, attribute.name).as_str();
+    attribute.presence == Presence::Computed
+        && text.is_some_and(|text| text.contains([':', '/', '@']))
 }

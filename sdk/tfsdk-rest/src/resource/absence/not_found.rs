@@ -1,0 +1,203 @@
+//! Decides whether an object is gone that the read of a refresh did not find. For `GET /drinks/7 -> 404`, in order:
+//!
+//! 1. If the object was created a moment ago, reads are repeated while they may lag.
+//! 2. If `GET /drinks` still has it, reads are repeated. It then stays in the state, with a warning.
+//! 3. If the 404 may come from a proxy, probes must reach the API, and the object is read once more.
+//! 4. Otherwise it is gone.
+
+use super::shared_walk::SharedWalk;
+use super::{Existence, Missing, as_missing, proxy};
+use crate::declaration::{Operation, Resource};
+use crate::exchange::{Exchange, Retries};
+use crate::failure::{Failure, Observation};
+use crate::resource::identity::evidence;
+use crate::resource::lookup::in_list::{self, Listed, Listing};
+use crate::resource::read::{self, Lookup};
+use crate::resource::waiting::consistency;
+use crate::resource::{RestResource, import};
+use crate::wire::response::{Decoded, deletion_mark, with_own_statuses};
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
+
+pub(super) async fn verify_absence(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    lookup: &Lookup,
+    known: &Value,
+    diagnostics: &mut Diagnostics,
+) -> Result<Existence, Failure> {
+    let declaration = resource.declaration;
+    // There is none if the API itself has reported the absence, such as by a mark of deletion.
+    let last_not_found = exchange.take_not_found();
+    let missing = match lookup {
+        Lookup::NotFound => last_not_found,
+        _ => None,
+    };
+    let Some(read) = &declaration.binding.read else {
+        return Ok(Existence::Gone);
+    };
+    let object = Unfound {
+        resource,
+        exchange,
+        read,
+        known,
+        shared: &SharedWalk::of(declaration, exchange, known),
+    };
+
+    let may_lag = missing.is_some() || !read.among.is_empty();
+    if may_lag
+        && consistency::lag_left(resource, exchange).is_some()
+        && let Some(found) = object.await_new().await?
+    {
+        return Ok(Existence::Read(found));
+    }
+    let Some(missing) = missing else {
+        return Ok(Existence::Gone);
+    };
+
+    let Listing {
+        mut listed,
+        element,
+    } = object.shared.listing(declaration, exchange, known).await;
+    if listed == Listed::Yes {
+        // Either the read or the list may lag.
+        if let Some(found) = object
+            .fetch_again(consistency::read_retries(declaration, exchange))
+            .await?
+        {
+            return Ok(Existence::Read(found));
+        }
+        listed = in_list::listed(declaration, exchange, known).await;
+        if listed != Listed::No {
+            return object.keep_in_state(&missing, element.as_ref(), diagnostics);
+        }
+    }
+
+    if !proxy::is_suspect(resource, exchange, &missing) {
+        return Ok(Existence::Gone);
+    }
+    object.rule_out_proxy(&missing, listed, diagnostics).await
+}
+
+/// An object that `read` did not find.
+#[derive(Clone, Copy)]
+struct Unfound<'a> {
+    resource: &'a RestResource,
+    exchange: &'a Exchange<'a>,
+    read: &'static Operation,
+    known: &'a Value,
+    shared: &'a SharedWalk,
+}
+
+impl Unfound<'_> {
+    async fn fetch(self) -> Result<Option<Decoded>, Failure> {
+        read::fetch(self.resource.declaration, self.exchange, self.known).await
+    }
+
+    async fn fetch_again(self, mut retries: Retries<'_>) -> Result<Option<Decoded>, Failure> {
+        while retries.pause().await {
+            if let Some(found) = self.fetch().await? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Polls for a recently created object, one resource at a time. One that had to wait for its turn reads at once.
+    async fn await_new(self) -> Result<Option<Decoded>, Failure> {
+        let (_turn, has_waited) = match self.shared.polling.try_lock() {
+            Ok(turn) => (turn, false),
+            Err(_) => (self.shared.polling.lock().await, true),
+        };
+        if has_waited && let Some(found) = self.fetch().await? {
+            return Ok(Some(found));
+        }
+        let lag = consistency::lag_left(self.resource, self.exchange).unwrap_or_default();
+        self.fetch_again(Retries::new(self.exchange, Some(lag)))
+            .await
+    }
+
+    /// Checks that the 404 came from the API. Other missing objects whose 404 is worded alike reuse the result.
+    async fn rule_out_proxy(
+        self,
+        missing: &Missing,
+        listed: Listed,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Existence, Failure> {
+        let Self {
+            resource,
+            exchange,
+            read,
+            known,
+            shared,
+        } = self;
+        let wording = Some(exchange.wording(missing));
+        let verified_404 = shared.verified_404(resource.declaration, known).await;
+        if verified_404.as_deref() == Some(&wording) {
+            return Ok(Existence::Gone);
+        }
+        // A complete list has shown already that the API responds.
+        let needs_probes = listed == Listed::Unknown;
+        if needs_probes {
+            proxy::reach_api(resource, exchange, read, missing, known).await?;
+        }
+        // The route may have come back between the read and the probe.
+        if let Some(found) = self.fetch().await? {
+            return Ok(Existence::Read(found));
+        }
+        let is_doubtful =
+            needs_probes && proxy::warn_of_web_page(resource, exchange, read, missing, diagnostics);
+        if !is_doubtful && let Some(mut verified_404) = verified_404 {
+            *verified_404 = wording;
+        }
+        Ok(Existence::Gone)
+    }
+
+    /// Keeps the state and warns, for an object that is listed as `element` but cannot be read. An import fails instead.
+    fn keep_in_state(
+        self,
+        (request, response): &Missing,
+        element: Option<&Json>,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Existence, Failure> {
+        let declaration = self.resource.declaration;
+        let failure = Failure::new(format!(
+            "{} returned {}, but the API's list has the object.",
+            self.exchange.describe(request),
+            as_missing(response)
+        ));
+        if import::is_first_read(self.resource) {
+            return Err(failure.advise("Nothing was imported. Try again later."));
+        }
+        let observation =
+            element.and_then(|element| self.suggest_soft_delete(declaration, element));
+        let failure = failure
+            .advise(
+                "It stays in the state as it was last read. If reads lag behind writes, plan again later. If the object \
+                 is really gone, remove it with `terraform state rm`.",
+            )
+            .suggest(declaration.type_name, observation);
+        diagnostics.warning(
+            format!("{} was not refreshed", declaration.type_name),
+            failure.to_string(),
+        );
+        Ok(Existence::Listed)
+    }
+
+    /// The list may keep deleted objects with a mark such as `"status": "deleted"`, which the mapping should name.
+    fn suggest_soft_delete(
+        self,
+        declaration: &'static Resource,
+        element: &Json,
+    ) -> Option<Observation> {
+        let (path, value) = deletion_mark(&with_own_statuses(declaration.type_name, element))?;
+        let is_printable = |text: &String| self.exchange.shown_text(text).as_str() == text;
+        if !is_printable(&path) || !value.iter().all(is_printable) {
+            return None;
+        }
+        Some(Observation::MarkedInList(
+            evidence::place(declaration, self.read, "", path),
+            value,
+        ))
+    }
+}

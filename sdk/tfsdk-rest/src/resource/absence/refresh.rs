@@ -1,0 +1,96 @@
+//! Reads an object in a refresh, and picks the check for each way in which that can fail.
+//!
+//! | The read returns | Check |
+//! | --- | --- |
+//! | 404, or a list without the object | `not_found` |
+//! | 403, which the mapping lists under `gone` | Gone, unless there is evidence against it |
+//! | Any other 403 | An error, unless there is evidence that the object is gone |
+//! | An empty body | An error, with a suggestion for the mapping if the list lacks the object |
+
+use super::shared_walk::SharedWalk;
+use super::{Existence, denial, not_found};
+use crate::declaration::Resource;
+use crate::exchange::{Exchange, gone_with};
+use crate::failure::{Failure, Observation};
+use crate::resource::lookup::in_list::Listed;
+use crate::resource::read::{self, Lookup};
+use crate::resource::{RestResource, identity, import};
+use tfsdk::{Diagnostics, Value};
+use tfsdk_conventions::suggestion;
+
+pub(crate) async fn fetch_unless_gone(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    diagnostics: &mut Diagnostics,
+) -> Result<Existence, Failure> {
+    let declaration = resource.declaration;
+    match read::look_up(declaration, exchange, known).await {
+        Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
+        Ok(Lookup::Denied(denial)) => {
+            let listed = Box::pin(listed(declaration, exchange, known)).await;
+            Box::pin(denial::check_mapped_403(
+                resource, exchange, denial, known, listed,
+            ))
+            .await?;
+            Ok(Existence::Gone)
+        }
+        Ok(lookup) => {
+            Box::pin(not_found::verify_absence(
+                resource,
+                exchange,
+                &lookup,
+                known,
+                diagnostics,
+            ))
+            .await
+        }
+        Err(failure)
+            if !import::is_first_read(resource) && denial::may_hide_absence(resource, &failure) =>
+        {
+            let listed = Box::pin(listed(declaration, exchange, known)).await;
+            let Some(sign) =
+                Box::pin(denial::sign_of_absence(resource, exchange, known, listed)).await
+            else {
+                return Err(failure);
+            };
+            diagnostics.warning(
+                format!("{} counts as deleted", declaration.type_name),
+                format!(
+                    "{} {sign}{}, so it was removed from the state. If the credentials have \
+                     only lost access to it, restore that access before you apply.",
+                    failure.cause(),
+                    identity::shown_ids(declaration, exchange, known)
+                ),
+            );
+            Ok(Existence::Gone)
+        }
+        Err(failure) => {
+            Err(Box::pin(explain_empty_read(declaration, exchange, known, failure)).await)
+        }
+    }
+}
+
+/// Adds a suggestion for the mapping if the read returned an empty response and the list lacks the object. Without
+/// the list, the empty response could be a fault of the server.
+async fn explain_empty_read(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    failure: Failure,
+) -> Failure {
+    let read = declaration.binding.read.as_ref();
+    match read.zip(failure.empty_status()) {
+        Some((read, status)) if listed(declaration, exchange, known).await == Listed::No => {
+            let gone = gone_with(read, status, suggestion::Value::Null);
+            let observation = Observation::EmptyWhenUnlisted(gone);
+            failure.suggest(declaration.type_name, Some(observation))
+        }
+        _ => failure,
+    }
+}
+
+async fn listed(declaration: &'static Resource, exchange: &Exchange<'_>, known: &Value) -> Listed {
+    let shared = SharedWalk::of(declaration, exchange, known);
+    shared.listing(declaration, exchange, known).await.listed
+}

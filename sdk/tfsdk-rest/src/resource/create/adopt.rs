@@ -1,0 +1,164 @@
+//! Implements `on_conflict: adopt`: takes over an existing object by an ordinary update, with the object as its prior state.
+//!
+//! ```text
+//! GET /users/ann -> {"name": "ann", "role": "guest"}
+//! PATCH /users/ann {"role": "admin"}                    in place of the create, with a warning
+//! ```
+
+use crate::convergence::{Against, compare, hide_unconfigured};
+use crate::declaration::Resource;
+use crate::exchange::{Exchange, check_types};
+use crate::failure::Failure;
+use crate::resource::members::adoption;
+use crate::resource::ownership::shared_collections;
+use crate::resource::update::{self, Occasion};
+use crate::resource::{RestResource, delete, identity, lookup, read};
+use crate::schema::replacement::may_be_change;
+use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
+use crate::wire;
+use crate::wire::response::Decoded;
+use tfsdk::Value;
+use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Adoption {
+    /// No object exists, so it must be created.
+    NotFound,
+    /// An existing object was updated and saved in the state.
+    Done,
+}
+
+/// Updates an existing object to match the plan, and saves it in the state.
+pub(super) async fn adopt_existing(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    request: &CreateRequest<'_>,
+    response: &mut CreateResponse,
+) -> Result<Adoption, Failure> {
+    let declaration = resource.declaration;
+    let Some(mut found) = existing(declaration, exchange, request.plan).await? else {
+        return Ok(Adoption::NotFound);
+    };
+    check_types(exchange, &found)?;
+    shared_collections::take_foreign(declaration, &[request.plan], &mut found.value);
+    let mut prior = as_state(declaration, request.plan, &found);
+    let memory = hide_unconfigured(declaration.attributes, request.plan, &mut prior);
+    resource.private.get().memory = memory.into();
+    let shown_ids = identity::shown_ids(declaration, exchange, &prior);
+    check_updatable(declaration, request.plan, &prior, &shown_ids)?;
+    adoption::disown_members(declaration, request.plan, &mut prior);
+
+    let mut plan = request.plan.clone();
+    for name in wire::identity(declaration) {
+        if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
+            put(&mut plan, name, value.clone());
+        }
+    }
+    let update = UpdateRequest {
+        context: request.context,
+        config: request.config,
+        plan: &plan,
+        prior: &prior,
+        identity: &Value::Null,
+    };
+    let mut updated = UpdateResponse {
+        state: prior.clone(),
+        ..UpdateResponse::default()
+    };
+    let outcome = update::update_locked(resource, update, Occasion::Adoption, &mut updated).await;
+    response.diagnostics.extend(updated.diagnostics);
+    outcome.map_err(|failure| {
+        failure.and(&format!(
+            "The object{shown_ids} already exists, and the provider could not adopt it. It is \
+             not in the state, and the next apply tries again."
+        ))
+    })?;
+
+    response.diagnostics.warning(
+        format!("{} was adopted instead of created", declaration.type_name),
+        format!(
+            "The object{shown_ids} already existed, and the provider updated it to match the \
+             configuration. Terraform now manages it, and {}. If that is not intended, run \
+             `terraform state rm`, and change or remove the resource block.",
+            delete::describe_destroy(declaration)
+        ),
+    );
+    response.created(updated.state);
+    Ok(Adoption::Done)
+}
+
+/// Reads the object with the planned id, or else searches for it with `find`.
+pub(super) async fn existing(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    let binding = declaration.binding;
+    if identity::is_complete(declaration, plan) && binding.read.is_some() {
+        return read::fetch(declaration, exchange, plan).await;
+    }
+    match binding.find {
+        Some(list) => lookup::find::find(declaration, exchange, list, plan).await,
+        None => Ok(None),
+    }
+}
+
+/// Converts an object that was found to a state, with the ids of `plan` where it has none.
+pub(super) fn as_state(declaration: &'static Resource, plan: &Value, decoded: &Decoded) -> Value {
+    let attributes = declaration.attributes;
+    let mut found = decoded.value.clone();
+    fill(&mut found, &wire::identity(declaration), plan);
+    let mut only_ids = nothing(attributes);
+    for name in wire::identity(declaration) {
+        if let Some(value) = look_up(&found, name) {
+            put_into(attributes, &mut only_ids, name, value.clone());
+        }
+    }
+    compare(attributes, &only_ids, &found, Against::State).value
+}
+
+/// Fails if the existing object `prior` differs from the plan in a way that would force a replacement.
+fn check_updatable(
+    declaration: &'static Resource,
+    plan: &Value,
+    prior: &Value,
+    shown_ids: &str,
+) -> Result<(), Failure> {
+    let identity = wire::identity(declaration);
+    let create_only = declaration.attributes.iter().filter(|attribute| {
+        let planned = plan.attribute(attribute.name).unwrap_or(&Value::Null);
+        let stored = prior.attribute(attribute.name).unwrap_or(&Value::Null);
+        attribute.replaces
+            && attribute.returned
+            && planned.is_wholly_known()
+            && !identity.contains(&attribute.name)
+            && changed(attribute, planned, stored)
+    });
+    // Such as a size that an update can raise, but not lower.
+    let conditional = declaration
+        .binding
+        .replaced_when
+        .iter()
+        .filter_map(|(name, change)| {
+            let attribute = declared(declaration.attributes, name).filter(|one| one.returned)?;
+            let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
+            let stored = look_up(prior, name).unwrap_or(&Value::Null);
+            may_be_change(*change, attribute, stored, planned).then_some(*name)
+        });
+    let mut names: Vec<_> = create_only
+        .map(|attribute| attribute.name)
+        .chain(conditional)
+        .chain(adoption::lists_in_conflict(declaration, plan, prior))
+        .map(|name| format!("`{name}`"))
+        .collect();
+    names.dedup();
+    if names.is_empty() {
+        return Ok(());
+    }
+    Err(Failure::new(format!(
+        "The object{shown_ids} already exists, but the provider cannot adopt it: it differs \
+         in {}, which cannot be updated. Change the configuration to match the object, \
+         or delete the object first.",
+        names.join(" and ")
+    )))
+}

@@ -1,0 +1,183 @@
+//! Decodes the new object from the body of the create's response. The operation's `unwraps` says where it is.
+//!
+//! | Body | Result |
+//! | --- | --- |
+//! | `{"data": {"id": 7, "name": "Tea"}}` | The object at `data` |
+//! | `[{"id": 6, "name": "Cola"}, {"id": 7, "name": "Tea"}]` | The one element that agrees with the plan |
+//! | `{"data": {"id": 7}, "token": "…"}` | The object, with the `token` that no read returns |
+//! | `{"id": 900, "state": "queued"}`, to be polled at `/tasks/900` | No object |
+
+use super::creation::Creation;
+use crate::declaration::{Attribute, Resource, Told};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::private_state::Underway;
+use crate::resource::identity::evidence::Evidence;
+use crate::resource::identity::likeness::Likeness;
+use crate::value::{View, declared, equal, member, pointer, put, wire_form};
+use crate::wire;
+use crate::wire::location;
+use crate::wire::response::{self, Decoded};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// `None` if the body is empty or is declared to contain only the id.
+pub(super) fn object_in_response(
+    creation: &Creation<'_>,
+    exchange: &Exchange<'_>,
+) -> Result<Option<Decoded>, Failure> {
+    let (create, accepted) = (creation.operation, &creation.accepted);
+    let attributes = creation.declaration.attributes;
+    if matches!(create.told, Some(Told::Answer(_))) {
+        return Ok(None);
+    }
+    let Some(json) = exchange.json(create, accepted, attributes)? else {
+        return Ok(None);
+    };
+    let (list, _) = split_at_first_element(create.unwraps);
+    if let Some(Json::Array(elements)) = response::unwrap(&json, list) {
+        return planned_element(creation, exchange, elements).map(Some);
+    }
+    let mut object = exchange.object_in(create, accepted, &json)?;
+    // This response may omit any property, so an omitted one does not imply its zero value.
+    for name in &object.lacks {
+        if declared(attributes, name).is_some_and(wire_form::has_omitted_value) {
+            put(&mut object.value, name, Value::Null);
+        }
+    }
+    Ok(Some(object))
+}
+
+/// Splits `/items/0/drink` into the list `/items` and the place `/drink` in each element.
+fn split_at_first_element(unwraps: &str) -> (&str, &str) {
+    match unwraps.split_once("/0") {
+        Some((list, rest)) if rest.is_empty() || rest.starts_with('/') => (list, rest),
+        _ => (unwraps, ""),
+    }
+}
+
+/// The only object among `elements`, or the only one that agrees with the plan.
+fn planned_element(
+    creation: &Creation<'_>,
+    exchange: &Exchange<'_>,
+    elements: &[Json],
+) -> Result<Decoded, Failure> {
+    let declaration = creation.declaration;
+    let (list, in_element) = split_at_first_element(creation.operation.unwraps);
+    let mut objects = Vec::new();
+    for (index, element) in elements.iter().enumerate() {
+        if let Some(object) = element
+            .pointer(in_element)
+            .filter(|json| json.as_object().is_some())
+        {
+            let place = format!("{}/{index}{in_element}", pointer::of(list));
+            objects.push(exchange.decoded(declaration.attributes, object, &place)?);
+        }
+    }
+    if objects.len() > 1 {
+        objects.retain(|object| agrees_with_plan(declaration, creation.plan, &object.value));
+    }
+    let how_many = match objects.len() {
+        1 => return Ok(objects.remove(0)),
+        0 => "none has",
+        _ => "several have",
+    };
+    Err(Failure::new(format!(
+        "{} returned a list of {} elements, of which {how_many} the planned values. Report this \
+         to the provider's maintainer.",
+        creation.accepted.call,
+        elements.len(),
+    )))
+}
+
+/// Whether no value of a returned object contradicts the plan.
+fn agrees_with_plan(declaration: &'static Resource, plan: &Value, object: &Value) -> bool {
+    declaration.attributes.iter().all(|attribute| {
+        let (planned, returned) = (member(plan, attribute.name), member(object, attribute.name));
+        let is_not_comparable =
+            !planned.is_wholly_known() || planned.is_null() || returned.is_null();
+        let equality = attribute.sameness();
+        is_not_comparable || equal(&attribute.kind, equality, planned, returned, View::Returned)
+    })
+}
+
+/// The object in a response on which a hook or an expression has failed, without the values that it converts.
+pub(super) fn convertible_part(creation: &Creation<'_>) -> Option<Decoded> {
+    let mut part = object_in_response(creation, &creation.exchange.lenient()).ok()??;
+    // Any attribute may lack a nested value, so the object must be read back.
+    let attributes = creation.declaration.attributes.iter();
+    part.lacks = attributes.map(|attribute| attribute.name).collect();
+    Some(part)
+}
+
+/// Whether `returned` describes an asynchronous task, whose `id` would address an unrelated object.
+pub(super) fn describes_task(
+    creation: &Creation<'_>,
+    evidence: &Evidence,
+    underway: &Underway,
+    returned: &Value,
+) -> bool {
+    let (attributes, plan) = (creation.declaration.attributes, creation.plan);
+    let id = evidence.current_id(returned);
+    let is_planned_id = !creation.is_assigned(evidence.name) && evidence.current_id(plan) == id;
+    let is_task_with_id =
+        |url: &str| evidence.id_in(url).is_none() && location::last_segment(url) == id;
+    !is_planned_id
+        && underway
+            .operations
+            .iter()
+            .any(|(_, url)| is_task_with_id(url))
+        && Likeness::of(attributes, evidence.name, plan, returned).same == 0
+}
+
+/// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.
+pub(super) fn add_returned_once(creation: &Creation<'_>, object: &mut Value) {
+    let declaration = creation.declaration;
+    let (attributes, identity) = (declaration.attributes, wire::identity(declaration));
+    let is_missing = |attribute: &&Attribute| {
+        let may_be_hidden_in_reads = !attribute.returned || attribute.sensitive;
+        may_be_hidden_in_reads
+            && creation.is_assigned(attribute.name)
+            && !identity.contains(&attribute.name)
+            && member(object, attribute.name).is_null()
+    };
+    let missing = Vec::from_iter(attributes.iter().filter(is_missing));
+    if missing.is_empty() || declaration.binding.element.is_some() {
+        return;
+    }
+    let Ok(Some(json)) = creation
+        .exchange
+        .json(creation.operation, &creation.accepted, attributes)
+    else {
+        return;
+    };
+    let levels = object_and_envelopes(&json, &pointer::of(creation.operation.unwraps));
+    for attribute in missing {
+        let mut values = levels.iter().map(|level| {
+            let decoded = response::decode(std::slice::from_ref(attribute), level, "");
+            member(&decoded.value, attribute.name).clone()
+        });
+        if let Some(value) = values.find(|value| !value.is_null()) {
+            put(object, attribute.name, value);
+        }
+    }
+}
+
+/// For `/data/drink`, the values at `/data/drink`, at `/data` and at the root.
+fn object_and_envelopes<'j>(json: &'j Json, object_at: &str) -> Vec<&'j Json> {
+    let has_several =
+        |list: &str| matches!(json.pointer(list), Some(Json::Array(all)) if all.len() > 1);
+    // Of several elements, the first may be another object.
+    let is_ambiguous = |at: &str| {
+        at.match_indices("/0")
+            .any(|(end, _)| has_several(&at[..end]))
+    };
+    let envelopes = object_at
+        .rmatch_indices('/')
+        .map(|(end, _)| &object_at[..end]);
+    std::iter::once(object_at)
+        .chain(envelopes)
+        .filter(|at| !is_ambiguous(at))
+        .filter_map(|at| json.pointer(at))
+        .collect()
+}

@@ -1,0 +1,140 @@
+//! Handles a create for which the API has not used the configured id. The next refresh would consider the object deleted,
+//! so it is saved under the API's id, and the create fails.
+//!
+//! ```text
+//! POST /drinks {"slug": "Green Tea"} -> {"slug": "green-tea"}
+//! GET /drinks/Green%20Tea            -> 404    the state gets slug = "green-tea", and is tainted
+//! ```
+//!
+//! If the configured id finds the object too, nothing is wrong.
+
+use super::creation::{Creation, NewObject};
+use super::observations;
+use crate::exchange::check_types;
+use crate::failure::{Failure, Observation, Trait};
+use crate::resource::identity::evidence::Evidence;
+use crate::resource::lookup::candidates::Confirmed;
+use crate::resource::waiting::consistency;
+use crate::resource::{identity, read};
+use crate::value::{look_up, put};
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+/// An identity attribute for which the response has another value than the plan.
+pub(super) struct ChangedId {
+    name: &'static str,
+    planned: Value,
+    returned: Value,
+}
+
+pub(super) fn changed_ids(creation: &Creation<'_>, object: &NewObject) -> Vec<ChangedId> {
+    let Some(returned) = &object.returned else {
+        return Vec::new();
+    };
+    let differing = identity::differing_ids(creation.declaration, creation.plan, &returned.value);
+    let mut changed =
+        Vec::from_iter(
+            differing
+                .into_iter()
+                .map(|(name, planned, returned)| ChangedId {
+                    name,
+                    planned,
+                    returned,
+                }),
+        );
+    // The `type` of an operation is not the `{type}` of a parent.
+    if object.underway.has_operations() {
+        changed.retain(|id| identity::own_id(creation.declaration) == Some(id.name));
+    }
+    changed
+}
+
+pub(super) fn with_returned_ids(state: &Value, changed: &[ChangedId]) -> Value {
+    let mut state = state.clone();
+    for id in changed {
+        put(&mut state, id.name, id.returned.clone());
+    }
+    state
+}
+
+/// Fails unless `planned_state` finds the object that has the returned ids.
+pub(super) async fn check_planned_ids(
+    creation: &Creation<'_>,
+    changed: &[ChangedId],
+    planned_state: &Value,
+    response: &mut CreateResponse,
+) -> Result<(), Failure> {
+    let (declaration, exchange) = (creation.declaration, creation.exchange);
+    if declaration.binding.read.is_none() {
+        return Ok(());
+    }
+    let returned_state = with_returned_ids(planned_state, changed);
+    // Save the state now, in case a later step fails.
+    response.created(returned_state.clone());
+    if let Some(found) = read::fetch(declaration, exchange, planned_state).await? {
+        let agrees =
+            |id: &ChangedId| look_up(&found.value, id.name).is_none_or(|read| *read == id.returned);
+        if changed.iter().all(agrees) {
+            return Ok(());
+        }
+    }
+
+    let planned = describe(creation, changed, |id| &id.planned);
+    let returned = describe(creation, changed, |id| &id.returned);
+    let fate = match consistency::fetch_new(declaration, exchange, &returned_state).await? {
+        Some(decoded) => {
+            check_types(exchange, &decoded)?;
+            "is saved as tainted with the API's ID"
+        }
+        None => {
+            "is saved as tainted with the API's ID, although the API does not find the \
+            object by that ID yet either"
+        }
+    };
+    let assigned = changed.iter().find(|id| {
+        identity::own_id(declaration) == Some(id.name)
+            && observations::is_unrelated(&id.planned, &id.returned)
+    });
+    let observation =
+        assigned.map(|id| Observation::Attribute(id.name.to_owned(), Trait::AssignedId));
+    Err(Failure::new(format!(
+        "The plan has {planned}, but the API created the object with {returned} and does not \
+         find it by the planned value. The resource {fate}. Set {returned} in the \
+         configuration, then run `terraform untaint` to keep the object. Otherwise the next \
+         apply replaces it."
+    ))
+    .suggest(declaration.type_name, observation)
+    .describing_state())
+}
+
+/// Such as `slug` = "green-tea".
+fn describe(
+    creation: &Creation<'_>,
+    changed: &[ChangedId],
+    value: fn(&ChangedId) -> &Value,
+) -> String {
+    let shown = |id: &ChangedId| format!("`{}` = {}", id.name, creation.exchange.shown(value(id)));
+    Vec::from_iter(changed.iter().map(shown)).join(" and ")
+}
+
+/// The error for an object that another value of the response has `found`, and the id in `planned_state` has not.
+pub(super) fn found_by_other_id(
+    creation: &Creation<'_>,
+    evidence: &Evidence,
+    found: &Confirmed<'_>,
+    planned_state: &Value,
+) -> Failure {
+    Failure::new(format!(
+        "The API created the object with an ID{} that differs from the configured one{}. The \
+         resource is saved as tainted with the API's ID, so Terraform can destroy it. If the \
+         API assigns IDs, remove `{}` from the configuration.",
+        creation.shown_ids(&found.state),
+        creation.shown_ids(planned_state),
+        evidence.name
+    ))
+    .suggest(
+        creation.declaration.type_name,
+        observations::proven_id(creation, evidence, found.candidate),
+    )
+    .describing_state()
+}

@@ -1,0 +1,202 @@
+//! Destroys an object that cannot be deleted, such as settings, by updating it to the values of `on_destroy`. For
+//! `theme: default`:
+//!
+//! ```text
+//! GET /settings -> {"theme": "dark", "language": "de"}
+//! PUT /settings    {"theme": "default", "language": "de"}    not sent if the object has these values already
+//! GET /settings                                              warns if `theme` is still "dark", or `language` has changed
+//! ```
+
+use crate::declaration::{Attribute, Literal, Resource, Step};
+use crate::exchange::poll::WaitFailure;
+use crate::exchange::{Exchange, Reply};
+use crate::failure::Failure;
+use crate::hooks::Known;
+use crate::resource::concurrency::{etag, shared_object};
+use crate::resource::preserve::unmanaged;
+use crate::resource::side_effects::{resent_secrets, unplanned};
+use crate::resource::state::settle;
+use crate::resource::update::{decide, shown};
+use crate::resource::write::{self, Write, acceptance, attempts, follow_ups};
+use crate::resource::{RestResource, absence, identity, read, waiting};
+use crate::value::{at, literal_value, put};
+use crate::wire::request::{Content, Decision};
+use tfsdk::resource::DeleteRequest;
+use tfsdk::{Diagnostics, Value};
+
+/// The attributes to reset, each with its new value.
+type ResetValues<'a> = &'a [(&'static str, Literal)];
+
+pub(super) async fn reset(
+    resource: &RestResource,
+    request: &DeleteRequest<'_>,
+    values: ResetValues<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Result<(), Failure> {
+    let (declaration, state) = (resource.declaration, request.prior);
+    let planned = with_values(declaration, state, values);
+    let known = Known::nothing()
+        .prior(state)
+        .config(&planned)
+        .plan(&planned);
+    let exchange = &resource
+        .exchange(resource.client()?, request.context, known)
+        .keeping_originals();
+    let _turn = shared_object::take_turn_for_update(resource, exchange, state).await?;
+
+    // Plan an update from the object as it is now.
+    let before = Box::pin(read::fetch(declaration, exchange, state)).await?;
+    let before = before.map(|found| found.value).unwrap_or_default();
+    let prior = &current_state(resource, state, before.clone(), values);
+    let plan = with_values(declaration, prior, values);
+    let content = Content::update(&plan, &plan, prior);
+    etag::renew_tag(resource, exchange, prior, content).await?;
+    let decision = &decide_reset(declaration, content, values);
+    write::check::check_updatable_at_all(resource, decision)?;
+
+    // Send it.
+    let requests = decide::update_requests(resource, decision);
+    if let Some(update) = requests.main {
+        let write = Write::new(resource, exchange, update, prior, decision);
+        Box::pin(unmanaged::read_before_write(write)).await?;
+        let accepted = match attempts::send_reset(write).await? {
+            Reply::Gone(failure) => {
+                return absence::destroy::confirm_deleted(write, failure, diagnostics).await;
+            }
+            reply => reply.accepted_write()?,
+        };
+        let underway = waiting::underway(declaration, Step::Update, exchange, &accepted, prior);
+        waiting::wait(resource, exchange, &underway, prior, prior)
+            .await
+            .map_err(WaitFailure::failure)?;
+    }
+    let (due, mut state) = (&requests.follow_ups, prior.clone());
+    follow_ups::send_follow_ups(resource, exchange, (decision, prior), due, &mut state).await?;
+
+    // Check what it has changed.
+    if let Some(after) = Box::pin(read_back(resource, exchange, decision, diagnostics)).await? {
+        let wanted = with_values(declaration, &Value::Object(Default::default()), values);
+        unplanned::warn_of_reset_on_destroy(
+            declaration,
+            exchange,
+            [&wanted, &before, &after],
+            diagnostics,
+        );
+    }
+    resent_secrets::warn_of_resent_secrets(resource, exchange, decision, diagnostics);
+    unmanaged::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
+    Ok(())
+}
+
+/// `prior` after the reset.
+pub(crate) fn with_values(
+    declaration: &'static Resource,
+    prior: &Value,
+    values: ResetValues<'_>,
+) -> Value {
+    let mut plan = prior.clone();
+    for (name, literal) in values {
+        let mut attributes = declaration.attributes.iter();
+        if let Some(attribute) = attributes.find(|attribute| attribute.name == *name) {
+            let value = literal_value(&attribute.kind, literal).unwrap_or_default();
+            put(&mut plan, name, value);
+        }
+    }
+    plan
+}
+
+/// The state for the object as it was `found`. `state` may be stale, as under `-refresh=false` or in a saved plan.
+fn current_state(
+    resource: &RestResource,
+    state: &Value,
+    mut found: Value,
+    values: ResetValues<'_>,
+) -> Value {
+    let declaration = resource.declaration;
+    if found.is_null() {
+        return state.clone();
+    }
+    identity::keep_identity(declaration, &mut found, state);
+    let wanted = with_values(declaration, state, values);
+    let mut current = settle::refreshed(resource, state, found.clone());
+    let stored = settle::managed_part(declaration, state, found);
+    for (name, _) in values {
+        // A read may lag, so a value counts as reset only if the state agrees.
+        let seen = [at(state, name), at(&stored, name)];
+        let other = seen.into_iter().find(|one| *one != at(&wanted, name));
+        if let Some(other) = other {
+            put(&mut current, name, other.clone());
+        }
+    }
+    current
+}
+
+/// Sets `values`. The other attributes are sent as a read returns them, like those under `ignore_changes`.
+fn decide_reset(
+    declaration: &'static Resource,
+    content: Content<'_>,
+    values: ResetValues<'_>,
+) -> Decision {
+    let attributes = declaration.attributes;
+    let names = attributes.iter().map(|attribute| attribute.name);
+    let others = names.filter(|name| values.iter().all(|(reset, _)| reset != name));
+    let ignored = others.map(str::to_owned).collect();
+    Decision::between(
+        attributes,
+        content,
+        content.plan.clone(),
+        content.prior.clone(),
+        ignored,
+    )
+}
+
+/// Reads the object after a reset, and warns of the values that it has kept. `None` if it is not read.
+async fn read_back(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    decision: &Decision,
+    diagnostics: &mut Diagnostics,
+) -> Result<Option<Value>, Failure> {
+    let content = decision.content();
+    if !exchange.ledger().has_written() {
+        return Ok(None);
+    }
+    let Ok(Some(found)) = read::fetch(resource.declaration, exchange, content.prior).await else {
+        return Ok(None);
+    };
+    let kept = |stored: &Value| kept_attributes(resource, decision, stored);
+    let shown = acceptance::read_until_shown(resource, exchange, content.prior, found, |stored| {
+        !kept(stored).is_empty()
+    });
+    let after = match shown.await {
+        Ok(found) => found.value,
+        Err(WaitFailure::Failed(failure, _)) => return Err(failure),
+        Err(_) => return Ok(None),
+    };
+    for name in kept(&after).iter().map(|attribute| attribute.name) {
+        diagnostics.warning(
+            format!("The destroy has not reset `{name}`"),
+            format!(
+                "The API accepted the request, but still returns the old value of `{name}`. Reset it outside \
+                 Terraform."
+            ),
+        );
+    }
+    Ok(Some(after))
+}
+
+/// The attributes that the reset should have changed, and that `stored` shows unchanged.
+fn kept_attributes(
+    resource: &RestResource,
+    decision: &Decision,
+    stored: &Value,
+) -> Vec<&'static Attribute> {
+    let mut kept = shown::ignored_changes(resource, decision, stored);
+    kept.retain(|attribute| {
+        // The server may choose the same value again, and a mask is the same for any secret.
+        let is_left_to_server =
+            attribute.may_be_computed() && at(decision.content().plan, attribute.name).is_null();
+        !is_left_to_server && !attribute.sensitive
+    });
+    kept
+}

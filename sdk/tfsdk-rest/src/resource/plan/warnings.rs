@@ -1,0 +1,154 @@
+//! Warns of what a plan does not show, or shows without its reason.
+//!
+//! | Case | Example |
+//! | --- | --- |
+//! | A create-only argument was removed, and stays in the API | `image` is no longer configured |
+//! | The API has stored a *substitute* for the value in the state | `size` is 10, but the API has 16 |
+//! | A replacement might be avoidable | The provider does not use `PATCH /drinks/{id}` |
+//! | The first apply after an import resets values | The object has a `color`, and the configuration has none |
+
+use super::write_only_versions;
+use crate::convergence::observations::Case;
+use crate::convergence::substitutes::{self, Substitute};
+use crate::convergence::{create_only, unconfigured_changes};
+use crate::declaration::{Attribute, Equality, Resource};
+use crate::failure::{FOR_MAINTAINER, paragraph};
+use crate::private_state::Record;
+use crate::resource::RestResource;
+use crate::resource::state::settle::UNTIL_RESPELLED;
+use crate::value::changes::value_changed;
+use crate::value::places;
+use crate::value::plain_text::one_line;
+use crate::value::secrets::{Secrets, may_be_secret};
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{Diagnostics, Value};
+
+/// Warns of what the server has in place of the configuration, although the plan shows no diff.
+pub(crate) fn warn_of_unapplied(
+    declaration: &'static Resource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let (attributes, prior) = (declaration.attributes, request.prior);
+    for address in create_only::removed(attributes, &record.create_only, [request.config, prior]) {
+        response.diagnostics.warning(
+            "A removed value stays in the API",
+            format!(
+                "`{address}` is no longer configured, but only a create can set it, so the object keeps its value. \
+                 Configure it again, or replace the object with `terraform apply -replace`."
+            ),
+        );
+    }
+    for substitute in substitutes::recorded(attributes, &record.memory, [prior, &response.plan]) {
+        // Otherwise the plan changes the value, and shows that.
+        if !value_changed(
+            substitute.kind,
+            Equality::Exact,
+            &substitute.other,
+            &substitute.configured,
+        ) {
+            warn_of_substitute(declaration, &substitute, prior, &mut response.diagnostics);
+        }
+    }
+}
+
+fn warn_of_substitute(
+    declaration: &'static Resource,
+    substitute: &Substitute,
+    prior: &Value,
+    diagnostics: &mut Diagnostics,
+) {
+    let (address, map_key) = &substitute.address;
+    let secrets = Secrets::of(declaration.attributes);
+    let entry = map_key.as_ref().map_or_else(String::new, |key| {
+        format!("[{:?}]", secrets.shown(key, 80).as_str())
+    });
+    let mut values = "has another value in the API than in the state".to_owned();
+    let mut observation = None;
+    if let Some(stored) = &substitute.stored {
+        let case = Case {
+            resource: declaration,
+            secrets: &secrets,
+            path: &write_only_versions::path(address),
+            objects: [&Value::Null, prior, &Value::Null],
+            response: None,
+        };
+        observation = case.of_substitute(stored);
+        let [configured, stored] = secrets.shown_pair([&substitute.configured, stored], 200);
+        values = format!("is {configured} in the state, but the API has stored {stored}");
+    }
+    let (summary, action) = if substitute.is_similar {
+        ("The API stored a similar value", UNTIL_RESPELLED)
+    } else {
+        (
+            "The API did not store a value as configured",
+            "Only a create can set it, and a replacement would end the same way. Configure the API's value, which \
+             keeps the object, or another value that the API accepts.",
+        )
+    };
+    let advice = paragraph(declaration.type_name, observation.as_ref());
+    diagnostics.warning(
+        summary,
+        format!("`{address}{entry}` {values}. {action}{advice}"),
+    );
+}
+
+/// Warns of a replacement if the document has operations that might update the object, and the provider does not use.
+pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut ModifyPlanResponse) {
+    let Some(operations) = resource.options.unused_updates else {
+        return;
+    };
+    response.diagnostics.warning(
+        format!("{} may not need to be replaced", resource.declaration.type_name),
+        format!(
+            "The plan destroys the object, although the API may be able to update it: the provider does not use {}. To \
+             keep the object, make the change outside Terraform first.\n\n{FOR_MAINTAINER} `gen coverage` gives the \
+             reason. Name the operation under `update` or `then` in the mapping, or list it under `ignore`.",
+            one_line(operations, 300)
+        ),
+    );
+}
+
+/// Warns if the plan resets unconfigured values of an imported object. An import cannot tell defaults from values that
+/// someone has set.
+pub(super) fn warn_of_resets(
+    declaration: &'static Resource,
+    config_and_prior: [&Value; 2],
+    response: &mut ModifyPlanResponse,
+) {
+    let attributes = declaration.attributes;
+    let mut names = Vec::from_iter(unconfigured_changes(
+        attributes,
+        config_and_prior,
+        &response.plan,
+    ));
+    // No update resets the elements of others.
+    names.retain(|address| !declaration.binding.owns_listed.contains(&address.as_str()));
+    if names.is_empty() {
+        return;
+    }
+    // Secrets go into the summary: Terraform shows only one of the warnings with the same summary, and a plan does not
+    // show a secret.
+    let mut secrets = names.clone();
+    secrets.retain(|address| is_or_holds_secret(&places::chain(attributes, address)));
+    let mut summary = "The plan resets values of an imported object".to_owned();
+    if !secrets.is_empty() {
+        summary += &format!(", and erases `{}`", secrets.join("`, `"));
+    }
+    response.diagnostics.warning(
+        summary,
+        format!(
+            "The configuration does not set `{}`, so the apply resets what the object has there. These may be the \
+             API's own defaults. To keep a value, configure it or add it to `ignore_changes`.",
+            names.join("`, `")
+        ),
+    );
+}
+
+fn is_or_holds_secret(chain: &[&Attribute]) -> bool {
+    let holds_secret = chain
+        .last()
+        .is_some_and(|last| last.kind.has(may_be_secret));
+    holds_secret || chain.iter().any(|link| may_be_secret(link))
+}

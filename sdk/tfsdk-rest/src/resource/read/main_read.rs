@@ -1,0 +1,132 @@
+//! Sends the main read of an object, and interprets the response.
+//!
+//! | Response | Result |
+//! | --- | --- |
+//! | `200 {"name": "Tea"}` | `Found` |
+//! | `200 {"status": "deleted"}` with `soft_delete`, or a list or map that lacks the object | `Absent` |
+//! | 404, `200 null`, `200 []` | `NotFound` |
+//! | 403, if the mapping lists it under `gone` | `Denied` |
+//! | `200 {"error": "…"}`, an empty body, any other status | An error |
+
+use super::Lookup;
+use crate::declaration::{Method, Operation, Resource};
+use crate::exchange::{Accepted, Exchange, Reply, further_reads};
+use crate::failure::Failure;
+use crate::resource::lookup;
+use crate::value::{nothing, projection};
+use crate::wire::response::{self, Decoded, is_error_body};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+pub(super) async fn main_read(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Lookup, Failure> {
+    let Some(read) = &declaration.binding.read else {
+        return Ok(Lookup::Absent);
+    };
+    // A read by `POST` gets the same grace period after Ctrl-C as a `GET`.
+    let confirming = (read.method != Method::Get).then(|| exchange.confirming());
+    let exchange = confirming.as_deref().unwrap_or(exchange);
+    if !read.among.is_empty() {
+        return lookup::find::search(declaration, exchange, read, known, None).await;
+    }
+    let accepted = match exchange.call(read, known, None).await? {
+        Reply::Gone(failure) if failure.is_forbidden() => return Ok(Lookup::Denied(failure)),
+        Reply::Gone(_) => return Ok(Lookup::NotFound),
+        reply => reply.accepted()?,
+    };
+    let lookup = interpret_success(declaration, exchange, read, &accepted)?;
+    if matches!(lookup, Lookup::NotFound) {
+        // `absence` may have to check this response, as it does a 404.
+        let request = exchange.request(read, known, None)?;
+        exchange.note_nothing_found(request, accepted.response.clone());
+    }
+    Ok(lookup)
+}
+
+fn interpret_success(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    read: &'static Operation,
+    accepted: &Accepted,
+) -> Result<Lookup, Failure> {
+    let attributes = declaration.attributes;
+    if let Some(soft_delete) = declaration.binding.soft_delete
+        && let Some(json) = exchange.json(read, accepted, attributes)?
+        && response::unwrap(&json, read.unwraps)
+            .is_some_and(|object| response::is_deleted(soft_delete, object))
+    {
+        return Ok(Lookup::Absent);
+    }
+    if let Some(absence) = declared_absence(read, accepted) {
+        return Ok(absence);
+    }
+    if only_shows_existence(declaration) {
+        return Ok(Lookup::Found(Decoded {
+            value: nothing(attributes),
+            misfits: Vec::new(),
+            lacks: Vec::new(),
+        }));
+    }
+    match exchange.object(read, accepted) {
+        // An error in a 2xx response would decode as an object without values, and be planned for replacement.
+        Ok(Some(decoded)) if is_error_body(attributes, &decoded, &accepted.response) => {
+            Err(exchange.error_in_success(accepted, "the object"))
+        }
+        Ok(Some(decoded)) => Ok(Lookup::Found(decoded)),
+        Ok(None) => {
+            let failure = Failure::new(format!(
+                "{} returned an empty response instead of the object. If this persists, report \
+                 it to the provider's maintainer.",
+                accepted.call
+            ));
+            Err(exchange.without_object(read, &accepted.response, failure))
+        }
+        Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// The result if the declaration allows a success without the object, and this response lacks it.
+fn declared_absence(read: &Operation, accepted: &Accepted) -> Option<Lookup> {
+    if !response::may_lack_object(read) {
+        return None;
+    }
+    let (json, status) = (
+        response::parse_quietly(&accepted.response.body)?,
+        accepted.response.status,
+    );
+    if !response::lacks_object(read, status, &json) {
+        return None;
+    }
+    // A bare `null` or `[]` need not come from the API, unless the mapping says so.
+    let is_mapped = read.gone.iter().any(|gone| gone.status == status);
+    if !is_mapped && response::has_nothing(read, &json) {
+        return Some(Lookup::NotFound);
+    }
+    Some(Lookup::Absent)
+}
+
+/// Whether the main read has no attribute to decode, because further reads supply them all.
+fn only_shows_existence(declaration: &'static Resource) -> bool {
+    let supplied = || further_reads::of(declaration).flat_map(further_reads::supplied);
+    let mut returned = declaration
+        .attributes
+        .iter()
+        .filter(|attribute| attribute.returned);
+    returned.all(|attribute| supplied().any(|name| *name == attribute.name))
+}
+
+/// Whether the body has `null` or `[]` in place of the object. If the whole object is one list, both may mean an empty one.
+fn has_null_for_object(
+    declaration: &'static Resource,
+    read: &Operation,
+    accepted: &Accepted,
+) -> bool {
+    let is_list = projection::is_object(declaration.attributes, &Json::Array(Vec::new()));
+    !is_list
+        && response::parse_quietly(&accepted.response.body)
+            .is_some_and(|json| response::has_nothing(read, &json))
+}

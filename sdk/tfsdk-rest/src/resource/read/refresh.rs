@@ -1,0 +1,131 @@
+//! Implements the read RPC: resumes an interrupted wait, reads the object, and compares it with the prior state. For the
+//! prior state `name = "Tea"`:
+//!
+//! | The read returns | New state |
+//! | --- | --- |
+//! | `"Tea"`, or a spelling such as `"tea"` that the memory knows the server to store for it | `"Tea"` |
+//! | `"Cola"` | `"Cola"`, which Terraform shows as drift |
+//! | 404, and the list has the object | The prior state |
+//! | 404 and the object is gone, or a younger object that has its id | None |
+
+use super::{finds_shuffled, from_list, is_same_state};
+use crate::convergence::{compare_refresh, substitutes, without_write_only};
+use crate::exchange::{Exchange, check_types, warn_of_misfits};
+use crate::failure::Failure;
+use crate::hooks::Known;
+use crate::private_state::Record;
+use crate::resource::absence::{self, Existence};
+use crate::resource::identity::{self, instances};
+use crate::resource::state::settle;
+use crate::resource::update::unconfirmed;
+use crate::resource::waiting::saved;
+use crate::resource::{RestResource, import};
+use std::sync::Arc;
+use tfsdk::Value;
+use tfsdk::resource::{ReadRequest, ReadResponse};
+
+/// Sets `response.state`, to `None` if the object is gone.
+pub(crate) async fn refresh(
+    resource: &RestResource,
+    request: ReadRequest<'_>,
+    response: &mut ReadResponse,
+) -> Result<(), Failure> {
+    let declaration = resource.declaration;
+    instances::note_new_plan(resource, request.prior);
+    if declaration.binding.read.is_none() {
+        return Ok(());
+    }
+    let private_before = resource.private.get().clone();
+    let known = Known::nothing().prior(request.prior);
+    let exchange = resource.exchange(resource.client()?, request.context, known);
+    let diagnostics = &mut response.diagnostics;
+    let Some(prior) =
+        saved::resume_in_refresh(resource, &exchange, request.prior, diagnostics).await?
+    else {
+        response.state = None;
+        return Ok(());
+    };
+
+    let existence = match from_list::read_from_list(resource, &exchange, &prior).await {
+        Some(found) => Existence::Read(found),
+        None => absence::fetch_unless_gone(resource, &exchange, &prior, diagnostics).await?,
+    };
+    response.state = match existence {
+        Existence::Gone => None,
+        Existence::Listed => Some(prior),
+        Existence::Read(found) if instances::has_reused_id(declaration, &prior, &found.value) => {
+            instances::warn_of_reused_id(declaration, &exchange, &prior, diagnostics);
+            None
+        }
+        Existence::Read(found) => {
+            instances::note_found(resource, exchange.client, &prior);
+            check_types(&exchange, &found)?;
+            warn_of_misfits(&exchange, &found, diagnostics);
+            Some(
+                new_state(
+                    resource,
+                    &exchange,
+                    &request,
+                    &prior,
+                    found.value,
+                    private_before,
+                )
+                .await,
+            )
+        }
+    };
+    Ok(())
+}
+
+/// The state for the object `found`. Also updates the private state. `prior` is that of the request, with the ids that a
+/// resumed wait has added.
+async fn new_state(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    request: &ReadRequest<'_>,
+    prior: &Value,
+    mut found: Value,
+    private_before: Record,
+) -> Value {
+    let declaration = resource.declaration;
+    let attributes = declaration.attributes;
+    identity::keep_identity(declaration, &mut found, prior);
+    let confirmed = unconfirmed::confirmed_by(resource, &found);
+    let is_import = private_before.is_being_imported();
+    let stored = if is_import {
+        import::listed::imported_part(resource, prior, found)
+    } else {
+        settle::managed_part(declaration, prior, found)
+    };
+    let (mut state, mut moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
+    if finds_shuffled(resource, exchange, prior, [prior, &state, &stored]).await {
+        (state, moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
+    }
+
+    // Terraform counts a change of the private state as drift, so a refresh that finds none discards what it has learned.
+    let is_from_other_provider = resource.has_predecessor && private_before.is_foreign();
+    let has_drifted = !is_same_state(declaration, &state, request.prior);
+    if !is_import && !is_from_other_provider && !has_drifted {
+        resource.private.get().revert_to(private_before);
+    }
+    (resource.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
+    forget_outdated(resource, prior, &stored);
+    if has_drifted {
+        // The memory's entries follow the list elements that have moved.
+        moves.apply(Arc::make_mut(&mut resource.private.get().memory));
+    }
+    state
+}
+
+/// Drops from the memory the values that the server no longer stores in place of configured ones, and write-only values.
+fn forget_outdated(resource: &RestResource, prior: &Value, stored: &Value) {
+    let attributes = resource.declaration.attributes;
+    if let Some(memory) =
+        substitutes::without_outdated(attributes, &resource.memory(), [prior, stored])
+    {
+        resource.private.get().memory = memory.into();
+    }
+    if let Some(memory) = without_write_only(attributes, &resource.memory(), prior) {
+        resource.private.get().memory = memory.into();
+    }
+}

@@ -1,0 +1,100 @@
+//! The waits around a delete: before it, for an operation that blocks it, and after it, until the object is gone.
+//!
+//! ```text
+//! DELETE /drinks/7 -> 409
+//! GET /drinks/7    -> {"status": "brewing"}, …, {"status": "ready"}    `await_blocking_operation`
+//! DELETE /drinks/7 -> 202
+//! GET /drinks/7    -> {"status": "deleting"}, …, 404                   `wait_gone`
+//! ```
+
+use super::saved;
+use super::status::status_of;
+use crate::declaration::{Sign, Step};
+use crate::exchange::Exchange;
+use crate::exchange::poll::WaitFailure;
+use crate::failure::Failure;
+use crate::private_state::Underway;
+use crate::resource::{RestResource, read, waiting};
+use tfsdk::Value;
+
+pub(super) const INTERRUPTED: &str = "The deletion was accepted and is still in progress, but Terraform was \
+    interrupted. The object stays in the state. Apply again to finish the deletion.";
+
+pub(super) const STILL_THERE: &str = "The object stays in the state, because it may still exist, and the \
+    next apply deletes it again.";
+
+pub(crate) enum Unblocked {
+    /// The blocking operation was a deletion.
+    ObjectGone,
+    MayRetry,
+}
+
+/// After a delete was refused with a conflict, waits for a saved operation, or else for the object's status to be final.
+///
+/// # Errors
+/// `refusal`, if no operation is in progress.
+pub(crate) async fn await_blocking_operation(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    prior: &Value,
+    refusal: Failure,
+) -> Result<Unblocked, Failure> {
+    let declaration = resource.declaration;
+    if let Some(underway) = saved::load(resource) {
+        return match waiting::wait(resource, exchange, &underway, prior, &Value::Null).await {
+            Ok(_) | Err(WaitFailure::Failed(..)) => Ok(Unblocked::MayRetry),
+            Err(error) => Err(error.failure()),
+        };
+    }
+
+    let mut waits = declaration.binding.waits.iter();
+    let Some(wait) = waits.find(|wait| matches!(wait.sign, Sign::Attribute(_))) else {
+        return Err(refusal);
+    };
+    let Some(current) = read::fetch(declaration, exchange, prior).await? else {
+        return Ok(Unblocked::ObjectGone);
+    };
+    let is_final = |status: &str| wait.done.contains(&status) || wait.fail.contains(&status);
+    if status_of(wait, &current.value).is_none_or(|status| is_final(&status)) {
+        return Err(refusal);
+    }
+    // The waits of a create end with any final status.
+    let underway = Underway::after(Step::Create);
+    match waiting::wait(resource, exchange, &underway, prior, &Value::Null).await {
+        Ok(_) | Err(WaitFailure::Failed(..)) => Ok(Unblocked::MayRetry),
+        Err(WaitFailure::Fault(failure)) => {
+            match read::fetch(declaration, exchange, prior).await? {
+                None => Ok(Unblocked::ObjectGone),
+                Some(_) => Err(failure),
+            }
+        }
+        Err(error) => Err(error.failure()),
+    }
+}
+
+/// Runs the waits after an accepted delete. Any error leaves the object in the state.
+pub(crate) async fn wait_gone(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    underway: &Underway,
+    prior: &Value,
+) -> Result<(), Failure> {
+    let failure = match waiting::wait(resource, exchange, underway, prior, prior).await {
+        Ok(done)
+            if done.presumed
+                && read::fetch(resource.declaration, exchange, prior)
+                    .await?
+                    .is_some() =>
+        {
+            Failure::new(
+                "The deletion was accepted, but its operation reported no result and the API still returns the \
+             object.",
+            )
+        }
+        Ok(_) => return Ok(()),
+        Err(WaitFailure::Stopped) => return Err(Failure::new(INTERRUPTED)),
+        Err(error @ WaitFailure::Failed(..)) => error.failure(),
+        Err(error) => error.failure().and("The deletion was accepted."),
+    };
+    Err(failure.and(STILL_THERE))
+}

@@ -1,0 +1,174 @@
+//! Finds the asynchronous operations that an accepted request has started, and polls them. The first of these that gives a
+//! URL applies:
+//!
+//! | Wait | Response |
+//! | --- | --- |
+//! | Declared in the mapping | Any, such as `{"operation": "/operations/9"}` |
+//! | Standard | A 202 with a header such as `Operation-Location` |
+//! | Undeclared task | A 202 that links to a task, if the step has no wait other than for the object to be gone |
+
+use super::{Done, waits};
+use crate::declaration::{Operation, Resource, Sign, Step, Wait};
+use crate::exchange::poll::{
+    STANDARD, Task, WaitFailure, at, operation_urls, track, undeclared, waiter,
+};
+use crate::exchange::{Accepted, Exchange};
+use crate::private_state::Underway;
+use crate::resource::plan::provider_defaults;
+use crate::resource::{RestResource, identity};
+use crate::wire::{location, response};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::fold;
+
+/// Collects the URLs of the operations, each with the index of the wait that polls it (see [`wait_of`]).
+pub(crate) fn underway(
+    declaration: &'static Resource,
+    step: Step,
+    exchange: &Exchange<'_>,
+    accepted: &Accepted,
+    known: &Value,
+) -> Underway {
+    let json = response::parse_quietly(&accepted.response.body);
+    let header = |name: &str| accepted.response.header(name);
+    let mut operations = Vec::new();
+    for (index, wait) in waits(declaration, step) {
+        let urls = operation_urls(wait, header, json.as_ref(), known);
+        operations.extend(urls.into_iter().map(|url| (index, url)));
+    }
+    if operations.is_empty() && accepted.response.status == 202 {
+        let first_standard = declaration.binding.waits.len();
+        let standard = STANDARD.iter().enumerate().find_map(|(index, wait)| {
+            let url = operation_urls(wait, header, None, known)
+                .into_iter()
+                .next()?;
+            Some((first_standard + index, url))
+        });
+        if let Some(standard) = standard {
+            operations.push(standard);
+        } else if let Some(url) =
+            undeclared_task(declaration, step, exchange, accepted, json.as_ref())
+        {
+            operations.push((first_standard + STANDARD.len(), url));
+        }
+    }
+    // Remove credentials from the URLs, which may be saved in the state.
+    let signing = request_of(declaration, step).map_or(&[][..], |call| call.signing);
+    for (_, url) in &mut operations {
+        *url = exchange.client.without_credentials(signing, url);
+    }
+    Underway {
+        step,
+        operations,
+        retry_after: exchange.asked_pause(),
+        has_finished: false,
+    }
+}
+
+/// The wait with this index: the declared ones come first, then the standard ones, then that for an undeclared task.
+fn wait_of(declaration: &'static Resource, index: usize) -> Option<&'static Wait> {
+    let declared = declaration.binding.waits.iter();
+    declared
+        .chain(STANDARD)
+        .chain([&undeclared::TASK])
+        .nth(index)
+}
+
+fn undeclared_task(
+    declaration: &'static Resource,
+    step: Step,
+    exchange: &Exchange<'_>,
+    accepted: &Accepted,
+    body: Option<&Json>,
+) -> Option<String> {
+    if waits(declaration, step).any(|(_, wait)| wait.sign != Sign::Gone) {
+        return None;
+    }
+    let is_reference =
+        |property: &str, url: &str| links_to_resource(declaration, exchange, property, url);
+    let location = accepted.response.header("Location");
+    undeclared::task_url(
+        location,
+        body,
+        identity::item_path(declaration)?,
+        is_reference,
+    )
+}
+
+/// Whether a property of the object itself has the URL of another resource's object, such as a user's job.
+fn links_to_resource(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    property: &str,
+    url: &str,
+) -> bool {
+    let mut attributes = declaration.attributes.iter();
+    let resources = exchange
+        .client
+        .provider
+        .into_iter()
+        .flat_map(|one| one.resources);
+    let mut reads = resources.filter_map(|one| one.binding.read.as_ref());
+    attributes.any(|one| fold(one.name) == fold(property))
+        && reads.any(|read| !location::parameters(read.path, url).is_empty())
+}
+
+/// Whether the create's response is an asynchronous operation, and only its result identifies the object.
+pub(crate) fn is_identified_by_operation(
+    declaration: &'static Resource,
+    underway: &Underway,
+) -> bool {
+    let waits = declaration.binding.waits;
+    let mut awaited = underway
+        .operations
+        .iter()
+        .filter_map(|(index, _)| waits.get(*index));
+    awaited.any(|wait| !wait.result.is_empty())
+}
+
+/// Polls each asynchronous operation of `underway` until it ends, and returns their results.
+pub(crate) async fn wait_for_operations(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    underway: &Underway,
+    known: &Value,
+) -> Result<Done, WaitFailure> {
+    let declaration = resource.declaration;
+    let mut done = Done::default();
+    let mut retry_after = underway.retry_after;
+    let Some(call) = request_of(declaration, underway.step) else {
+        return Ok(done);
+    };
+    for (index, address) in &underway.operations {
+        let Some(wait) = wait_of(declaration, *index) else {
+            continue;
+        };
+        let what = format!("the operation on {} to finish", declaration.type_name);
+        let waiter = waiter(what, wait, exchange, retry_after.take());
+        let task = Task {
+            call,
+            address,
+            scopes: provider_defaults::scopes(resource),
+            arguments: known,
+        };
+        let last = track(exchange, waiter, wait, task, None).await?;
+        // Without a last response, the operation has disappeared before it reported its end.
+        done.presumed |= last.is_none();
+        let result = last.iter().flat_map(|last| at(last, wait.result)).next();
+        let result = result.filter(|result| !result.is_null());
+        done.results.extend(result.cloned());
+        done.finished.extend(last);
+    }
+    Ok(done)
+}
+
+/// The request of `step`, whose server and credentials are also used for polling.
+fn request_of(declaration: &'static Resource, step: Step) -> Option<&'static Operation> {
+    let binding = declaration.binding;
+    match step {
+        Step::Create => binding.create.as_ref(),
+        Step::Read => binding.read.as_ref(),
+        Step::Update => binding.update.as_ref().or(binding.create.as_ref()),
+        Step::Delete => binding.delete.as_ref(),
+    }
+}

@@ -1,0 +1,118 @@
+//! Fills in the missing ids of a new object from its finished asynchronous operations. For `/stands/{stand}/drinks/{id}`:
+//!
+//! | Result of the operation | Gives |
+//! | --- | --- |
+//! | `7` | `id` |
+//! | `"/stands/north/drinks/7"` | `stand` and `id` |
+//! | `{"id": 7, "name": "Tea"}` | The ids that the object has |
+
+use super::Done;
+use crate::declaration::Resource;
+use crate::exchange::Exchange;
+use crate::resource::identity;
+use crate::resource::identity::evidence::{self, Source};
+use crate::resource::lookup::candidates;
+use crate::value::{declared, fill, from_text, look_up, put, put_into};
+use crate::wire::request::parameter_attribute;
+use crate::wire::{self, location, response};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+pub(crate) fn take_ids(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &mut Value,
+    results: &[Json],
+) {
+    for result in results {
+        if let Some(id) = result.scalar_text().filter(|text| is_plain_id(text)) {
+            take_plain_id(declaration, known, &id);
+        } else if let Some(url) = result.as_str() {
+            take_from_url(declaration, known, url);
+        } else {
+            take_from_object(declaration, exchange, known, result);
+        }
+    }
+}
+
+/// Like `take_ids`. If an id is still missing, reads the object by each value in the operations that may be the id.
+pub(super) async fn take_or_guess_ids(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &mut Value,
+    done: &Done,
+) {
+    take_ids(declaration, exchange, known, &done.results);
+    if identity::is_complete(declaration, known) {
+        return;
+    }
+    let Some(mut evidence) = evidence::evidence(declaration) else {
+        return;
+    };
+    for operation in &done.finished {
+        evidence.add_body(operation, "", Source::Hint);
+    }
+    if let Some(found) =
+        candidates::first_confirmed(declaration, exchange, &evidence, known, known).await
+    {
+        *known = found.state;
+    }
+}
+
+fn take_plain_id(declaration: &'static Resource, known: &mut Value, id: &str) {
+    let attributes = declaration.attributes;
+    if let Some(name) = identity::own_id(declaration)
+        && is_missing(known, name)
+        && let Some(attribute) = declared(attributes, name)
+    {
+        put_into(attributes, known, name, from_text(&attribute.kind, id));
+    }
+}
+
+fn take_from_url(declaration: &'static Resource, known: &mut Value, url: &str) {
+    let (binding, attributes) = (declaration.binding, declaration.attributes);
+    let Some(item) = binding.read.as_ref().or(binding.delete.as_ref()) else {
+        return;
+    };
+    for (parameter, text) in location::parameters(item.path, url) {
+        let name = parameter_attribute(&parameter, attributes, binding.path_parameters);
+        if let Some(attribute) = attributes.iter().find(|one| Some(one.name) == name)
+            && is_missing(known, attribute.name)
+        {
+            put(known, attribute.name, from_text(&attribute.kind, &text));
+        }
+    }
+}
+
+fn take_from_object(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &mut Value,
+    result: &Json,
+) {
+    // A result need not be the object that the hooks expect, so it is used as it is if they fail.
+    let transformed = exchange
+        .beyond_basic_points()
+        .after_hooks(result)
+        .ok()
+        .flatten();
+    let json = transformed.as_ref().unwrap_or(result);
+    let object = response::decode(declaration.attributes, json, "").value;
+    let identity = wire::identity(declaration);
+    for name in &identity {
+        if is_missing(known, name) {
+            put(known, name, Value::Null);
+        }
+    }
+    fill(known, &identity, &object);
+}
+
+/// Whether the result of an operation is an id, and no URL or message.
+fn is_plain_id(text: &str) -> bool {
+    let is_flag = matches!(text, "" | "true" | "false");
+    !is_flag && !text.contains(|one: char| one == '/' || one.is_whitespace())
+}
+
+fn is_missing(known: &Value, name: &str) -> bool {
+    look_up(known, name).is_none_or(|value| value.is_null() || value.is_unknown())
+}
