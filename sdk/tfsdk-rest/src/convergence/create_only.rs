@@ -1,32 +1,38 @@
 //! Finds the create-only values that were removed from the configuration and stay on the server. They are optional and
 //! computed, so Terraform plans no change, and only the private state knows that they were configured.
+//!
+//! ```text
+//! first apply    zone = "b"    `configured` returns the key "/zone", for the private state
+//! later plan     no zone       `removed` returns the address "zone", for a warning
+//! ```
 
-use super::visit::{Peers, visit};
+use super::visit::{Then, Traversal};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::value::is_empty_for;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// The memory keys of such values in `config`.
+/// The memory keys of the create-only values in `config` whose removal no plan would show.
 pub(crate) fn configured(resource: &Resource, config: &Value) -> BTreeSet<String> {
-    fn is_open(one: &Attribute) -> bool {
-        one.presence == Presence::OptionalComputed && one.provider_default().is_none()
-    }
     let mut keys = BTreeSet::new();
-    let may_stay = |one: &Attribute| one.replaces && (is_open(one) || one.kind.has(is_open));
-    if Kind::Object(resource.attributes).has(may_stay) {
-        let root = Peers::root(config, &Value::Null);
-        let (attributes, copy) = (resource.attributes, &mut config.clone());
-        visit(attributes, copy, &root, &mut |one, value, peers| {
-            let is_provided =
-                (resource.binding.from_provider.iter()).any(|(name, _)| *name == one.name);
-            if peers.create_only && is_open(one) && !is_provided && !value.is_null() {
-                keys.insert(peers.key.clone());
-            }
-
-            true
-        });
+    let may_have_any = |attribute: &Attribute| {
+        attribute.replaces && (stays_if_removed(attribute) || attribute.kind.has(stays_if_removed))
+    };
+    if !Kind::Object(resource.attributes).has(may_have_any) {
+        return keys;
     }
+    let traversal = Traversal::new(resource.attributes, [config]);
+    traversal.inspect(config, |place, value, _| {
+        let attribute = place.attribute;
+        let is_configured = place.is_create_only && !value.is_null();
+        if is_configured
+            && stays_if_removed(attribute)
+            && !defaults_to_provider_block(resource, attribute)
+        {
+            keys.insert(place.key.clone());
+        }
+        Then::Descend
+    });
     keys
 }
 
@@ -36,20 +42,39 @@ pub(crate) fn removed(
     keys: &BTreeSet<String>,
     [config, prior]: [&Value; 2],
 ) -> BTreeSet<String> {
-    let (mut found, root) = (BTreeSet::new(), Peers::root(prior, &Value::Null));
-    if !keys.is_empty() || attributes.iter().any(|one| one.kind.has(|it| it.replaces)) {
-        let copy = &mut config.clone();
-        visit(attributes, copy, &root, &mut |one, value, peers| {
-            let is_default = (one.server_default())
-                .map_or(is_empty_for(one, peers.prior), |own| own == *peers.prior);
-            // The engine takes an edited element without a key for a new one, from which nothing is removed.
-            let is_edited =
-                one.replaces && !one.may_be_computed() && peers.listed && !peers.renamed;
-            if value.is_null() && !is_default && (is_edited || keys.contains(&peers.key)) {
-                found.insert(peers.address());
-            }
-            true
-        });
+    let mut addresses = BTreeSet::new();
+    let has_create_only_member = |attribute: &Attribute| attribute.kind.has(|inner| inner.replaces);
+    if keys.is_empty() && !attributes.iter().any(has_create_only_member) {
+        return addresses;
     }
-    found
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.inspect(config, |place, config, [prior]| {
+        let attribute = place.attribute;
+        // The engine takes an edited element without a key for a new one. So it plans no replacement for a removal from
+        // it, even of a value that is not computed.
+        let is_in_edited_element = place.in_list && !place.in_renamed_element;
+        let is_missed_by_engine =
+            is_in_edited_element && attribute.replaces && !attribute.may_be_computed();
+        let was_configured = is_missed_by_engine || keys.contains(&place.key);
+        if config.is_null() && was_configured && !is_default(attribute, prior) {
+            addresses.insert(place.address());
+        }
+        Then::Descend
+    });
+    addresses
+}
+
+fn stays_if_removed(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::OptionalComputed && attribute.provider_default().is_none()
+}
+
+fn defaults_to_provider_block(resource: &Resource, attribute: &Attribute) -> bool {
+    (resource.binding.from_provider.iter()).any(|(name, _)| *name == attribute.name)
+}
+
+fn is_default(attribute: &Attribute, value: &Value) -> bool {
+    match attribute.server_default() {
+        Some(default) => default == *value,
+        None => is_empty_for(attribute, value),
+    }
 }

@@ -1,12 +1,19 @@
-//! The edits of a [`Decision`] that apply a rule of this layer. All others are in `wire::request::decision::edits`.
+//! Applies the rules of this folder to a [`Decision`], from which a write's request is built. Its other edits are in
+//! `wire::request::decision::edits`.
 //!
-//! An edit of both sides gives a request other values, but no further change. An edit of the plan alone adds a change.
+//! A decision has two *sides*, the plan and the prior state, and a partial body has what differs between them:
+//!
+//! ```text
+//! colour = "blue" is put into    PUT                     PATCH
+//! both sides                     has "colour": "blue"    does not have it
+//! the plan alone                 has "colour": "blue"    has "colour": "blue"
+//! ```
 
-use super::plan::{echo_versions, is_version};
 use super::removal::null_members;
-use super::visit::{Peers, visit};
+use super::versions::{echo_versions, is_version};
+use super::visit::{Traversal, descend_if};
 use super::{Followers, Memory, Theirs, drop_masks, replace_lowered, restore_filled};
-use crate::declaration::{Kind, Presence};
+use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::at;
 use crate::value::secrets::{mask, may_be_secret};
 use crate::wire::request::{Content, Decision, address};
@@ -29,33 +36,11 @@ impl Decision {
         }
     }
 
-    /// Takes the ids, versions and other values that the server assigns from `stored`, because each request for an
-    /// element may renew those of all.
+    /// Takes the ids, versions and other values that the server assigns from `stored`, a fresh read of a list element.
+    /// Each request for an element may renew those of all.
     pub(crate) fn take_assigned(&mut self, stored: &Value) {
-        let content = self.content();
-        let (root, mut assigned) = (Peers::root(stored, content.config), Vec::new());
-        visit(
-            self.attributes,
-            &mut content.plan.clone(),
-            &root,
-            &mut |attribute, value, peers| {
-                let is_dropped = attribute.may_be_computed()
-                    && attribute.provider_default().is_none()
-                    && peers.prior.is_null()
-                    && *value == *at(content.prior, &peers.address());
-                let is_open = peers.other.is_null()
-                    && !attribute.sensitive
-                    && (value.is_unknown()
-                        || is_dropped
-                        || is_version(attribute) && !value.is_null());
-                if attribute.returned && (attribute.presence == Presence::Computed || is_open) {
-                    assigned.push(peers.address());
-                }
-                matches!(attribute.kind, Kind::Object(_))
-            },
-        );
-        for address in &assigned {
-            self.hold(address, at(stored, address));
+        for address in assigned_addresses(self.attributes, self.content(), stored) {
+            self.hold(&address, at(stored, &address));
         }
     }
 
@@ -67,7 +52,8 @@ impl Decision {
         }
     }
 
-    /// Omits the masks and hashes that stand for secrets which `config` lacks, or has only from the state.
+    /// Omits the masks and hashes that stand for secrets which `config` lacks, or has only from the state because of
+    /// `ignore_changes`.
     pub(crate) fn omit_masks(&mut self, config: &Value) {
         let attributes = self.attributes;
         for object in self.sides_mut() {
@@ -105,4 +91,29 @@ impl Decision {
             self.plan_mut(),
         );
     }
+}
+
+/// The addresses of the values outside collections that the server assigns.
+fn assigned_addresses(
+    attributes: &'static [Attribute],
+    content: Content<'_>,
+    stored: &Value,
+) -> Vec<String> {
+    let mut addresses = Vec::new();
+    let traversal = Traversal::new(attributes, [stored, content.config]);
+    traversal.inspect(content.plan, |place, planned, [stored, config]| {
+        let (attribute, address) = (place.attribute, place.address());
+        let is_chosen = attribute.may_be_computed() && attribute.provider_default().is_none();
+        // The plan only repeats a prior value, which the server no longer has.
+        let is_dropped = is_chosen && stored.is_null() && planned == at(content.prior, &address);
+        let has_version = is_version(attribute) && !planned.is_null();
+        let is_left_to_server = planned.is_unknown() || is_dropped || has_version;
+        let is_assigned_argument = config.is_null() && !attribute.sensitive && is_left_to_server;
+        if attribute.returned && (attribute.presence == Presence::Computed || is_assigned_argument)
+        {
+            addresses.push(address);
+        }
+        descend_if(matches!(attribute.kind, Kind::Object(_)))
+    });
+    addresses
 }

@@ -1,5 +1,13 @@
 //! Describes where the API's response to a write differs from the plan. A [`Difference`] has the values, for warnings.
 //! A [`Finding`] has none and is saved in the private state, for tools that suggest mapping entries.
+//!
+//! ```text
+//! planned    returned             mismatch
+//! null       "red"                Kept
+//! "red"      null                 Missing
+//! "red"      "blue"               Changed
+//! "main"     "refs/heads/main"    Similar
+//! ```
 
 use crate::failure::{Observation, Trait};
 use crate::value::Resemblance;
@@ -59,10 +67,11 @@ impl Finding {
         observation: Option<&Observation>,
     ) -> Self {
         let mapping = match observation {
-            Some(Observation::Attribute(_, observed))
-                if !matches!(observed, Trait::RespelledMember(_)) =>
-            {
-                observed.row().1.to_string()
+            // That suggestion quotes the value.
+            Some(Observation::Attribute(_, Trait::RespelledMember(_))) => "{}".to_owned(),
+            Some(Observation::Attribute(_, observed)) => {
+                let (_, entry) = observed.row();
+                entry.to_string()
             }
             _ => "{}".to_owned(),
         };

@@ -1,19 +1,22 @@
-//! Handles *followers* in an update: unconfigured values that the server derived from an argument which now changes,
-//! such as a slug or a link with the old name.
+//! Handles *followers* in an update: unconfigured values that the server derived from an argument which now changes.
 //!
-//! The plan has links and slugs as unknown, and the request omits them so that the server derives them again. A value
-//! that may resemble the argument only by chance is planned and sent as usual.
+//! ```text
+//! name changes from "My Shop"      tie        plan       request
+//! motto = "my shop is the best"    Mention    stays      has it, since the resemblance may be chance
+//! slug = "my-shop"                 Slug       unknown    omits it; a later one has it if the server needs it
+//! url = "/shops/my-shop"           Link       unknown    always omits it
+//! ```
 
-use super::memory::{Fact, Memory};
-use super::plan::stale_members;
-use super::restore::in_edited_elements;
-use super::visit::{Peers, attribute_key, visit};
+use super::memory::{Fact, Memory, top_level_key};
+use super::stale::{keys_in_edited_elements, keys_of_stale_members, stale_members};
+use super::visit::{Place, Traversal, descend_if};
 use crate::declaration::{Attribute, Plan, Presence};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{is_zero, member};
 use tfsdk::Value;
 use tfsdk_conventions::id;
 
+/// The followers of one update.
 pub(crate) struct Followers<'a> {
     attributes: &'static [Attribute],
     memory: &'a Memory,
@@ -37,88 +40,116 @@ impl<'a> Followers<'a> {
         }
     }
 
-    /// The top-level arguments that are followers, also those whose value is only in the memory (private state).
+    /// The top-level arguments that are followers, also those whose value is only in the memory.
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
-        let unconfigured = self.attributes.iter().filter(|one| {
-            !self.changes.is_empty() && one.is_argument() && member(self.config, one.name).is_null()
-        });
-        let following = unconfigured.filter(|one| {
-            let filled = self.memory.filled(&attribute_key("", one), &one.kind);
-            let shown = Some(member(self.prior, one.name))
-                .filter(|_| one.presence == Presence::OptionalComputed);
-            let mut values = filled.iter().chain(shown);
-            values.any(|value| self.changes.tie_of(one, value).is_some())
-        });
-        following.map(|one| one.name)
+        let followers = (self.attributes.iter()).filter(|attribute| self.is_follower(attribute));
+        followers.map(|attribute| attribute.name)
+    }
+
+    fn is_follower(&self, attribute: &Attribute) -> bool {
+        let is_unconfigured =
+            attribute.is_argument() && member(self.config, attribute.name).is_null();
+        if self.changes.is_empty() || !is_unconfigured {
+            return false;
+        }
+        let is_tied = |value: &Value| self.changes.tie_of(attribute, value).is_some();
+        let filled = self
+            .memory
+            .filled(&top_level_key(attribute), &attribute.kind);
+        if filled.as_ref().is_some_and(is_tied) {
+            return true;
+        }
+        attribute.presence == Presence::OptionalComputed
+            && is_tied(member(self.prior, attribute.name))
     }
 
     /// Gives the unknown slugs in `plan` their prior values. Links stay unknown, so the request omits them.
     pub(crate) fn restore_slugs(&self, plan: &mut Value) {
-        self.restore(plan, |value, tie| value.is_unknown() && tie < Tie::Link);
+        self.restore(plan, Value::is_unknown);
     }
 
     /// Restores in `stored` the prior value of each slug that the server blanked instead of deriving it again.
     pub(crate) fn restore_blanked(&self, stored: &mut Value) {
-        self.restore(stored, |value, tie| is_zero(value) && tie < Tie::Link);
+        self.restore(stored, is_zero);
     }
 
-    /// Restores the prior value of each follower in `object` that `applies` accepts, given how it resembles the
-    /// argument.
-    fn restore(&self, object: &mut Value, applies: impl Fn(&Value, Tie) -> bool) {
+    /// Restores the prior value of each follower that is missing in `object`, unless it is a link.
+    fn restore(&self, object: &mut Value, is_missing: fn(&Value) -> bool) {
         if self.changes.is_empty() {
             return;
         }
-        let root = Peers::root(self.prior, self.config);
-        let attributes = self.attributes;
-        visit(attributes, object, &root, &mut |attribute, value, peers| {
-            let tie = || self.changes.tie_of(attribute, peers.prior);
-            if attribute.presence == Presence::OptionalComputed
-                && attribute.plan == Plan::KeepsPriorValue
-                && peers.other.is_null()
-                && !self.memory.has(&peers.key, Fact::Configured)
-                && tie().is_some_and(|tie| applies(value, tie))
+        let traversal = Traversal::new(self.attributes, [self.prior, self.config]);
+        traversal.visit(object, |place, value, [prior, config]| {
+            let attribute = place.attribute;
+            if config.is_null()
+                && self.would_keep_prior_value(place)
+                && is_missing(value)
+                && matches!(
+                    self.changes.tie_of(attribute, prior),
+                    Some(Tie::Mention | Tie::Slug)
+                )
             {
-                value.clone_from(peers.prior);
+                value.clone_from(prior);
             }
-            !peers.guessed
-                && stale_members(attribute, peers.other, peers.prior)
-                    .next()
-                    .is_none()
+            let has_stale_members = stale_members(attribute, config, prior).next().is_some();
+            descend_if(!place.is_guessed && !has_stale_members)
         });
+    }
+
+    /// Whether the plan would have the prior value of this unconfigured argument if it were no follower.
+    fn would_keep_prior_value(&self, place: &Place<'_>) -> bool {
+        let is_removed = self.memory.has(&place.key, Fact::Configured);
+        place.attribute.presence == Presence::OptionalComputed
+            && place.attribute.plan == Plan::KeepsPriorValue
+            && !is_removed
     }
 
     /// A copy of the memory without the recorded defaults that were derived from the old argument values, since
     /// removing an argument would send such a default back. `None` if there are none.
     pub(crate) fn without_outdated_defaults(&self) -> Option<Memory> {
-        self.memory.has_anywhere(Fact::Default).then_some(())?;
-        let mut outdated = Vec::new();
-        let root = Peers::root(self.prior, &Value::Null);
-        let (attributes, copy) = (self.attributes, &mut self.config.clone());
-        visit(attributes, copy, &root, &mut |attribute, config, peers| {
-            let default = self
-                .memory
-                .value(&peers.key, Fact::Default, &attribute.kind);
-            let is_tied = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
-            if default.as_ref().is_some_and(|default| {
-                let is_link = default.as_str().is_some_and(|text| text.contains('/'));
-                is_tied(default) || is_link && is_tied(peers.prior)
-            }) {
-                outdated.push(peers.key.clone());
-            }
-            let stale = stale_members(attribute, config, peers.prior);
-            outdated.extend(stale.map(|one| attribute_key(&peers.key, one)));
-            let in_elements = in_edited_elements(attribute, config, peers).into_iter();
-            outdated.extend(
-                in_elements.filter(|key| key.rsplit('/').next().is_some_and(id::names_target)),
-            );
-            self.memory.covers(&peers.key)
-        });
-        outdated.retain(|key| self.memory.has(key, Fact::Default));
-        outdated.first()?;
+        if !self.memory.has_anywhere(Fact::Default) {
+            return None;
+        }
+        let mut keys = self.outdated_keys();
+        keys.retain(|key| self.memory.has(key, Fact::Default));
+        if keys.is_empty() {
+            return None;
+        }
         let mut memory = self.memory.clone();
-        outdated
-            .iter()
-            .for_each(|key| memory.unset(key, Fact::Default));
+        for key in &keys {
+            memory.unset(key, Fact::Default);
+        }
         Some(memory)
+    }
+
+    /// The keys at which a default, if there is one, is outdated.
+    fn outdated_keys(&self) -> Vec<String> {
+        let is_name = |key: &String| key.rsplit('/').next().is_some_and(id::names_target);
+        let mut keys = Vec::new();
+        let traversal = Traversal::new(self.attributes, [self.prior]);
+        traversal.inspect(self.config, |place, config, [prior]| {
+            if self.has_derived_default(place, prior) {
+                keys.push(place.key.clone());
+            }
+            keys.extend(keys_of_stale_members(place, config, prior));
+            let in_elements = keys_in_edited_elements(place, config, prior);
+            keys.extend(in_elements.into_iter().filter(is_name));
+            descend_if(self.memory.covers(&place.key))
+        });
+        keys
+    }
+
+    /// Whether the recorded default is a slug or a link of a changed argument, or a path in place of such a prior value.
+    fn has_derived_default(&self, place: &Place<'_>, prior: &Value) -> bool {
+        let attribute = place.attribute;
+        let Some(default) = self
+            .memory
+            .value(&place.key, Fact::Default, &attribute.kind)
+        else {
+            return false;
+        };
+        let is_derived = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
+        let is_path = default.as_str().is_some_and(|text| text.contains('/'));
+        is_derived(&default) || (is_path && is_derived(prior))
     }
 }

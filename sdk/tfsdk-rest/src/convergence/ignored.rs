@@ -3,6 +3,13 @@
 //!
 //! The plan has the values, but not which of them were configured, and no write-only ones. So it saves the configuration's
 //! *outline*: `true` for each value, inside the objects, lists and maps that lead to it.
+//!
+//! ```text
+//! configuration in the plan     name = "Tea", note = "old"                 note and size are ignored
+//! its outline                   {"name": true, "note": true}
+//! configuration in the apply    name = "Tea", note = "new", size = 3
+//! recovered                     name = "Tea", note = "old"                 by the outline and the plan's values
+//! ```
 
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::changes::value_changed;
@@ -13,26 +20,31 @@ use tfsdk::value::json::Json;
 
 /// The outline of an object with `attributes`.
 pub(crate) fn outline(attributes: &[Attribute], config: &Value) -> Json {
-    let set = (attributes.iter()).filter(|one| !member(config, one.name).is_null());
-    let outlines = set.map(|one| match one.write_only {
-        true => (one.name, Json::Bool(true)),
-        false => (one.name, outline_of(&one.kind, member(config, one.name))),
+    let configured =
+        (attributes.iter()).filter(|attribute| !member(config, attribute.name).is_null());
+    let outlines = configured.map(|attribute| {
+        if attribute.write_only {
+            return (attribute.name, Json::Bool(true));
+        }
+        (
+            attribute.name,
+            outline_of(&attribute.kind, member(config, attribute.name)),
+        )
     });
     outlines.collect()
 }
 
+/// A value without attributes inside it is only `true`, and so is a set, whose elements have no position.
 fn outline_of(kind: &Kind, value: &Value) -> Json {
     match (kind, value) {
         _ if kind.members().is_empty() => Json::Bool(true),
         (Kind::Object(members), Value::Object(_)) => outline(members, value),
-        (Kind::List(element), Value::List(all)) => {
-            all.iter().map(|one| outline_of(element, one)).collect()
+        (Kind::List(inner), Value::List(elements)) => {
+            (elements.iter().map(|element| outline_of(inner, element))).collect()
         }
-        (Kind::Map(element), Value::Map(all)) => {
-            let entries = all.iter();
-            let outlines = entries.map(|(key, one)| (key.as_str(), outline_of(element, one)));
-            outlines.collect()
-        }
+        (Kind::Map(inner), Value::Map(entries)) => (entries.iter())
+            .map(|(key, entry)| (key.as_str(), outline_of(inner, entry)))
+            .collect(),
         _ => Json::Bool(true),
     }
 }
@@ -40,7 +52,7 @@ fn outline_of(kind: &Kind, value: &Value) -> Json {
 /// The dotted addresses, without indexes and keys, at which the configuration differs from that of the plan.
 pub(crate) type Ignored = BTreeSet<String>;
 
-/// The configuration of the plan, which had `outline`.
+/// The configuration of the plan, which had `outline`, and where the apply's `config` differs from it.
 pub(crate) fn as_planned(
     attributes: &'static [Attribute],
     outline: &Json,
@@ -66,6 +78,7 @@ pub(crate) fn configured_part(
     as_planned(attributes, outline, state, state).0
 }
 
+/// One value in the outline, the apply's configuration and the plan.
 #[derive(Clone, Copy)]
 struct Place<'a> {
     address: &'a str,
@@ -84,12 +97,15 @@ impl Place<'_> {
         }
     }
 
+    /// This object as the plan's configuration had it.
     fn object(self, attributes: &'static [Attribute], ignored: &mut Ignored) -> Value {
         let mut object = match self.config {
             Value::Object(_) => self.config.clone(),
             _ => nothing(attributes),
         };
-        let configurable = |one: &&Attribute| one.is_shown() && one.presence != Presence::Computed;
+        let configurable = |attribute: &&Attribute| {
+            attribute.is_shown() && attribute.presence != Presence::Computed
+        };
         for attribute in attributes.iter().filter(configurable) {
             let address = match self.address {
                 "" => attribute.name.to_owned(),
@@ -99,14 +115,16 @@ impl Place<'_> {
                 address: &address,
                 ..self.member(attribute.name)
             };
-            if place.outline.is_null() != place.config.is_null() {
+            let was_configured = !place.outline.is_null();
+            let is_configured = !place.config.is_null();
+            if was_configured != is_configured {
                 ignored.insert(address.clone());
             }
-            // The plan keeps such a value as if it were not ignored, and it must not count as configured.
-            let is_left_to_server = place.config.is_null()
+            // `ignore_changes` has copied the server's choice into the configuration. It must not count as configured.
+            let is_left_to_server = !is_configured
                 && attribute.may_be_computed()
                 && attribute.provider_default().is_none();
-            if place.outline.is_null() || is_left_to_server {
+            if !was_configured || is_left_to_server {
                 put(&mut object, attribute.name, Value::Null);
             } else if !attribute.write_only {
                 let value = place.value(attribute, &attribute.kind, ignored);
@@ -149,6 +167,7 @@ impl Place<'_> {
         }
     }
 
+    /// Whether the plan was made from this configured value. An unknown or null plan shows nothing against that.
     fn is_as_planned(self, attribute: &Attribute, kind: &Kind) -> bool {
         if !self.plan.is_wholly_known() || self.plan.is_null() {
             return true;
@@ -166,12 +185,16 @@ impl Place<'_> {
 fn is_part(config: &Value, plan: &Value) -> bool {
     match (config, plan) {
         (Value::Null, _) => true,
-        (Value::Object(all) | Value::Map(all), _) => all
+        (Value::Object(entries) | Value::Map(entries), _) => entries
             .iter()
-            .all(|(name, one)| is_part(one, member(plan, name))),
-        (Value::List(all) | Value::Set(all), _) => {
-            let is_planned = |one| elements(plan).iter().any(|other| is_part(one, other));
-            all.len() == elements(plan).len() && all.iter().all(is_planned)
+            .all(|(name, entry)| is_part(entry, member(plan, name))),
+        (Value::List(configured) | Value::Set(configured), _) => {
+            let is_planned = |element| {
+                elements(plan)
+                    .iter()
+                    .any(|planned| is_part(element, planned))
+            };
+            configured.len() == elements(plan).len() && configured.iter().all(is_planned)
         }
         _ => config == plan,
     }

@@ -1,15 +1,21 @@
-//! Finds the unconfigured flags that the server has lowered during an update, as it lowers `verified` when the address
-//! changes. That cannot be told from a reset of an omitted value, and raising such a flag may grant something.
+//! Finds the unconfigured flags that the server has *lowered* (turned from true to false) during an update.
+//!
+//! ```text
+//! request     {"email": "new@example.com", "verified": true}    verified is not configured, and only sent back
+//! response    {"email": "new@example.com", "verified": false}
+//! ```
+//!
+//! That looks like a server that has lost a value. But no repair may set such a flag again, since it may grant something.
 
-use super::visit::{Peers, visit};
+use super::visit::{Traversal, descend_if};
 use crate::declaration::{Attribute, Kind};
 use crate::value::is_zero;
 use crate::wire::request::{Content, Phase};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Puts `replacement` in place of each such flag that is true in `object`, and lowered in `stored`. Returns their
-/// addresses.
+/// Puts `replacement` in place of each such flag that is true in `object`, and lowered in `stored`, the object after the
+/// write of `content`. Returns their addresses.
 pub(crate) fn replace_lowered(
     attributes: &'static [Attribute],
     (content, stored): (Content<'_>, &Value),
@@ -17,27 +23,25 @@ pub(crate) fn replace_lowered(
     object: &mut Value,
 ) -> BTreeSet<String> {
     let mut lowered = BTreeSet::new();
-    let is_flag = |one: &Attribute| matches!(one.kind, Kind::Boolean);
+    let is_flag = |attribute: &Attribute| matches!(attribute.kind, Kind::Boolean);
     if content.phase == Phase::Create || !Kind::Object(attributes).has(is_flag) {
         return lowered;
     }
-    let raised = raised_by_plan(attributes, content);
-    let root = Peers::root(stored, content.config);
-    visit(attributes, object, &root, &mut |attribute, value, peers| {
-        let is_unconfigured = peers.other.is_null()
-            && attribute.is_argument()
-            && attribute.provider_default().is_none();
-        if *value == Value::Bool(true)
-            && is_unconfigured
-            && attribute.returned
-            && peers.has_prior_object()
-            && is_zero(peers.prior)
-            && !raised.contains(&peers.address())
-        {
+    let raised_by_plan = raised_by_plan(attributes, content);
+    let traversal = Traversal::new(attributes, [stored, content.config]);
+    traversal.visit(object, |place, value, [stored, config]| {
+        let attribute = place.attribute;
+        let is_unconfigured =
+            config.is_null() && attribute.is_argument() && attribute.provider_default().is_none();
+        // A response without the object around the flag shows nothing about it.
+        let is_off =
+            attribute.returned && is_zero(stored) && !place.counterpart_of_parent().is_null();
+        let is_lowered = *value == Value::Bool(true) && is_off;
+        if is_lowered && is_unconfigured && !raised_by_plan.contains(&place.address()) {
             value.clone_from(replacement);
-            lowered.insert(peers.address());
+            lowered.insert(place.address());
         }
-        attribute.returned
+        descend_if(attribute.returned)
     });
     lowered
 }
@@ -45,15 +49,12 @@ pub(crate) fn replace_lowered(
 /// The addresses of the flags that the plan shows to become true.
 fn raised_by_plan(attributes: &'static [Attribute], content: Content<'_>) -> BTreeSet<String> {
     let mut raised = BTreeSet::new();
-    let (plan, root) = (
-        &mut content.plan.clone(),
-        Peers::root(content.prior, &Value::Null),
-    );
-    visit(attributes, plan, &root, &mut |_, value, peers| {
-        if *value == Value::Bool(true) && value != peers.prior {
-            raised.insert(peers.address());
+    let traversal = Traversal::new(attributes, [content.prior]);
+    traversal.inspect(content.plan, |place, planned, [prior]| {
+        if *planned == Value::Bool(true) && planned != prior {
+            raised.insert(place.address());
         }
-        value != peers.prior
+        descend_if(planned != prior)
     });
     raised
 }

@@ -1,11 +1,36 @@
 //! The rules that make the server end up as configured and the next plan empty, although servers rewrite, add and drop
 //! values. No IO.
 //!
-//! After a write, the [`comparison`] records in a [`Memory`], which is saved in the object's private state, how the
-//! server *normalised* the configuration: for example, that it stores `"Tea "` as `"Tea"`. A read undoes exactly that,
-//! so anything else is drift. With the memory, `plan` adjusts the plan of an update, and `removal`, `restore` and
-//! `followers` its request, through the `edits` of its decision. `order` detects lists that the server reorders; whether
-//! two lists are equal as declared is decided in `value::equality`.
+//! After a write, the `comparison` records in the [`Memory`] how the server has rewritten the configuration: for example,
+//! that it stores `"Tea "` as `"Tea"`. A read undoes exactly that, so any other difference is drift. Plans and requests
+//! consult the memory too.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What is the new state after a read or a write? | `comparison`; `order` for lists that the server shuffles; `substitutes` for values that no diff can correct; `secrets` for those that responses hide |
+//! | What is known about the server's behaviour? | `memory` |
+//! | What does the plan of an update show? | `plan`; `variants` after a change of the variant; `create_only` for removals that it cannot show |
+//! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `theirs` for changes by others; `versions` for optimistic locking; `ignored` for `ignore_changes`. `edits` applies these to a request |
+//! | What must an update not send back? | `followers` and `stale` for values derived from a changed argument; `lowered` for flags that the server has turned off |
+//! | Has a write changed more than its plan showed? | `unplanned` in an update; `unconfigured` without a prior state; `losses` for JSON that is no argument |
+//! | What does the practitioner learn of a difference? | `findings` describes it, and `observations` suggests a mapping key |
+//! | What if Terraform did not create the object or its state? | `import`, `takeover` |
+//! | How is an object traversed? | `visit` |
+//!
+//! # Terms
+//!
+//! | Term | Meaning | Example |
+//! | --- | --- | --- |
+//! | Stored | The value in the server's response | `"Tea"` |
+//! | Memory | The facts about the server in an object's private state, each under a *key* | `"/name": {"sent": "Tea ", "stored": "Tea"}` |
+//! | Address | The attribute names that lead to a value, without indexes and map keys | `rules.port` |
+//! | Filled in | Given by the server to an optional argument that is not configured. The state has null, and the memory the value | `colour` is `"blue"` |
+//! | Zero value | A value that servers often omit | Null, `""`, `[]`, `false`, 0 |
+//! | Reset (`is_reset`) | An argument that returns to its default when it is removed from the configuration | |
+//! | Enforced (`is_enforced`) | A reset argument whose default is known, so that any other value is a diff | A flag |
+//! | Variant (`is_form`) | An attribute for one alternative of a `oneOf` | `card` beside `cash` |
+//! | Subset | A JSON document of which only the configured members count | `{"a": 1}` in `{"a": 1, "b": 2}` |
+//! | Tie | How a value depends on the old value of a changed argument: `Mention` < `Slug` < `Link` | `my-shop` is a slug of `My Shop` |
 
 mod comparison;
 pub(crate) mod create_only;
@@ -17,19 +42,20 @@ mod import;
 pub(crate) mod losses;
 mod lowered;
 mod memory;
-mod moves;
 pub(crate) mod observations;
 pub(crate) mod order;
 pub(crate) mod plan;
 pub(crate) mod removal;
 mod restore;
 mod secrets;
+mod stale;
 pub(crate) mod substitutes;
 pub(crate) mod takeover;
 mod theirs;
 pub(crate) mod unconfigured;
 pub(crate) mod unplanned;
 pub(crate) mod variants;
+mod versions;
 mod visit;
 
 pub(crate) use comparison::{

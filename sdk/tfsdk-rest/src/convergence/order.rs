@@ -1,92 +1,117 @@
-//! Detects lists that the server returns in another order with each read, and records in the memory (private state)
-//! that their order is no drift. One read cannot distinguish this from an order that someone has set; two can.
+//! Detects lists that the server returns in another order with each read, and records in the memory that their order is
+//! no drift. One read cannot distinguish this from an order that someone has set; two can.
+//!
+//! ```text
+//! state     first read    second read
+//! [a, b]    [b, a]        [b, a]         drift
+//! [a, b]    [b, a]        [a, b]         the server shuffles the list
+//! ```
 
 use super::compare_read;
-use super::memory::{Fact, Memory};
-use super::visit::{Peers, entry_key, visit};
+use super::memory::{Fact, Memory, entry_key};
+use super::visit::{Then, Traversal};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, elements, member};
 use tfsdk::Value;
 
-/// Whether `read`, the new state made from the response `stored`, differs from `state` in the order of a list.
+/// Whether a second read is needed: `refreshed`, the new state made from the response `stored`, would be another if the
+/// order of its changed lists did not count.
 pub(crate) fn differs_by_order(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [state, read, stored]: [&Value; 3],
+    [state, refreshed, stored]: [&Value; 3],
 ) -> bool {
-    if state == read {
+    if state == refreshed {
         return false;
     }
-    let mut assumed = memory.clone();
-    let objects = [state, read, state];
-    each_list(attributes, objects, &mut |key, _, [read, state]| {
-        if read != state && !elements(state).is_empty() {
-            assumed.mark(key, Fact::Unordered);
-        }
-    });
-    assumed != *memory && compare_read(attributes, &assumed, state, stored) != *read
+    let mut ignoring_order = memory.clone();
+    each_list(
+        attributes,
+        state,
+        [refreshed, state],
+        |key, _, [new, old]| {
+            if new != old && !elements(old).is_empty() {
+                ignoring_order.mark(key, Fact::Unordered);
+            }
+        },
+    );
+    ignoring_order != *memory
+        && compare_read(attributes, &ignoring_order, state, stored) != *refreshed
 }
 
-/// Marks as unordered in `memory` the lists whose order differs between two responses, and returns whether any mark is
-/// new. `objects` is the state, then both responses.
+/// Marks as unordered in `memory` the lists whose order differs between two reads. Returns whether any mark is new.
 pub(crate) fn learn_shuffled(
     attributes: &'static [Attribute],
     memory: &mut Memory,
-    objects: [&Value; 3],
+    [state, first_read, second_read]: [&Value; 3],
 ) -> bool {
     let mut has_learned = false;
-    each_list(attributes, objects, &mut |key, kind, lists| {
-        let [mut first, mut second] = lists.map(|list| {
-            let list = canonical(kind, Equality::Exact, list, View::Returned);
-            Vec::from_iter(elements(&list).iter().map(sorted))
-        });
-        if first != second && !memory.has(key, Fact::Unordered) {
-            first.sort();
-            second.sort();
-            if first == second {
+    each_list(
+        attributes,
+        state,
+        [first_read, second_read],
+        |key, kind, lists| {
+            if !memory.has(key, Fact::Unordered) && differ_only_in_order(kind, lists) {
                 memory.mark(key, Fact::Unordered);
                 has_learned = true;
             }
-        }
-    });
+        },
+    );
     has_learned
 }
 
-/// Visits the lists among the arguments of two objects, with the keys that they have in the memory of `state`.
+/// Whether two lists have the same elements in different orders. The order of lists inside the elements is ignored.
+fn differ_only_in_order(kind: &Kind, lists: [&Value; 2]) -> bool {
+    let [mut first, mut second] = lists.map(|list| {
+        let list = canonical(kind, Equality::Exact, list, View::Returned);
+        Vec::from_iter(elements(&list).iter().map(sorted))
+    });
+    if first == second {
+        return false;
+    }
+    first.sort();
+    second.sort();
+    first == second
+}
+
+/// Calls `visitor` for the lists in the arguments that differ between two objects, with the list's key in the memory of
+/// `state`, its type, and both values.
 fn each_list(
     attributes: &'static [Attribute],
-    [state, first, second]: [&Value; 3],
-    visitor: &mut dyn FnMut(&str, &Kind, [&Value; 2]),
+    state: &Value,
+    [first, second]: [&Value; 2],
+    mut visitor: impl FnMut(&str, &Kind, [&Value; 2]),
 ) {
-    let (copy, root) = (&mut first.clone(), Peers::root(state, second));
-    visit(attributes, copy, &root, &mut |attribute, value, peers| {
-        if !attribute.is_argument() || attribute.is_strict() || value == peers.other {
-            return false;
+    let traversal = Traversal::new(attributes, [state, second]);
+    traversal.inspect(first, |place, first, [_, second]| {
+        let attribute = place.attribute;
+        if !attribute.is_argument() || attribute.is_strict() || first == second {
+            return Then::Skip;
         }
-        match (&attribute.kind, &*value) {
-            (kind @ Kind::List(_), list) => visitor(&peers.key, kind, [list, peers.other]),
+        match (&attribute.kind, first) {
+            (kind @ Kind::List(_), _) => visitor(&place.key, kind, [first, second]),
             (Kind::Map(kind @ Kind::List(_)), Value::Map(entries)) => {
                 for (name, list) in entries {
-                    let key = entry_key(&peers.key, name);
-                    visitor(&key, kind, [list, member(peers.other, name)]);
+                    let key = entry_key(&place.key, name);
+                    visitor(&key, kind, [list, member(second, name)]);
                 }
             }
             _ => {}
         }
-        true
+        Then::Descend
     });
 }
 
 /// The value with every list inside it sorted.
 fn sorted(value: &Value) -> Value {
     match value {
-        Value::List(all) => {
-            let mut all: Vec<_> = all.iter().map(sorted).collect();
-            all.sort();
-            Value::List(all)
+        Value::List(elements) => {
+            let mut elements = Vec::from_iter(elements.iter().map(sorted));
+            elements.sort();
+            Value::List(elements)
         }
-        Value::Object(all) | Value::Map(all) => {
-            Value::map(all.iter().map(|(name, one)| (name.clone(), sorted(one))))
+        Value::Object(entries) | Value::Map(entries) => {
+            Value::map((entries.iter()).map(|(name, entry)| (name.clone(), sorted(entry))))
         }
         other => other.clone(),
     }

@@ -1,50 +1,140 @@
 //! Adds the values that the server once filled in to a request, so that an update that replaces the object does not
-//! erase them. The state hides these values; the *memory*, a part of the private state, has them.
+//! erase them. The state hides these values, and the memory has them.
+//!
+//! ```text
+//! memory     "/colour": {"sent": null, "stored": "blue"}
+//! plan       name = "Coffee", colour = null
+//! request    PUT {"name": "Coffee", "colour": "blue"}
+//! ```
+//!
+//! The last two functions restore a state and its memory after an update that has failed halfway.
 
-use super::memory::{Fact, Memory};
-use super::plan::stale_members;
-use super::visit::{NEW, Peers, attribute_key, entry_key, visit};
+use super::memory::{Fact, Memory, NEW_ELEMENT, entry_key};
+use super::stale::{keys_in_edited_elements, keys_of_stale_members};
+use super::visit::{Place, Then, Traversal, descend_if};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::value::equality::json_text;
 use crate::value::followers::{Changes, Tie};
-use crate::value::{changed, elements, is_zero, member, pair, pointer};
+use crate::value::{is_zero, member, pointer};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Adds the filled-in values to `object`, a plan or the prior state.
+/// Adds the filled-in values to `object`, a plan or the prior state. Slugs and links of a changed argument are left out,
+/// so that the server derives them again.
 pub(crate) fn restore_filled(
     attributes: &'static [Attribute],
     memory: &Memory,
     prior: &Value,
     object: &mut Value,
 ) {
-    let root = Peers::root(prior, &Value::Null);
-    restore(attributes, memory, &root, Tie::Mention, object);
+    restore(
+        attributes,
+        memory,
+        [prior, &Value::Null],
+        Tie::Mention,
+        object,
+    );
 }
 
-/// Adds to `plan` only those filled-in values that `stored` has lost.
+/// Adds to `plan` only those filled-in values that `stored` has lost. That includes slugs, since the server has blanked
+/// them instead of deriving them again.
 pub(crate) fn restore_blanked(
     attributes: &'static [Attribute],
     memory: &Memory,
     [prior, stored]: [&Value; 2],
     plan: &mut Value,
 ) {
-    let root = Peers::root(prior, stored);
-    restore(attributes, memory, &root, Tie::Slug, plan);
+    restore(attributes, memory, [prior, stored], Tie::Slug, plan);
 }
 
-/// Adds to each subset in `state` the members that only `prior` has.
-pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, state: &mut Value) {
-    let root = Peers::root(prior, &Value::Null);
-    visit(attributes, state, &root, &mut |attribute, value, peers| {
-        if attribute.sameness() == Equality::Subset
-            && value != peers.prior
-            && !peers.prior.is_null()
-        {
-            let both = json_text::united(&attribute.kind, value, peers.prior);
-            *value = both.unwrap_or_else(|| peers.prior.clone());
+/// Fills the null values of `plan` from `memory`, unless their tie to a changed argument is stronger than `max_tie`.
+fn restore(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    [prior, stored]: [&Value; 2],
+    max_tie: Tie,
+    plan: &mut Value,
+) {
+    if !memory.has_values() {
+        return;
+    }
+    let changes = Changes::of(attributes, plan, prior);
+    let mut stale_keys = BTreeSet::new();
+    let traversal = Traversal::new(attributes, [prior, stored]);
+    traversal.visit(plan, |place, planned, [prior, stored]| {
+        let attribute = place.attribute;
+        if !memory.covers(&place.key) || stale_keys.contains(&place.key) {
+            return Then::Skip;
         }
-        value != peers.prior
+        if let Some(filled) = missing_value(
+            memory,
+            &place.key,
+            &attribute.kind,
+            [planned, prior, stored],
+        ) {
+            if changes.tie_of(attribute, &filled) <= Some(max_tie) {
+                *planned = filled;
+            }
+            return Then::Skip;
+        }
+        restore_entries(memory, place, [prior, stored], planned);
+        stale_keys.extend(keys_in_edited_elements(place, planned, prior));
+        stale_keys.extend(keys_of_stale_members(place, planned, prior));
+        Then::Descend
+    });
+}
+
+/// Adds the filled-in entries, if `place` is a map.
+fn restore_entries(
+    memory: &Memory,
+    place: &Place<'_>,
+    [prior, stored]: [&Value; 2],
+    planned: &mut Value,
+) {
+    let Kind::Map(kind) = place.attribute.kind else {
+        return;
+    };
+    for name in memory
+        .children(&place.key)
+        .into_iter()
+        .map(pointer::unescape)
+    {
+        let values = [&*planned, prior, stored].map(|map| member(map, &name));
+        let Some(filled) = missing_value(memory, &entry_key(&place.key, &name), kind, values)
+        else {
+            continue;
+        };
+        match planned {
+            Value::Map(entries) => drop(entries.insert(name, filled)),
+            Value::Null => *planned = Value::map([(name, filled)]),
+            _ => {}
+        }
+    }
+}
+
+/// The value that the server filled in at `key`, if neither Terraform nor the server has one there.
+fn missing_value(
+    memory: &Memory,
+    key: &str,
+    kind: &Kind,
+    [planned, prior, stored]: [&Value; 3],
+) -> Option<Value> {
+    if !planned.is_null() || !prior.is_null() || !is_zero(stored) {
+        return None;
+    }
+    memory.filled(key, kind).filter(|filled| !is_zero(filled))
+}
+
+/// Adds to each subset in `state` the members that only `prior` has, so that the next update can still remove them.
+pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, state: &mut Value) {
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.visit(state, |place, value, [prior]| {
+        let attribute = place.attribute;
+        if attribute.sameness() == Equality::Subset && value != prior && !prior.is_null() {
+            let united = json_text::united(&attribute.kind, value, prior);
+            *value = united.unwrap_or_else(|| prior.clone());
+        }
+        descend_if(value != prior)
     });
 }
 
@@ -54,85 +144,13 @@ pub(crate) fn mark_configured(
     [config, prior]: [&Value; 2],
     memory: &mut Memory,
 ) {
-    let (root, copy) = (Peers::root(prior, &Value::Null), &mut config.clone());
-    visit(attributes, copy, &root, &mut |attribute, value, peers| {
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.inspect(config, |place, config, _| {
+        let attribute = place.attribute;
         let is_reset = attribute.presence == Presence::OptionalComputed && attribute.is_reset();
-        if is_reset && !value.is_null() && !peers.key.starts_with(NEW) {
-            memory.mark(&peers.key, Fact::Configured);
+        if is_reset && !config.is_null() && !place.key.starts_with(NEW_ELEMENT) {
+            memory.mark(&place.key, Fact::Configured);
         }
-        true
+        Then::Descend
     });
-}
-
-/// Fills the null values of `object` from `memory`. Skips those that seem derived from a changed argument, such as a
-/// link with the old name: their resemblance ([`Tie`]) to it is stronger than `max_tie`.
-fn restore(
-    attributes: &'static [Attribute],
-    memory: &Memory,
-    root: &Peers<'_>,
-    max_tie: Tie,
-    object: &mut Value,
-) {
-    if !memory.has_values() {
-        return;
-    }
-    let changes = Changes::of(attributes, object, root.prior);
-    let mut stale = BTreeSet::new();
-    visit(attributes, object, root, &mut |attribute, value, peers| {
-        if !memory.covers(&peers.key) || stale.contains(&peers.key) {
-            return false;
-        }
-        let lost = |key: &str, kind: &Kind, [planned, prior, stored]: [&Value; 3]| {
-            let filled = memory.filled(key, kind).filter(|filled| !is_zero(filled));
-            filled.filter(|_| planned.is_null() && prior.is_null() && is_zero(stored))
-        };
-        let values = [&*value, peers.prior, peers.other];
-        if let Some(filled) = lost(&peers.key, &attribute.kind, values) {
-            if changes.tie_of(attribute, &filled) <= Some(max_tie) {
-                *value = filled;
-            }
-            return false;
-        }
-        if let Kind::Map(element) = attribute.kind {
-            let tokens = memory.children(&peers.key);
-            for name in tokens.into_iter().map(pointer::unescape) {
-                let entries = [&*value, peers.prior, peers.other].map(|map| member(map, &name));
-                let filled = lost(&entry_key(&peers.key, &name), element, entries);
-                match (filled, &mut *value) {
-                    (Some(filled), Value::Map(entries)) => drop(entries.insert(name, filled)),
-                    (Some(filled), Value::Null) => *value = Value::map([(name, filled)]),
-                    _ => {}
-                }
-            }
-        }
-        stale.extend(in_edited_elements(attribute, value, peers));
-        stale.extend(
-            stale_members(attribute, value, peers.prior).map(|one| attribute_key(&peers.key, one)),
-        );
-        true
-    });
-}
-
-/// The memory keys of the members of edited list elements. The server fills those in again to fit the edit.
-pub(super) fn in_edited_elements(
-    attribute: &Attribute,
-    list: &Value,
-    peers: &Peers<'_>,
-) -> Vec<String> {
-    let (Kind::List(Kind::Object(members)) | Kind::Set(Kind::Object(members))) = attribute.kind
-    else {
-        return Vec::new();
-    };
-    let (planned, priors) = (elements(list), elements(peers.prior));
-    let pairs = planned.iter().zip(pair(planned, priors));
-    let edited = pairs.filter_map(|(element, partner)| {
-        let prior = &priors[partner?];
-        let changes = |one| changed(one, member(element, one.name), member(prior, one.name));
-        partner.filter(|_| members.iter().any(changes))
-    });
-    let keys = edited.flat_map(|at| {
-        let element = format!("{}/{at}", peers.key);
-        members.iter().map(move |one| attribute_key(&element, one))
-    });
-    keys.collect()
 }

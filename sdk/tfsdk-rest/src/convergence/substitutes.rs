@@ -1,10 +1,15 @@
-//! Tracks *substitutes*: values that the server stored in place of configured ones, and that no diff can correct. One
-//! is either similar to the configured value, or stands for a create-only one, so that a replacement would end the same
-//! way. The state keeps the configured value, the memory records the server's, and plans warn.
+//! Tracks *substitutes*: values that the server stored in place of configured ones, and that no diff can correct. The
+//! state keeps the configured value, the memory records the server's, and plans warn.
+//!
+//! ```text
+//! configured                  stored               why a diff would not help
+//! branch = "main"             "refs/heads/main"    it is similar, and another update would end the same way
+//! zone = "b", create-only     "a"                  a replacement would end the same way
+//! ```
 
-use super::memory::{Fact, Memory};
-use super::visit::{Peers, entry_key, inside, visit};
-use crate::declaration::{Attribute, Kind};
+use super::memory::{Fact, Memory, entry_key};
+use super::visit::{Place, Traversal, any_inside, descend_if};
+use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::secrets::mask;
 use crate::value::{View, changed, equal, holds_secrets, member, of_elements};
 use tfsdk::Value;
@@ -12,48 +17,42 @@ use tfsdk::Value;
 pub(crate) struct Substitute {
     /// The attribute, and the key if the value is an entry of that map.
     pub address: (String, Option<String>),
+    /// Whether the server's value is similar; otherwise it stands for a create-only one.
     pub is_similar: bool,
     /// The value in the state.
     pub configured: Value,
     /// The server's value; `None` for a secret.
     pub stored: Option<Value>,
-    /// The value in a second object, such as the plan.
+    /// The value in the second object that was given to [`recorded`], such as the plan.
     pub other: Value,
     key: String,
     pub kind: &'static Kind,
 }
 
-/// Records a substitute in `memory` for each create-only argument outside collections where `read`, the state that a
-/// read would give, differs from `state`. After an update, only if the `earlier` memory has it: any other is an outside
-/// change.
+/// Records a substitute in `memory` for each create-only argument outside collections where `refreshed`, the state that
+/// a read of `stored` would give, differs from `state`. After an update, only if the `earlier` memory has it: any other
+/// is an outside change.
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
-    [state, read, stored]: [&Value; 3],
+    [state, refreshed, stored]: [&Value; 3],
     memory: &mut Memory,
 ) {
-    let root = Peers::root(read, stored);
-    let copy = &mut state.clone();
-    visit(attributes, copy, &root, &mut |one, sent, peers| {
-        let (key, pair, is_read) = (
-            &peers.key,
-            [&*sent, peers.other],
-            one.is_argument() && one.returned,
-        );
+    let traversal = Traversal::new(attributes, [refreshed, stored]);
+    traversal.inspect(state, |place, sent, [refreshed, stored]| {
+        let (attribute, key) = (place.attribute, &place.key);
         let is_known = |earlier: &Memory| {
             earlier.has(key, Fact::Substituted)
-                && earlier.sent(key, &one.kind, pair).as_ref() == Some(pair[0])
+                && earlier.has_rewrite(key, &attribute.kind, [sent, stored])
         };
-        if is_read
-            && one.replaces
-            && changed(one, peers.prior, sent)
+        if can_be_substituted(attribute)
+            && changed(attribute, refreshed, sent)
             && earlier.is_none_or(is_known)
         {
-            let is_secret = peers.secret || holds_secrets(&one.kind);
-            memory.record(key, &one.kind, pair, is_secret);
+            memory.record_at(place, [sent, stored]);
             memory.mark(key, Fact::Substituted);
         }
-        is_read && !one.replaces && matches!(one.kind, Kind::Object(_))
+        descend_if(can_contain_substituted(attribute))
     });
 }
 
@@ -63,115 +62,187 @@ pub(crate) fn recorded(
     memory: &Memory,
     [state, other]: [&Value; 2],
 ) -> Vec<Substitute> {
-    let mut found = Vec::new();
     if !memory.has_anywhere(Fact::Substituted) && !memory.has_anywhere(Fact::Similar) {
-        return found;
+        return Vec::new();
     }
-    let mut accepting = Vec::<String>::new();
-    let (copy, root) = (&mut state.clone(), Peers::root(state, other));
-    visit(attributes, copy, &root, &mut |one, value, peers| {
-        accepting.extend(one.may_be_similar().then(|| peers.key.clone() + "/"));
-        let mut add =
-            |entry: Option<&String>, kind: &'static Kind, equality, [own, other]: [&Value; 2]| {
-                let key = entry.map_or(peers.key.clone(), |name| entry_key(&peers.key, name));
-                let stored = memory.value(&key, Fact::Stored, kind);
-                let is_settled = |stored: &Value| {
-                    let texts = stored.as_str().zip(own.as_str()).filter(|_| peers.secret);
-                    memory.value(&key, Fact::Sent, kind).as_ref() != Some(own)
-                        || equal(kind, equality, own, stored, View::Returned)
-                        || texts.is_some_and(|(shown, secret)| mask::covers(shown, secret))
-                };
-                let is_similar = memory.has(&key, Fact::Similar)
-                    && !accepting
-                        .iter()
-                        .any(|outer| format!("{key}/").starts_with(outer))
-                    && !stored.as_ref().is_some_and(is_settled);
-                if is_similar || memory.has(&key, Fact::Substituted) {
-                    found.push(Substitute {
-                        address: (peers.address(), entry.cloned()),
-                        is_similar,
-                        configured: own.clone(),
-                        stored: stored.filter(|_| !peers.secret && !holds_secrets(kind)),
-                        other: other.clone(),
-                        key,
-                        kind,
-                    });
-                }
-            };
-        add(None, &one.kind, one.sameness(), [value, peers.other]);
-        if let (Kind::Map(element), Value::Map(entries)) = (one.kind, &*value) {
-            for (name, entry) in entries {
-                let values = [entry, member(peers.other, name)];
-                add(Some(name), element, of_elements(one.sameness()), values);
-            }
-        }
-        memory.covers(&peers.key)
+    let mut search = Search {
+        memory,
+        accepting_prefixes: Vec::new(),
+        found: Vec::new(),
+    };
+    let traversal = Traversal::new(attributes, [state, other]);
+    traversal.inspect(state, |place, configured, [_, other]| {
+        search.attribute(place, configured, other);
+        descend_if(memory.covers(&place.key))
     });
-    found
+    search.found
 }
 
-/// `memory` without the substitutes that the server no longer has; `None` if it has them all. A similar one stays until
-/// the server has the configured value, since a diff shows any other.
+struct Search<'a> {
+    memory: &'a Memory,
+    /// The keys of the attributes that accept similar values, each with a final slash.
+    accepting_prefixes: Vec<String>,
+    found: Vec<Substitute>,
+}
+
+/// An attribute or a map entry that may have a substitute.
+struct Candidate<'a> {
+    key: String,
+    entry_name: Option<&'a String>,
+    kind: &'static Kind,
+    equality: Equality,
+    configured: &'a Value,
+    other: &'a Value,
+}
+
+impl Search<'_> {
+    fn attribute(&mut self, place: &Place<'_>, configured: &Value, other: &Value) {
+        let attribute = place.attribute;
+        if attribute.may_be_similar() {
+            self.accepting_prefixes.push(format!("{}/", place.key));
+        }
+        let whole = Candidate {
+            key: place.key.clone(),
+            entry_name: None,
+            kind: &attribute.kind,
+            equality: attribute.sameness(),
+            configured,
+            other,
+        };
+        self.check(place, whole);
+        let (Kind::Map(kind), Value::Map(entries)) = (attribute.kind, configured) else {
+            return;
+        };
+        for (name, configured) in entries {
+            let entry = Candidate {
+                key: entry_key(&place.key, name),
+                entry_name: Some(name),
+                kind,
+                equality: of_elements(attribute.sameness()),
+                configured,
+                other: member(other, name),
+            };
+            self.check(place, entry);
+        }
+    }
+
+    fn check(&mut self, place: &Place<'_>, candidate: Candidate<'_>) {
+        let is_similar = self.is_still_similar(place, &candidate);
+        let Candidate { key, kind, .. } = candidate;
+        if !is_similar && !self.memory.has(&key, Fact::Substituted) {
+            return;
+        }
+        let is_secret = place.is_sensitive || holds_secrets(kind);
+        let stored = self.memory.value(&key, Fact::Stored, kind);
+        self.found.push(Substitute {
+            address: (place.address(), candidate.entry_name.cloned()),
+            is_similar,
+            configured: candidate.configured.clone(),
+            stored: if is_secret { None } else { stored },
+            other: candidate.other.clone(),
+            key,
+            kind,
+        });
+    }
+
+    /// Whether a write has found a similar value, and nothing has settled that since.
+    fn is_still_similar(&self, place: &Place<'_>, candidate: &Candidate<'_>) -> bool {
+        let &Candidate {
+            ref key,
+            kind,
+            equality,
+            configured,
+            ..
+        } = candidate;
+        if !self.memory.has(key, Fact::Similar) || self.accepts_similar(key) {
+            return false;
+        }
+        // Of a secret, the memory has only a digest.
+        let Some(stored) = self.memory.value(key, Fact::Stored, kind) else {
+            return true;
+        };
+        let is_about_state = self.memory.value(key, Fact::Sent, kind).as_ref() == Some(configured);
+        // A later release of the provider may declare an equality, or a secret, that explains the difference.
+        let is_equal = equal(kind, equality, configured, &stored, View::Returned);
+        let strings = stored.as_str().zip(configured.as_str());
+        let is_mask = place.is_sensitive
+            && strings.is_some_and(|(shown, secret)| mask::covers(shown, secret));
+        is_about_state && !is_equal && !is_mask
+    }
+
+    fn accepts_similar(&self, key: &str) -> bool {
+        let key = format!("{key}/");
+        (self.accepting_prefixes.iter()).any(|prefix| key.starts_with(prefix))
+    }
+}
+
+/// `memory` without the substitutes that the server no longer has; `None` if it has them all.
 pub(crate) fn without_outdated(
     attributes: &'static [Attribute],
     memory: &Memory,
     [state, stored]: [&Value; 2],
 ) -> Option<Memory> {
     let mut outdated = recorded(attributes, memory, [state, stored]);
-    outdated.retain(|one| match one.is_similar {
-        true => one.configured == one.other,
-        false => {
-            memory
-                .sent(&one.key, one.kind, [&one.configured, &one.other])
-                .as_ref()
-                != Some(&one.configured)
+    outdated.retain(|substitute| {
+        let (configured, stored) = (&substitute.configured, &substitute.other);
+        // A similar one stays until the server has the configured value, since a diff shows any other.
+        if substitute.is_similar {
+            return configured == stored;
         }
+        !memory.has_rewrite(&substitute.key, substitute.kind, [configured, stored])
     });
-    outdated.first()?;
+    if outdated.is_empty() {
+        return None;
+    }
     let mut memory = memory.clone();
-    outdated.iter().for_each(|one| memory.forget(&one.key));
+    for substitute in &outdated {
+        memory.forget(&substitute.key);
+    }
     Some(memory)
 }
 
-/// Whether `plan` has, at `address`, the create-only value that the server has and the state does not show.
+/// Whether `plan` has, at `address`, the create-only value that the server has and the state does not show. That change
+/// needs no replacement.
 pub(crate) fn is_planned(
     attributes: &'static [Attribute],
     memory: &Memory,
     address: &str,
     [plan, prior]: [&Value; 2],
 ) -> bool {
-    let (mut is_found, root) = (false, Peers::root(prior, &Value::Null));
-    if memory.has_values() {
-        let copy = &mut plan.clone();
-        visit(attributes, copy, &root, &mut |one, planned, peers| {
-            let rest = address.strip_prefix(&peers.address());
-            let is_around = rest
-                .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
-                && one.is_argument()
-                && one.returned;
-            let is_stored = || {
-                let sent = memory.sent(&peers.key, &one.kind, [&Value::Null, planned]);
-                sent.is_some() && !changes_unreturned(one, planned, peers.prior)
-            };
-            is_found |= is_around && one.replaces && planned.is_wholly_known() && is_stored();
-            is_around && !one.replaces && matches!(one.kind, Kind::Object(_))
-        });
+    if !memory.has_values() {
+        return false;
     }
+    let mut is_found = false;
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.inspect(plan, |place, planned, [prior]| {
+        let attribute = place.attribute;
+        let is_on_the_way = is_at_or_below(address, &place.address());
+        if is_on_the_way && can_be_substituted(attribute) && planned.is_wholly_known() {
+            let sent = memory.sent(&place.key, &attribute.kind, [&Value::Null, planned]);
+            is_found |= sent.is_some() && !changes_unreturned(attribute, planned, prior);
+        }
+        descend_if(is_on_the_way && can_contain_substituted(attribute))
+    });
     is_found
 }
 
+fn is_at_or_below(address: &str, outer: &str) -> bool {
+    let rest = address.strip_prefix(outer);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+}
+
 /// Whether a member changes that no response has, so that the server's value says nothing about it.
-fn changes_unreturned(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
-    let mut is_changed = false;
-    let root = Peers::root(prior, &Value::Null);
-    inside(
-        &attribute.kind,
-        &mut plan.clone(),
-        &root,
-        &mut |one, value, peers| {
-            is_changed |= one.is_argument() && !one.returned && value != peers.prior;
-            true
-        },
-    );
-    is_changed
+fn changes_unreturned(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
+    any_inside(&attribute.kind, planned, prior, |inner, planned, prior| {
+        inner.is_argument() && !inner.returned && planned != prior
+    })
+}
+
+fn can_be_substituted(attribute: &Attribute) -> bool {
+    attribute.is_argument() && attribute.returned && attribute.replaces
+}
+
+fn can_contain_substituted(attribute: &Attribute) -> bool {
+    let is_updatable_object = matches!(attribute.kind, Kind::Object(_)) && !attribute.replaces;
+    attribute.is_argument() && attribute.returned && is_updatable_object
 }

@@ -1,11 +1,17 @@
 //! Adapts a state that another provider (the *predecessor*, often built on SDKv2) has written, so that switching to
 //! this provider causes no diff and no unwanted request.
+//!
+//! ```text
+//! the predecessor's state    the server has                     treated as
+//! labels = {}                {"kubernetes.io/name": "web"}      filled in by the server, and not drift
+//! note = ""                  nothing                            null, so that no update sends ""
+//! ```
 
-use super::memory::Memory;
-use super::visit::{Peers, entry_key, visit};
+use super::memory::{Memory, entry_key};
+use super::visit::{Then, Traversal};
 use crate::declaration::{Attribute, Clear, Kind, Presence};
 use crate::schema::is_valid;
-use crate::value::{holds_secrets, is_zero, member};
+use crate::value::{is_zero, member};
 use tfsdk::Value;
 
 /// Moves the values that the predecessor kept out of `prior` from `state` to `memory`, as filled in by the server:
@@ -16,86 +22,97 @@ pub(crate) fn hide_filled(
     prior: &Value,
     state: &mut Value,
 ) {
+    // The memory belongs to the new state, so that gives the keys.
     let stored = state.clone();
-    let root = Peers::root(&stored, prior);
-    visit(attributes, state, &root, &mut |attribute, value, peers| {
+    let traversal = Traversal::new(attributes, [&stored, prior]);
+    traversal.visit(state, |place, value, [_, prior]| {
+        let attribute = place.attribute;
         if !attribute.is_argument() {
-            return false;
+            return Then::Skip;
         }
-        let secret = peers.secret || holds_secrets(&attribute.kind);
         match (attribute.kind, &mut *value) {
             (Kind::Object(_), Value::Object(_))
-                if attribute.presence == Presence::Optional && peers.other.is_null() =>
+                if attribute.presence == Presence::Optional && prior.is_null() =>
             {
-                let filled = std::mem::take(value);
-                memory.record(&peers.key, &attribute.kind, [&Value::Null, &filled], secret);
+                memory.hide(place, value);
             }
-            (Kind::Map(element), Value::Map(entries)) => {
+            (Kind::Map(kind), Value::Map(entries)) => {
                 entries.retain(|name, entry| {
-                    let is_filled =
-                        name.contains(['/', ':']) && member(peers.other, name).is_null();
+                    let is_filled = name.contains(['/', ':']) && member(prior, name).is_null();
                     if is_filled {
-                        let key = entry_key(&peers.key, name);
-                        memory.record(&key, element, [&Value::Null, entry], secret);
+                        let key = entry_key(&place.key, name);
+                        memory.record(&key, kind, [&Value::Null, entry], place.holds_secret());
                     }
                     !is_filled
                 });
-                if entries.is_empty() && peers.other.is_null() {
+                if entries.is_empty() && prior.is_null() {
                     *value = Value::Null;
                 }
             }
             _ => {}
         }
-        true
+        Then::Descend
     });
 }
 
 /// Replaces the zero values that stand for omitted arguments by null, so that an update does not send them.
-///
-/// `false` stays: a server whose default is `true` would otherwise switch the flag on.
 pub(crate) fn drop_zeros(
     attributes: &'static [Attribute],
     config: &Value,
     [prior, plan]: [&mut Value; 2],
 ) {
-    let is_empty = |value: &Value| value.as_object().is_none() && is_zero(value);
-    let planned = plan.clone();
-    let root = Peers::root(&planned, config);
-    visit(attributes, plan, &root, &mut |attribute, value, peers| {
-        if is_empty(value)
-            && peers.other.is_null()
-            && attribute.is_argument()
-            && attribute.provider_default().is_none()
-            && !matches!(attribute.kind, Kind::Boolean)
-        {
-            *value = Value::Null;
-        }
-        true
-    });
+    null_unconfigured_zeros(attributes, config, plan);
     zero_removed_numbers(attributes, prior, plan);
-    let root = Peers::root(&Value::Null, plan);
-    visit(attributes, prior, &root, &mut |attribute, value, peers| {
-        if is_empty(value) && is_empty(peers.other) && (peers.other.is_null() || attribute.replaces)
-        {
-            value.clone_from(peers.other);
+    align_prior_zeros(attributes, plan, prior);
+}
+
+/// `false` stays: a server whose default is `true` would otherwise switch the flag on.
+fn null_unconfigured_zeros(attributes: &'static [Attribute], config: &Value, plan: &mut Value) {
+    let traversal = Traversal::new(attributes, [&Value::Null, config]);
+    traversal.visit(plan, |place, planned, [_, config]| {
+        let attribute = place.attribute;
+        let is_unconfigured =
+            config.is_null() && attribute.is_argument() && attribute.provider_default().is_none();
+        if is_unconfigured && is_plain_zero(planned) && !matches!(attribute.kind, Kind::Boolean) {
+            *planned = Value::Null;
         }
-        true
+        Then::Descend
     });
 }
 
 /// The predecessor sent 0 for a removed number. Null would leave it unchanged on many servers.
 fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
     let zero = Value::from(0_i64);
-    let root = Peers::root(prior, &Value::Null);
-    visit(attributes, plan, &root, &mut |attribute, value, peers| {
-        if matches!(attribute.kind, Kind::Integer | Kind::Number)
-            && (attribute.presence, attribute.clear) == (Presence::Optional, Clear::ByBody)
-            && value.is_null()
-            && !is_zero(peers.prior)
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.visit(plan, |place, planned, [prior]| {
+        let attribute = place.attribute;
+        let is_optional_number = matches!(attribute.kind, Kind::Integer | Kind::Number)
+            && attribute.presence == Presence::Optional;
+        let is_removed = planned.is_null() && !is_zero(prior);
+        if is_optional_number
+            && is_removed
+            && attribute.clear == Clear::ByBody
             && is_valid(attribute, &zero)
         {
-            value.clone_from(&zero);
+            planned.clone_from(&zero);
         }
-        true
+        Then::Descend
     });
+}
+
+/// Gives `prior` the planned zero value where another one would look like a removal, or a change of a create-only value.
+fn align_prior_zeros(attributes: &'static [Attribute], plan: &Value, prior: &mut Value) {
+    let traversal = Traversal::new(attributes, [&Value::Null, plan]);
+    traversal.visit(prior, |place, prior, [_, planned]| {
+        let are_both_zero = is_plain_zero(prior) && is_plain_zero(planned);
+        if are_both_zero && (planned.is_null() || place.attribute.replaces) {
+            prior.clone_from(planned);
+        }
+        Then::Descend
+    });
+}
+
+/// A zero value other than an object, whose members are visited one by one.
+fn is_plain_zero(value: &Value) -> bool {
+    value.as_object().is_none() && is_zero(value)
 }

@@ -1,8 +1,14 @@
-//! Keeps the values that someone else has changed between the plan and the apply, if the configuration does not set them.
-//! A request that replaces an object would otherwise send the planned ones back.
+//! Keeps the values that someone else has changed between the plan and the apply (*their* changes), if the configuration
+//! does not set them. A request that replaces an object would otherwise send the planned ones back.
+//!
+//! ```text
+//! prior state              name = "Tea", colour = "blue"      colour is not configured
+//! read before the write    {"name": "Tea", "colour": "red"}
+//! request                  PUT {"name": "Coffee", "colour": "red"}
+//! ```
 
-use super::plan::is_version;
-use super::visit::{Peers, visit};
+use super::versions::is_version;
+use super::visit::{Place, Then, Traversal, descend_if};
 use crate::declaration::Attribute;
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{changed, is_zero, member};
@@ -23,47 +29,33 @@ pub(crate) struct Theirs {
 
 impl Theirs {
     /// Compares `current`, the state that a refresh would give now, with `prior`. `None` if only configured values differ.
+    /// An address under `ignore_changes` counts as not configured.
     pub(crate) fn find(
         attributes: &'static [Attribute],
         [config, prior]: [&Value; 2],
         mut current: Value,
         is_ignored: impl Fn(&str) -> bool,
     ) -> Option<Self> {
-        let (root, mut has_any) = (Peers::root(prior, config), false);
+        let mut has_any = false;
         let mut cleared = BTreeSet::new();
-        visit(
-            attributes,
-            &mut current,
-            &root,
-            &mut |attribute, value, peers| {
-                let is_open = peers.other.is_null() && attribute.provider_default().is_none()
-                    || is_ignored(&peers.address());
-                // An element that they have added is not one of the plan, however similar the two are.
-                let is_in_their_element = peers.listed && !peers.has_prior_object();
-                let is_cleared = value.is_null()
-                    && peers.other.is_null()
-                    && attribute.may_be_computed()
-                    && !is_zero(peers.prior)
-                    && !attribute.may_be_withheld();
-                let is_theirs = is_open
-                    && !is_in_their_element
-                    && !peers.guessed
-                    && can_be_theirs(attribute)
-                    && (!may_be_secret(attribute)
-                        || is_readable(attribute, [&*value, peers.prior]))
-                    && (!value.is_null() || is_cleared)
-                    && changed(attribute, value, peers.prior);
-                has_any |= is_theirs;
-                if is_theirs && is_cleared {
-                    cleared.insert(peers.key.clone());
+        let traversal = Traversal::new(attributes, [prior, config]);
+        traversal.visit(&mut current, |place, current, [prior, config]| {
+            let attribute = place.attribute;
+            let is_unset = config.is_null() && attribute.provider_default().is_none();
+            let is_unmanaged = is_unset || is_ignored(&place.address());
+            if !is_unmanaged && !attribute.kind.members().is_empty() {
+                return descend_if(current != prior);
+            }
+            if is_unmanaged && is_their_change(place, config, prior, current) {
+                has_any = true;
+                if current.is_null() {
+                    cleared.insert(place.key.clone());
                 }
-                let has_parts = !is_open && !attribute.kind.members().is_empty();
-                if !is_theirs && !has_parts {
-                    value.clone_from(peers.prior);
-                }
-                has_parts && value != peers.prior
-            },
-        );
+            } else {
+                current.clone_from(prior);
+            }
+            Then::Skip
+        });
         has_any.then(|| Self {
             attributes,
             prior: prior.clone(),
@@ -78,20 +70,18 @@ impl Theirs {
         create: Content<'_>,
         current: &Value,
     ) -> Self {
-        let (mut completed, root) = (create.plan.clone(), Peers::root(current, create.config));
-        visit(
-            attributes,
-            &mut completed,
-            &root,
-            &mut |attribute, value, peers| {
-                let is_open = value.is_null() || value.is_unknown();
-                let is_chosen = !is_zero(peers.prior) && !may_be_secret(attribute);
-                if is_open && is_chosen && can_be_theirs(attribute) && !peers.renamed {
-                    value.clone_from(peers.prior);
-                }
-                !is_open
-            },
-        );
+        let mut completed = create.plan.clone();
+        let traversal = Traversal::new(attributes, [current]);
+        traversal.visit(&mut completed, |place, planned, [current]| {
+            if !planned.is_null() && !planned.is_unknown() {
+                return Then::Descend;
+            }
+            let is_chosen = !is_zero(current) && !may_be_secret(place.attribute);
+            if is_chosen && can_be_theirs(place.attribute) && !place.in_renamed_element {
+                planned.clone_from(current);
+            }
+            Then::Skip
+        });
         Self {
             attributes,
             prior: create.plan.clone(),
@@ -102,7 +92,7 @@ impl Theirs {
 
     /// The top-level attributes that have such a change.
     pub(crate) fn names(&self) -> impl Iterator<Item = &'static str> {
-        let names = self.attributes.iter().map(|one| one.name);
+        let names = self.attributes.iter().map(|attribute| attribute.name);
         names.filter(|name| member(&self.current, name) != member(&self.prior, name))
     }
 
@@ -110,63 +100,78 @@ impl Theirs {
         self.current.get(path) != self.prior.get(path)
     }
 
-    /// Without the cleared values that `plan` changes. A planned removal is sent whatever a read shows, because it may lag.
+    /// Without the cleared values that `plan` changes. A planned removal is sent whatever a read shows, because the read
+    /// may be outdated.
     pub(crate) fn beside(&self, plan: &Value) -> Self {
-        let (mut theirs, root) = (self.clone(), Peers::root(&self.prior, &self.current));
-        visit(
-            self.attributes,
-            &mut plan.clone(),
-            &root,
-            &mut |_, value, peers| {
-                let is_changed = value != peers.prior;
-                if is_changed {
-                    theirs.cleared.remove(&peers.key);
-                }
-                is_changed
-            },
-        );
+        let mut theirs = self.clone();
+        let traversal = Traversal::new(self.attributes, [&self.prior]);
+        traversal.inspect(plan, |place, planned, [prior]| {
+            if planned == prior {
+                return Then::Skip;
+            }
+            theirs.cleared.remove(&place.key);
+            Then::Descend
+        });
         theirs
     }
 
     /// Puts their values into `object`, a plan or a prior state, where that has the prior one.
     pub(crate) fn put_into(&self, object: &mut Value) {
-        let root = Peers::root(&self.prior, &self.current);
-        visit(
-            self.attributes,
-            object,
-            &root,
-            &mut |attribute, value, peers| {
-                if self.cleared.contains(&peers.key) && value == peers.prior && !peers.renamed {
-                    *value = Value::Null;
-                }
-                if peers.other == peers.prior || peers.other.is_null() || peers.renamed {
-                    return false;
-                }
-                let was_set = !peers.prior.is_null() && !peers.prior.is_unknown();
-                let has_parts = was_set && !attribute.kind.members().is_empty();
-                if !has_parts && value == peers.prior && !peers.excluded {
-                    value.clone_from(peers.other);
-                }
-                has_parts
-            },
-        );
+        let traversal = Traversal::new(self.attributes, [&self.prior, &self.current]);
+        traversal.visit(object, |place, value, [prior, theirs]| {
+            if place.in_renamed_element {
+                return Then::Skip;
+            }
+            if self.cleared.contains(&place.key) && value == prior {
+                *value = Value::Null;
+            }
+            if theirs == prior || theirs.is_null() {
+                return Then::Skip;
+            }
+            let was_set = !prior.is_null() && !prior.is_unknown();
+            if was_set && !place.attribute.kind.members().is_empty() {
+                return Then::Descend;
+            }
+            if value == prior && !place.is_of_other_variant {
+                value.clone_from(theirs);
+            }
+            Then::Skip
+        });
     }
 }
 
-fn can_be_theirs(attribute: &Attribute) -> bool {
-    attribute.is_argument()
-        && !attribute.inline
-        && !attribute.has_exclusions()
-        && !is_version(attribute)
-        && attribute.returned
+/// Whether a value that Terraform does not set has changed from `prior` to `current`, and can be sent as it is now.
+fn is_their_change(place: &Place<'_>, config: &Value, prior: &Value, current: &Value) -> bool {
+    let attribute = place.attribute;
+    // An element that they have added is not one of the plan, however similar the two are.
+    let is_in_their_element = place.in_list && place.counterpart_of_parent().is_null();
+    if is_in_their_element || place.is_guessed || !can_be_theirs(attribute) {
+        return false;
+    }
+    let is_readable = || is_plain_secret(attribute, current) && is_plain_secret(attribute, prior);
+    if may_be_secret(attribute) && !is_readable() {
+        return false;
+    }
+    if current.is_null() && !absence_shows_clearing(attribute, config, prior) {
+        return false;
+    }
+    changed(attribute, current, prior)
 }
 
-/// Whether each of `values` is the secret itself, and not a mask or a hash of it.
-fn is_readable(secret: &Attribute, values: [&Value; 2]) -> bool {
-    let is_plain = |text: &str| {
-        !text.is_empty() && !mask::is_stand_in(text) && !mask::stands_in(secret.name, text)
-    };
-    values
-        .iter()
-        .all(|value| value.as_str().is_some_and(is_plain))
+/// Whether a read without a value shows that someone has cleared the one that the server had chosen.
+fn absence_shows_clearing(attribute: &Attribute, config: &Value, prior: &Value) -> bool {
+    let was_chosen = config.is_null() && attribute.may_be_computed() && !is_zero(prior);
+    was_chosen && !attribute.may_be_withheld()
+}
+
+/// Whether reads show the argument, and it can be sent without regard to its siblings.
+fn can_be_theirs(attribute: &Attribute) -> bool {
+    let stands_alone = !attribute.inline && !attribute.has_exclusions();
+    attribute.is_argument() && attribute.returned && stands_alone && !is_version(attribute)
+}
+
+/// Whether `value` is the secret itself, and not a mask or a hash of it.
+fn is_plain_secret(attribute: &Attribute, value: &Value) -> bool {
+    let text = value.as_str().unwrap_or_default();
+    !text.is_empty() && !mask::is_stand_in(text) && !mask::stands_in(attribute.name, text)
 }

@@ -1,8 +1,14 @@
 //! Finds the unconfigured arguments that a write has changed, where no new state is compared with a prior one: in the
 //! first write of a singleton, an adoption, a reset on destroy, and an update that fails.
+//!
+//! ```text
+//! configuration    title = "New"
+//! read before      {"title": "Old", "slug": "old", "retention": 365}
+//! read after       {"title": "New", "slug": "new", "retention": 30}     retention is reset; slug only follows the title
+//! ```
 
 use super::losses::changes_by_itself;
-use super::unplanned::{Unplanned, add, counterparts, has_rival, is_compared};
+use super::unplanned::{Unplanned, counterparts, has_alternative, is_compared, record};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
 use crate::value::followers::Changes;
@@ -11,16 +17,12 @@ use crate::value::{elements, is_empty, is_zero, member, untyped};
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 
-/// The wanted value, which is null or unknown unless it is configured, and those before and after the write.
-type Sides<'a> = [&'a Value; 3];
-
 /// The changes in the top-level `arguments` of an object with `attributes`.
 pub(crate) fn find(
     attributes: &'static [Attribute],
     arguments: &[&'static Attribute],
-    object: Sides<'_>,
+    [wanted, before, after]: [&Value; 3],
 ) -> Unplanned {
-    let [wanted, before, _] = object;
     let mut configured = wanted.clone();
     if let Some(values) = configured.as_object_mut() {
         values.retain(|_, value| !value.is_unknown());
@@ -30,9 +32,41 @@ pub(crate) fn find(
         found: Unplanned::new(),
     };
     for argument in arguments {
-        search.member(&[], attributes, argument, object);
+        search.member(
+            &[],
+            attributes,
+            argument,
+            Sides {
+                wanted,
+                before,
+                after,
+            },
+        );
     }
     search.found
+}
+
+/// One value in the write, and in the reads around it.
+#[derive(Clone, Copy)]
+struct Sides<'a> {
+    /// Null or unknown unless it is configured.
+    wanted: &'a Value,
+    before: &'a Value,
+    after: &'a Value,
+}
+
+impl Sides<'_> {
+    fn member(self, name: &str) -> Self {
+        Self {
+            wanted: member(self.wanted, name),
+            before: member(self.before, name),
+            after: member(self.after, name),
+        }
+    }
+
+    fn is_configured(self) -> bool {
+        !self.wanted.is_null() && !self.wanted.is_unknown()
+    }
 }
 
 struct Search {
@@ -41,6 +75,7 @@ struct Search {
 }
 
 impl Search {
+    /// Compares `attribute` in `object`, to which the attributes `outer` lead.
     fn member(
         &mut self,
         outer: &[&'static Attribute],
@@ -48,52 +83,70 @@ impl Search {
         attribute: &'static Attribute,
         object: Sides<'_>,
     ) {
-        let sides = object.map(|side| member(side, attribute.name));
-        let is_excluded = is_open(sides[0]) && has_rival(siblings, attribute, object[0])
-            || is_of_another_variant(attribute, object[0]);
-        if is_compared(attribute) && !is_excluded {
-            self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
-        }
-    }
-
-    fn value(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
-        let [wanted, before, after] = sides;
-        if before == after || is_empty(before) {
+        let sides = object.member(attribute.name);
+        let follows_alternative =
+            !sides.is_configured() && has_alternative(siblings, attribute, object.wanted);
+        if !is_compared(attribute)
+            || follows_alternative
+            || is_of_another_variant(attribute, object.wanted)
+        {
             return;
         }
-        match (kind, wanted) {
-            (Kind::Object(members), _) if !is_open(wanted) || !is_zero(after) => {
-                for inner in *members {
-                    self.member(chain, members, inner, sides);
+        self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
+    }
+
+    /// Compares the value to which the attributes of `chain` lead.
+    fn value(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+        if sides.before == sides.after || is_empty(sides.before) {
+            return;
+        }
+        let is_lost_whole = !sides.is_configured() && is_zero(sides.after);
+        match (kind, sides.wanted) {
+            (Kind::Object(members), _) if !is_lost_whole => {
+                for attribute in *members {
+                    self.member(chain, members, attribute, sides);
                 }
             }
-            (Kind::Map(element), Value::Map(entries)) => {
+            (Kind::Map(element_kind), Value::Map(entries)) => {
                 for key in entries.keys() {
-                    self.value(chain, element, sides.map(|map| member(map, key)));
+                    self.value(chain, element_kind, sides.member(key));
                 }
             }
-            (Kind::List(element) | Kind::Set(element), Value::List(_) | Value::Set(_)) => {
-                self.elements(chain, element, sides);
+            (
+                Kind::List(element_kind) | Kind::Set(element_kind),
+                Value::List(_) | Value::Set(_),
+            ) => {
+                self.elements(chain, element_kind, sides);
             }
-            _ if is_open(wanted) && self.is_reset(chain[chain.len() - 1], [before, after]) => {
-                add(&mut self.found, chain, [before, after]);
+            _ if !sides.is_configured() && self.is_reset(chain[chain.len() - 1], sides) => {
+                record(&mut self.found, chain, [sides.before, sides.after]);
             }
             _ => {}
         }
     }
 
+    /// Compares the configured elements that both reads have.
     fn elements(&mut self, chain: &[&'static Attribute], kind: &Kind, list: Sides<'_>) {
-        let [wanted, before, after] = list.map(elements);
+        let [wanted, before, after] = [list.wanted, list.before, list.after].map(elements);
         let [in_before, in_after] = [before, after].map(|read| counterparts(kind, wanted, read));
-        for (index, element) in wanted.iter().enumerate() {
+        for (index, wanted) in wanted.iter().enumerate() {
             if let (Some(old), Some(new)) = (in_before[index], in_after[index]) {
-                self.value(chain, kind, [element, &before[old], &after[new]]);
+                let (before, after) = (&before[old], &after[new]);
+                self.value(
+                    chain,
+                    kind,
+                    Sides {
+                        wanted,
+                        before,
+                        after,
+                    },
+                );
             }
         }
     }
 
     /// A `retention` that was 365 and is 30 is reset. A slug that follows a new title is not, nor is a salted hash.
-    fn is_reset(&self, attribute: &Attribute, [before, after]: [&Value; 2]) -> bool {
+    fn is_reset(&self, attribute: &Attribute, Sides { before, after, .. }: Sides<'_>) -> bool {
         if is_zero(after) {
             return !is_zero(before);
         }
@@ -104,8 +157,4 @@ impl Search {
             || changes_by_itself(attribute.name, json.each_ref());
         differs_by(attribute.sameness()) && differs_by(Equality::Unordered) && !is_derived
     }
-}
-
-fn is_open(wanted: &Value) -> bool {
-    wanted.is_null() || wanted.is_unknown()
 }

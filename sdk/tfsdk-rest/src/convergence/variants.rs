@@ -1,42 +1,41 @@
 //! Removes from a plan the attributes that belong to another variant of a discriminated `oneOf` than the planned one.
+//! They would otherwise keep their prior values or get their defaults, and be sent.
+//!
+//! ```text
+//! prior state      type = "http", path = "/"      the server chose the path, which only "http" has
+//! configuration    type = "tcp"
+//! plan             type = "tcp", path = null
+//! ```
 
-use super::visit::{Peers, visit};
+use super::visit::{Then, Traversal};
 use crate::declaration::{Attribute, Kind, Validator};
-use crate::schema::is_valid;
-use crate::value::member;
 use tfsdk::Value;
 
-/// Nulls the unconfigured attributes of other variants in `plan`, which would keep their prior values or get their
-/// defaults, and be sent. Returns whether there were any.
+/// Nulls the unconfigured attributes of other variants in `plan`. Returns whether any of them had a value.
 pub(crate) fn drop_other_variants(
     attributes: &'static [Attribute],
     config: &Value,
     plan: &mut Value,
 ) -> bool {
-    let (root, mut has_any) = (Peers::root(&Value::Null, config), false);
-    let is_tagged = |one: &Attribute| {
-        (one.validators.iter()).any(|rule| matches!(rule, Validator::OnlyWith(..)))
-    };
-    if Kind::Object(attributes).has(is_tagged) {
-        visit(attributes, plan, &root, &mut |_, value, peers| {
-            if peers.excluded && (peers.other.is_null() || peers.guessed) {
-                has_any |= !std::mem::take(value).is_null();
-            }
-            !peers.other.is_null() || peers.guessed
-        });
+    if !Kind::Object(attributes).has(depends_on_discriminator) {
+        return false;
     }
-    has_any
+    let mut has_dropped = false;
+    let traversal = Traversal::new(attributes, [&Value::Null, config]);
+    traversal.visit(plan, |place, planned, [_, config]| {
+        if place.is_of_other_variant && (config.is_null() || place.is_guessed) {
+            has_dropped |= !planned.is_null();
+            *planned = Value::Null;
+        }
+        // An unconfigured object is the server's, with all that is in it.
+        if config.is_null() && !place.is_guessed {
+            return Then::Skip;
+        }
+        Then::Descend
+    });
+    has_dropped
 }
 
-/// Whether the planned discriminator value is a documented one. An undocumented variant may have any attribute.
-pub(super) fn has_known_variant(
-    siblings: &[Attribute],
-    attribute: &Attribute,
-    plan: &Value,
-) -> bool {
-    attribute.validators.iter().all(|rule| match rule {
-        Validator::OnlyWith(name, _) => (siblings.iter().filter(|one| one.name == *name))
-            .all(|discriminator| is_valid(discriminator, member(plan, name))),
-        _ => true,
-    })
+fn depends_on_discriminator(attribute: &Attribute) -> bool {
+    (attribute.validators.iter()).any(|validator| matches!(validator, Validator::OnlyWith(..)))
 }

@@ -1,158 +1,245 @@
-//! Visits the attributes of a value at every depth, each with its counterparts in the prior state and in a second
-//! value, and with its key in the [`Memory`](super::Memory).
+//! Visits the attributes of an object at every depth, each with its counterparts in one or two other objects.
+//!
+//! ```text
+//! Traversal::new(attributes, [prior, config]).visit(plan, |place, planned, [prior, config]| …)
+//!
+//! plan     {rules: [{name: "new"}, {name: "web", port: 81}]}
+//! prior    {rules: [{name: "web", port: 80}]}
+//!
+//! for the port, planned is 81, prior is 80, place.address() is "rules.port", and place.key is "/rules/0/port"
+//! ```
+//!
+//! List elements are paired by their content. A missing counterpart is null. The first of the other objects, usually the
+//! prior state, gives each element its position in the key of the [`Memory`](super::Memory).
 
-use super::variants::has_known_variant;
-use crate::declaration::{Attribute, Kind};
-use crate::value::{collection, elements, member, pair, pointer};
+use super::memory::{NEW_ELEMENT, attribute_key, entry_key};
+use crate::declaration::{Attribute, Kind, Validator, string};
+use crate::schema::is_valid;
+use crate::value::{collection, elements, holds_secrets, member, pair};
 use crate::wire::request::{is_of_another_variant, kept::may_be_another};
 use tfsdk::Value;
 
-/// The key of an element that the prior state does not have. No fact is stored below it.
-pub(super) const NEW: &str = "new";
+static ROOT: Attribute = string("");
 
-pub(super) fn attribute_key(parent: &str, attribute: &Attribute) -> String {
-    match attribute.inline {
-        true => entry_key(parent, attribute.name),
-        false => [parent, &pointer::of_attribute(attribute)].concat(),
+/// Whether the attributes inside a visited value are visited too.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Then {
+    Descend,
+    Skip,
+}
+
+pub(super) fn descend_if(condition: bool) -> Then {
+    if condition { Then::Descend } else { Then::Skip }
+}
+
+/// The attributes of an object, and the one or two other objects in which the counterparts of its values are found.
+pub(super) struct Traversal<'a, const N: usize> {
+    attributes: &'static [Attribute],
+    others: [&'a Value; N],
+}
+
+impl<'a, const N: usize> Traversal<'a, N> {
+    pub(super) fn new(attributes: &'static [Attribute], others: [&'a Value; N]) -> Self {
+        Self { attributes, others }
+    }
+
+    /// Calls `visitor` for each attribute of `object`, parents first. The visitor may change the value.
+    pub(super) fn visit(
+        self,
+        object: &mut Value,
+        mut visitor: impl FnMut(&Place<'_>, &mut Value, [&Value; N]) -> Then,
+    ) {
+        let root = Place::root(&self.others);
+        root.visit_members(self.attributes, object, &mut |place, value| {
+            let counterparts = std::array::from_fn(|index| place.counterparts[index]);
+            visitor(place, value, counterparts)
+        });
+    }
+
+    /// Like [`Self::visit`], for a visitor that changes nothing.
+    pub(super) fn inspect(
+        self,
+        object: &Value,
+        mut visitor: impl FnMut(&Place<'_>, &Value, [&Value; N]) -> Then,
+    ) {
+        let mut copy = object.clone();
+        self.visit(&mut copy, |place, value, others| {
+            visitor(place, value, others)
+        });
     }
 }
 
-pub(super) fn entry_key(parent: &str, name: &str) -> String {
-    [parent, "/", &pointer::escape(name)].concat()
+/// Whether `predicate` holds for any attribute inside `value`. It gets the attribute's value there and in `other`.
+pub(super) fn any_inside(
+    kind: &Kind,
+    value: &Value,
+    other: &Value,
+    predicate: impl Fn(&Attribute, &Value, &Value) -> bool,
+) -> bool {
+    let mut is_found = false;
+    Place::root(&[other]).visit_inside(kind, &mut value.clone(), &mut |place, value| {
+        is_found |= predicate(place.attribute, value, place.counterparts[0]);
+        Then::Descend
+    });
+    is_found
 }
 
-#[derive(Clone, Debug)]
-pub(super) struct Peers<'a> {
-    /// The key of the prior value in the memory.
+/// Where a visited value is.
+pub(super) struct Place<'a> {
+    pub attribute: &'static Attribute,
+    /// The key of the first counterpart in the memory.
     pub key: String,
-    pub prior: &'a Value,
-    /// The counterpart in a second value that the caller chooses, usually the configuration or a response.
-    pub other: &'a Value,
-    pub secret: bool,
-    /// Inside a list or set.
-    pub listed: bool,
-    /// Inside an element that may have replaced the prior one, since it has another key or name.
-    pub renamed: bool,
+    /// The attribute, or one around it, is sensitive.
+    pub is_sensitive: bool,
     /// A change of the attribute, or of one around it, replaces the object.
-    pub create_only: bool,
+    pub is_create_only: bool,
     /// The attribute belongs to another variant than the visited object has.
-    pub excluded: bool,
-    /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
-    pub guessed: bool,
-    /// The counterparts of the object around an attribute, and the attribute's name.
-    within: Option<(&'a Peers<'a>, &'static str)>,
+    pub is_of_other_variant: bool,
+    /// Inside a list or set.
+    pub in_list: bool,
+    /// Inside an element that has another key or name than its first counterpart, and so may have replaced it.
+    pub in_renamed_element: bool,
+    /// The second counterpart is only the best guess, because it is in a set, or in a list with another order.
+    pub is_guessed: bool,
+    counterparts: [&'a Value; 2],
+    /// The object that has the attribute.
+    parent: Option<&'a Place<'a>>,
 }
 
-impl<'a> Peers<'a> {
-    pub(super) fn root(prior: &'a Value, other: &'a Value) -> Self {
-        Self {
-            key: String::new(),
-            prior,
-            other,
-            secret: false,
-            listed: false,
-            renamed: false,
-            create_only: false,
-            excluded: false,
-            guessed: false,
-            within: None,
-        }
-    }
+type Visitor<'v> = dyn FnMut(&Place<'_>, &mut Value) -> Then + 'v;
 
-    pub(super) fn attribute(&'a self, attribute: &Attribute) -> Self {
-        Self {
-            within: Some((self, attribute.name)),
-            key: attribute_key(&self.key, attribute),
-            secret: self.secret || attribute.sensitive,
-            create_only: self.create_only || attribute.replaces,
-            ..self.entry(attribute.name)
-        }
-    }
-
-    /// Whether the prior object had another variant than that of the visited `attribute`.
-    pub(super) fn was_excluded(&self, attribute: &Attribute) -> bool {
-        (self.within).is_some_and(|(outer, _)| is_of_another_variant(attribute, outer.prior))
-    }
-
-    /// Whether the object around the visited attribute has a counterpart in `prior`.
-    pub(super) fn has_prior_object(&self) -> bool {
-        (self.within).is_some_and(|(outer, _)| !outer.prior.is_null())
-    }
-
+impl<'a> Place<'a> {
     /// The names of the attributes that lead to the value, without indexes and keys: `rules.port`.
     pub(super) fn address(&self) -> String {
-        match self.within {
-            None => String::new(),
-            Some((outer, name)) if outer.within.is_none() => name.to_owned(),
-            Some((outer, name)) => format!("{}.{name}", outer.address()),
+        match self.parent {
+            Some(parent) if parent.parent.is_some() => {
+                format!("{}.{}", parent.address(), self.attribute.name)
+            }
+            _ => self.attribute.name.to_owned(),
         }
     }
 
-    fn entry(&self, name: &str) -> Self {
+    /// Whether the value is or contains a secret.
+    pub(super) fn holds_secret(&self) -> bool {
+        self.is_sensitive || holds_secrets(&self.attribute.kind)
+    }
+
+    /// The first counterpart of the object that has the attribute.
+    pub(super) fn counterpart_of_parent(&self) -> &'a Value {
+        self.parent
+            .map_or(&Value::Null, |parent| parent.counterparts[0])
+    }
+
+    fn root(others: &[&'a Value]) -> Self {
         Self {
-            key: entry_key(&self.key, name),
-            prior: member(self.prior, name),
-            other: member(self.other, name),
-            ..*self
+            attribute: &ROOT,
+            key: String::new(),
+            is_sensitive: false,
+            is_create_only: false,
+            is_of_other_variant: false,
+            in_list: false,
+            in_renamed_element: false,
+            is_guessed: false,
+            counterparts: [0, 1].map(|index| others.get(index).copied().unwrap_or(&Value::Null)),
+            parent: None,
+        }
+    }
+
+    fn visit_members(
+        &self,
+        attributes: &'static [Attribute],
+        object: &mut Value,
+        visitor: &mut Visitor<'_>,
+    ) {
+        for attribute in attributes {
+            let is_of_other_variant = is_of_another_variant(attribute, object)
+                && has_documented_variant(attributes, attribute, object);
+            let members = object.as_object_mut();
+            let Some(value) = members.and_then(|members| members.get_mut(attribute.name)) else {
+                continue;
+            };
+            let place = Place {
+                attribute,
+                key: attribute_key(&self.key, attribute),
+                is_sensitive: self.is_sensitive || attribute.sensitive,
+                is_create_only: self.is_create_only || attribute.replaces,
+                is_of_other_variant,
+                counterparts: self.counterparts.map(|other| member(other, attribute.name)),
+                parent: Some(self),
+                ..*self
+            };
+            if visitor(&place, value) == Then::Descend {
+                place.visit_inside(&attribute.kind, value, visitor);
+            }
+        }
+    }
+
+    fn visit_inside(&self, kind: &Kind, value: &mut Value, visitor: &mut Visitor<'_>) {
+        match (kind, &mut *value) {
+            (Kind::Object(attributes), object) => self.visit_members(attributes, object, visitor),
+            (Kind::Map(Kind::Object(attributes)), Value::Map(entries)) => {
+                for (name, entry) in entries {
+                    let place = Place {
+                        key: entry_key(&self.key, name),
+                        counterparts: self.counterparts.map(|other| member(other, name)),
+                        ..*self
+                    };
+                    place.visit_members(attributes, entry, visitor);
+                }
+            }
+            (
+                Kind::List(Kind::Object(attributes)) | Kind::Set(Kind::Object(attributes)),
+                Value::List(objects) | Value::Set(objects),
+            ) => {
+                self.visit_elements(kind, attributes, objects, visitor);
+                // A changed set must be sorted again.
+                *value = collection(kind, std::mem::take(objects));
+            }
+            _ => {}
+        }
+    }
+
+    fn visit_elements(
+        &self,
+        kind: &Kind,
+        attributes: &'static [Attribute],
+        objects: &mut [Value],
+        visitor: &mut Visitor<'_>,
+    ) {
+        let [firsts, seconds] = self.counterparts.map(elements);
+        let (in_first, in_second) = (pair(objects, firsts), pair(objects, seconds));
+        for (position, object) in objects.iter_mut().enumerate() {
+            let first = in_first[position].map(|index| &firsts[index]);
+            let second = in_second[position].map(|index| &seconds[index]);
+            let is_renamed = |first| may_be_another(attributes, [object, first]);
+            let is_in_place =
+                matches!(kind, Kind::List(_)) && in_second[position] == Some(position);
+            let place = Place {
+                key: match in_first[position] {
+                    Some(index) => format!("{}/{index}", self.key),
+                    None => NEW_ELEMENT.to_owned(),
+                },
+                in_list: true,
+                in_renamed_element: self.in_renamed_element || first.is_some_and(is_renamed),
+                is_guessed: self.is_guessed || !is_in_place,
+                counterparts: [first, second].map(|other| other.unwrap_or(&Value::Null)),
+                ..*self
+            };
+            place.visit_members(attributes, object, visitor);
         }
     }
 }
 
-/// Returns whether to descend into the value.
-pub(super) type Visitor<'v> = dyn FnMut(&'static Attribute, &mut Value, &Peers<'_>) -> bool + 'v;
-
-/// Calls `visitor` for each attribute of `object`, parents first. The visitor may change the value.
-pub(super) fn visit(
-    attributes: &'static [Attribute],
-    object: &mut Value,
-    peers: &Peers<'_>,
-    visitor: &mut Visitor<'_>,
-) {
-    for attribute in attributes {
-        let excluded = is_of_another_variant(attribute, object)
-            && has_known_variant(attributes, attribute, object);
-        let members = object.as_object_mut();
-        if let Some(value) = members.and_then(|all| all.get_mut(attribute.name)) {
-            let mut peers = peers.attribute(attribute);
-            peers.excluded = excluded;
-            if visitor(attribute, value, &peers) {
-                inside(&attribute.kind, value, &peers, visitor);
+/// Whether the discriminator of `attribute` has a documented value. An undocumented variant may have any attribute.
+fn has_documented_variant(siblings: &[Attribute], attribute: &Attribute, object: &Value) -> bool {
+    attribute
+        .validators
+        .iter()
+        .all(|validator| match validator {
+            Validator::OnlyWith(name, _) => {
+                (siblings.iter().filter(|sibling| sibling.name == *name))
+                    .all(|discriminator| is_valid(discriminator, member(object, name)))
             }
-        }
-    }
-}
-
-pub(super) fn inside(kind: &Kind, value: &mut Value, peers: &Peers<'_>, visitor: &mut Visitor<'_>) {
-    match (kind, &mut *value) {
-        (Kind::Object(attributes), value) => visit(attributes, value, peers, visitor),
-        (Kind::Map(Kind::Object(attributes)), Value::Map(entries)) => {
-            for (name, entry) in entries {
-                visit(attributes, entry, &peers.entry(name), visitor);
-            }
-        }
-        (
-            Kind::List(Kind::Object(attributes)) | Kind::Set(Kind::Object(attributes)),
-            Value::List(all) | Value::Set(all),
-        ) => {
-            let (priors, others) = (elements(peers.prior), elements(peers.other));
-            let partners = pair(all, priors).into_iter().zip(pair(all, others));
-            for (position, (element, (prior, other))) in all.iter_mut().zip(partners).enumerate() {
-                let is_renamed = |at: usize| may_be_another(attributes, [element, &priors[at]]);
-                let peers = Peers {
-                    key: prior.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", peers.key)),
-                    prior: prior.map_or(&Value::Null, |at| &priors[at]),
-                    other: other.map_or(&Value::Null, |at| &others[at]),
-                    listed: true,
-                    renamed: peers.renamed || prior.is_some_and(is_renamed),
-                    guessed: peers.guessed
-                        || other != Some(position)
-                        || matches!(kind, Kind::Set(_)),
-                    ..*peers
-                };
-                visit(attributes, element, &peers, visitor);
-            }
-            *value = collection(kind, std::mem::take(all));
-        }
-        _ => {}
-    }
+            _ => true,
+        })
 }

@@ -37,11 +37,6 @@ impl Resemblance {
             Self::Different
         }
     }
-
-    /// `self` if the condition holds, else `Equal`.
-    pub(crate) fn only_if(self, holds: bool) -> Self {
-        if holds { self } else { Self::Equal }
-    }
 }
 
 fn is_similar(sent: &str, stored: &str) -> bool {

@@ -1,13 +1,19 @@
 //! Decides whether a write has sent (*carried*) a given value. The comparison learns only from those values: someone
 //! else may have changed any other since the plan.
+//!
+//! ```text
+//! request     PATCH {"name": "Tea "}
+//! response    {"name": "Tea", "note": "new"}    name was sent, so "Tea" may be a rewrite; note may be anybody's
+//! ```
 
 use super::Comparison;
 use super::node::{Keys, Node, Role, Step};
 use crate::convergence::memory::Fact;
-use crate::convergence::plan::stale_members;
+use crate::convergence::stale::stale_members;
 use crate::declaration::Kind;
 use std::collections::BTreeSet;
 
+/// What the requests of a write have sent.
 #[derive(Clone, Debug)]
 pub(crate) enum Carried {
     /// A create: nobody else can have changed the object yet.
@@ -54,23 +60,21 @@ impl Comparison<'_> {
         };
         let is_hidden =
             node.config.is_null() && node.prior.is_null() && node.role != Role::ExtraElements;
+        if !is_hidden || !intact.contains(node.outermost().name) {
+            return false;
+        }
         let filled = self.memory.filled(&keys.old, node.kind);
-        let was_filled = filled.is_some_and(|value| !node.is_zero(&value))
-            || self.memory.has(&keys.old, Fact::Digest);
-        is_hidden && (was_filled || node.within.sensitive) && intact.contains(node.outermost().name)
+        filled.is_some_and(|value| !node.is_zero(&value))
+            || self.memory.has(&keys.old, Fact::Digest)
+            || node.within.sensitive
     }
 
     /// Whether the write did not send `node`, a member of an object or an entry of a map. Always false for a create.
     pub(super) fn omits(&self, node: &Node<'_>) -> bool {
-        let (
-            Carried::Update {
-                has_only_changes,
-                contested,
-                ..
-            },
-            Some((parent, step)),
-        ) = (self.carried, node.parent)
-        else {
+        let Carried::Update { contested, .. } = self.carried else {
+            return false;
+        };
+        let Some((parent, _)) = node.parent else {
             return false;
         };
         // Someone else has changed this attribute, so an unconfigured value in it may be theirs, unless this write
@@ -81,28 +85,54 @@ impl Comparison<'_> {
         {
             return true;
         }
-        if parent.parent.is_none() {
+        let is_top_level = parent.parent.is_none();
+        if is_top_level {
             return !self.carried.has(node.attribute.name);
         }
-        // A list is always sent whole.
-        if parent.within.omitted || parent.within.list {
-            return parent.within.omitted;
+        if parent.within.omitted {
+            return true;
         }
-        // A further key of a new map may be someone else's, unless the mapping says that the server adds some.
-        let server_adds_keys = node.within.accepts_similar && !parent.config.is_null();
-        let is_new_object =
-            (matches!(parent.kind, Kind::Object(_)) || server_adds_keys) && parent.prior.is_null();
-        let is_left_to_derive = || {
-            let mut stale = stale_members(parent.attribute, parent.expected, parent.prior);
-            matches!(step, Step::Attribute) && stale.any(|one| one.name == node.attribute.name)
-        };
-        let is_sent_back = || {
-            let keys = node.keys.as_ref();
-            keys.is_some_and(|keys| self.memory.filled(&keys.old, node.kind).is_some())
-        };
-        let is_left_to_server = node.expected.is_unknown() && node.prior.is_null();
-        let is_sent = node.expected != node.prior
-            || !has_only_changes && (!node.expected.is_null() || is_sent_back());
-        !(is_new_object || is_sent && !is_left_to_server || is_left_to_derive())
+        // A list is always sent whole.
+        let counts_as_sent = parent.within.list
+            || is_in_new_object(parent, node)
+            || self.is_in_body(node)
+            || is_left_to_derive(node);
+        !counts_as_sent
     }
+
+    /// Whether a body that has the object or map around `node` has its value too.
+    fn is_in_body(&self, node: &Node<'_>) -> bool {
+        let is_left_to_server = node.expected.is_unknown() && node.prior.is_null();
+        if is_left_to_server {
+            return false;
+        }
+        if node.expected != node.prior {
+            return true;
+        }
+        if let Carried::Update {
+            has_only_changes: true,
+            ..
+        } = self.carried
+        {
+            return false;
+        }
+        // A value that the server has filled in is sent back.
+        !node.expected.is_null() || self.filled_value(node).is_some()
+    }
+}
+
+/// Whether this write has created `parent`, so that nobody else can have set `node` in it.
+fn is_in_new_object(parent: &Node<'_>, node: &Node<'_>) -> bool {
+    // A further key of a new map may be someone else's, unless the mapping says that the server adds some.
+    let server_adds_keys = node.within.accepts_similar && !parent.config.is_null();
+    parent.prior.is_null() && (matches!(parent.kind, Kind::Object(_)) || server_adds_keys)
+}
+
+/// Whether the write omits the member on purpose, such as the `name` of a reference whose `id` changes.
+fn is_left_to_derive(node: &Node<'_>) -> bool {
+    let Some((parent, Step::Attribute)) = node.parent else {
+        return false;
+    };
+    let mut stale = stale_members(parent.attribute, parent.expected, parent.prior);
+    stale.any(|member| member.name == node.attribute.name)
 }

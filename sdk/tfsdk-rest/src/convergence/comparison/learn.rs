@@ -1,9 +1,16 @@
-//! Records what the comparison after a write has shown about the server (its defaults, rewrites and reorderings) in the
-//! *memory*, the part of the private state that later reads and plans consult.
+//! Records what the comparison after a write has shown about the server in the memory, the part of the private state that
+//! later reads and plans consult. Each write builds a new memory, so a fact that still holds must be recorded again.
+//!
+//! ```text
+//! configured     {name: "Tea "}
+//! stored         {"name": "Tea", "size": 3}
+//! new memory     "/name": {"sent": "Tea ", "stored": "Tea"}
+//!                "/size": {"default": 3, "sent": null, "stored": 3}
+//! ```
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
-use super::rules::is_derived_link;
+use super::tolerance::WrittenValue;
 use crate::convergence::memory::Fact;
 use crate::convergence::removal::is_flag_cleared_only_by_null;
 use crate::declaration::{Equality, Kind, Presence};
@@ -12,107 +19,124 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Records the argument's default and whether it is configured. If the server chooses its value, sets `node.role`
-    /// to `LeftToServer` and, except for an object or a derived link, clears `node.keys`.
-    pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
-        let attribute = node.attribute;
+    /// Records the default of a member of `parent`, and whether it is configured. If the server chooses its value, sets
+    /// `node.role` to `LeftToServer` and, except for an object or a derived link, clears `node.keys`.
+    pub(super) fn learn_member(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         self.learn_configured(node);
+        if !node.attribute.returned || node.attribute.write_only {
+            return;
+        }
         let Some(keys) = node.keys.take() else {
             return;
         };
         self.learn_default(parent, node, &keys);
         self.learn_lowered(node, &keys);
-        let is_computed = attribute.presence == Presence::OptionalComputed;
-        let is_hidden =
-            || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
-        let is_left_to_server = node.config.is_null()
-            && (is_computed && !is_hidden() || attribute.is_form() || parent.config.is_null());
+        let is_left_to_server = self.is_left_to_server(parent, node, &keys);
         if is_left_to_server {
             node.role = Role::LeftToServer;
-            let was_read =
-                node.prior.is_null() || self.memory.has_read_subset(attribute, &keys.old);
-            if node.equality == Equality::Subset && was_read {
-                self.result.learned.mark(&keys.new, Fact::Read);
-            }
-            // The server may add these entries again once the map is configured.
-            if is_computed && node.stored.as_map().is_some_and(|all| !all.is_empty()) {
-                self.result.learned.mark(&keys.new, Fact::Unexplained);
-            }
+            self.learn_chosen(node, &keys);
         }
-        if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || is_derived_link(node) {
+        if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || node.is_derived_link() {
             node.keys = Some(keys);
         }
-        // Learn the defaults of the members now, for when the object is configured later.
+        // Learn the defaults of the members, for when the object is configured later.
         if node.expected.is_null() && matches!(node.stored, Value::Object(_)) {
             self.parts(&node.expecting_anything());
         }
     }
 
+    /// Whether the argument is unconfigured, and any value that the server chooses for it is right.
+    fn is_left_to_server(&self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) -> bool {
+        if !node.config.is_null() {
+            return false;
+        }
+        if node.attribute.is_form() || parent.config.is_null() {
+            return true;
+        }
+        // A value that the state hides stays hidden.
+        let is_hidden =
+            || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
+        node.attribute.presence == Presence::OptionalComputed && !is_hidden()
+    }
+
+    /// Records that the state gets a subset or a map as the server has chosen it.
+    fn learn_chosen(&mut self, node: &Node<'_>, keys: &Keys) {
+        let was_read =
+            node.prior.is_null() || self.memory.has_read_subset(node.attribute, &keys.old);
+        if node.equality == Equality::Subset && was_read {
+            self.result.learned.mark(&keys.new, Fact::Read);
+        }
+        // The server may add these entries again once the map is configured.
+        let has_entries = node.stored.as_map().is_some_and(|map| !map.is_empty());
+        if node.attribute.presence == Presence::OptionalComputed && has_entries {
+            self.result.learned.mark(&keys.new, Fact::Unexplained);
+        }
+    }
+
     /// Records that an optional and computed argument is configured, so that a plan notices its removal.
-    pub(super) fn learn_configured(&mut self, node: &Node<'_>) {
+    fn learn_configured(&mut self, node: &Node<'_>) {
         let is_computed = node.attribute.presence == Presence::OptionalComputed;
         if is_computed && node.attribute.is_reset() && !node.config.is_null() {
             self.learn(node, Fact::Configured);
         }
     }
 
-    /// Records the stored value as the default if this write left the argument unset, or keeps the known default.
+    /// Records the stored value as the default if this write shows it, or keeps the known default.
     fn learn_default(&mut self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) {
         if node.holds_secret() {
             return;
         }
         let attribute = node.attribute;
-        // Where the server chooses a string, no other evidence shows that it may be empty.
-        let is_value = !node.is_empty(node.stored)
-            || attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
-        let was_sent_back = !node.prior.is_null() && node.expected == node.prior;
-        let was_left_open = !node.within.omitted
-            && !was_sent_back
-            && (parent.prior.is_null() || !node.prior.is_null());
-        let is_chosen =
-            node.config.is_null() && node.prior != node.stored && is_value && was_left_open;
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
-        let default = match is_chosen && is_needed {
-            true => Some(node.stored.clone()),
-            false => self.memory.value(&keys.old, Fact::Default, node.kind),
+        let default = if is_needed && shows_default(parent, node) {
+            Some(node.stored.clone())
+        } else {
+            self.memory.value(&keys.old, Fact::Default, node.kind)
         };
-        if let Some(default) =
-            default.filter(|value| attribute.server_default().as_ref() != Some(value))
+        if let Some(default) = default
+            && attribute.server_default().as_ref() != Some(&default)
         {
             self.result.learned.set(&keys.new, Fact::Default, &default);
         }
     }
 
-    /// Records that the server has lowered a flag which it had raised itself, until the flag is configured.
+    /// Records that the server has set a flag to false which it had set to true itself, until the flag is configured.
     fn learn_lowered(&mut self, node: &Node<'_>, keys: &Keys) {
+        if !node.config.is_null() {
+            return;
+        }
         let raised = Value::Bool(true);
         let is_lowered = *node.expected == raised
             && *node.prior == raised
             && is_zero(node.stored)
             && self.memory.value(&keys.old, Fact::Default, node.kind) == Some(raised);
-        if node.config.is_null() && (is_lowered || self.memory.has(&keys.old, Fact::Lowered)) {
+        if is_lowered || self.memory.has(&keys.old, Fact::Lowered) {
             self.result.learned.mark(&keys.new, Fact::Lowered);
         }
     }
 
     /// Records that the server turned `sent` into `node.stored`, and whether it reordered a list.
     pub(super) fn learn_normalisation(&mut self, node: &Node<'_>, sent: &Value) {
-        let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) else {
+        let Some(keys) = self.keys_to_learn(node) else {
             return;
         };
-        if matches!(node.kind, Kind::List(_))
-            && (!node.is_ordered() || is_reordered(sent, node.stored))
-        {
+        let is_list = matches!(node.kind, Kind::List(_));
+        if is_list && (!node.is_ordered() || is_reordered(sent, node.stored)) {
             self.learn(node, Fact::Unordered);
         }
-        // A write that repeats the pair proves no more than the first, unless it has tried to remove added elements.
-        for (fact, lasts) in [(Fact::Similar, true), (Fact::Added, node.within.omitted)] {
-            if lasts && self.memory.has(&keys.old, fact) && self.is_known_rewrite(node, keys) {
-                self.learn(node, fact);
-            }
+        // A write that repeats a rewrite proves no more than the first, unless it has tried to remove added elements.
+        self.keep_if_repeated(node, keys, Fact::Similar);
+        if node.within.omitted {
+            self.keep_if_repeated(node, keys, Fact::Added);
         }
-        let (learned, pair) = (&mut self.result.learned, [sent, node.stored]);
-        learned.record(&keys.new, node.kind, pair, node.holds_secret());
+        let values = [sent, node.stored];
+        (self.result.learned).record(&keys.new, node.kind, values, node.holds_secret());
+    }
+
+    fn keep_if_repeated(&mut self, node: &Node<'_>, keys: &Keys, fact: Fact) {
+        if self.memory.has(&keys.old, fact) && self.is_known_rewrite(node, keys) {
+            self.learn(node, fact);
+        }
     }
 
     /// Records that plans must go on showing a similar scalar, or added elements, unless the mapping accepts them.
@@ -127,11 +151,26 @@ impl Comparison<'_> {
 
     /// Marks drift that the server may have caused itself, so that the next write accepts it if it cannot be removed.
     pub(super) fn learn_unexplained(&mut self, node: &Node<'_>) {
-        if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning())
-            && (self.may_be_added_by_server(node, keys) || self.may_be_true_by_default(node, keys))
-        {
-            self.result.learned.mark(&keys.new, Fact::Unexplained);
+        let Some(keys) = self.keys_to_learn(node) else {
+            return;
+        };
+        if self.may_be_added_by_server(node, keys) || self.may_be_true_by_default(node, keys) {
+            self.learn(node, Fact::Unexplained);
         }
+    }
+
+    /// Whether the drift consists only of values that the write did not send.
+    fn may_be_added_by_server(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        if node.within.omitted {
+            return node.config.is_null() && node.role != Role::LeftToServer;
+        }
+        if matches!(node.kind, Kind::Json) && self.carried.is_partial() {
+            let stored_before = self.stored_before(node, keys);
+            let grade = WrittenValue::of(node, &stored_before).grade(node.attribute, node.kind);
+            return grade != Resemblance::Different;
+        }
+        // Some servers show a mask also for a secret that is not set.
+        !self.keeps_removed_key(node, keys) && WrittenValue::of(node, &Value::Null).keeps_secret()
     }
 
     /// Whether a removed flag has stayed true after null was sent, and its default is unknown.
@@ -144,28 +183,55 @@ impl Comparison<'_> {
 
     /// Marks a configured map entry that first came from an import or a refresh: it may still be the server's own.
     pub(super) fn learn_unknown_origin(&mut self, entry: &Node<'_>) {
-        let was_unknown = |keys: &Keys| {
-            self.memory.is_imported()
-                || self.memory.has_around(&keys.old, Fact::Unexplained)
-                || self.memory.filled(&keys.old, entry.kind).is_some()
+        let Some(keys) = self.keys_to_learn(entry) else {
+            return;
         };
-        if !entry.config.is_null()
-            && entry.config == entry.prior
-            && entry.keys.as_ref().is_some_and(was_unknown)
+        if entry.config.is_null() || entry.config != entry.prior {
+            return;
+        }
+        if self.memory.is_imported()
+            || self.memory.has_around(&keys.old, Fact::Unexplained)
+            || self.filled_value(entry).is_some()
         {
             self.learn(entry, Fact::Unexplained);
         }
     }
 
     pub(super) fn learn(&mut self, node: &Node<'_>, fact: Fact) {
-        if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) {
+        if let Some(keys) = self.keys_to_learn(node) {
             self.result.learned.mark(&keys.new, fact);
         }
     }
+
+    /// `None` in a read, and where the memory does not apply.
+    fn keys_to_learn<'n>(&self, node: &'n Node<'_>) -> Option<&'n Keys> {
+        if !self.is_learning() {
+            return None;
+        }
+        node.keys.as_ref()
+    }
+}
+
+/// Whether the write left the argument unset, and the server chose a new value for it.
+fn shows_default(parent: &Node<'_>, node: &Node<'_>) -> bool {
+    if !node.config.is_null() || node.within.omitted || node.prior == node.stored {
+        return false;
+    }
+    // Only a removal or a new object leaves the choice to the server.
+    let was_left_open = if node.prior.is_null() {
+        parent.prior.is_null()
+    } else {
+        node.expected != node.prior
+    };
+    // Where the server chooses a string, no other evidence shows that it may be empty.
+    let is_chosen_string =
+        node.attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
+    let has_value = !node.is_empty(node.stored) || is_chosen_string;
+    was_left_open && has_value
 }
 
 fn is_reordered(sent: &Value, stored: &Value) -> bool {
     let positions: BTreeMap<_, _> = elements(stored).iter().zip(0_usize..).collect();
-    let kept = elements(sent).iter().filter_map(|one| positions.get(one));
+    let kept = (elements(sent).iter()).filter_map(|element| positions.get(element));
     !kept.is_sorted()
 }

@@ -1,9 +1,8 @@
 //! Compares the object on the server (*stored*) with the plan or state (*expected*) at the end of every read and write,
 //! and produces the new state.
 //!
-//! `walk` and `elements` pair the parts of both, and `rules` gives each pair a verdict. A write also records in the
-//! object's [`Memory`] (private state) how the server rewrote the values that it sent ([`Carried`]). Later reads accept
-//! those rewrites and no others.
+//! Each pair of values gets a verdict. A write also records in the object's [`Memory`] (private state) how the server
+//! rewrote the values that it sent, such as `"Tea "` to `"Tea"`. Later reads accept those rewrites and no others.
 //!
 //! | Verdict | The state gets | After a write, also |
 //! | --- | --- | --- |
@@ -13,27 +12,42 @@
 //! | `Chosen`: the plan was unknown | The stored value | |
 //! | `Subset`, `Rekeyed`, `ByParts` | The result of comparing the parts | |
 //! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which two values are compared? | `node` is one pair; `objects`, `maps` and `lists` pair their parts |
+//! | What is the verdict on a pair, and what follows from it? | `verdict`, with the `predicates` on its two values; `walk` |
+//! | Did the write send this value? | `carried` |
+//! | Is a difference after a write acceptable? | `rewrites` by the circumstances, `survivors` for a removed value that stays, `tolerance` and `spelling` by the values |
+//! | What does the memory have, and what does it get? | `recall`, `learn` |
 
 mod carried;
-mod elements;
 mod learn;
-mod map_keys;
+mod lists;
+mod maps;
 mod node;
-mod rules;
+mod objects;
+mod predicates;
+mod recall;
+mod rewrites;
+mod spelling;
+mod survivors;
 mod tolerance;
+mod verdict;
 mod walk;
 
 pub(crate) use carried::Carried;
-pub(super) use tolerance::{folded, parsed};
-pub(crate) use tolerance::{has_same_letters, is_proven_equal, is_respelled};
+pub(super) use spelling::{folded, parsed};
+pub(crate) use spelling::{has_same_letters, is_proven_equal, is_respelled};
 
 use super::Memory;
 use super::findings::Difference;
-use super::moves::Moves;
+use super::memory::Moves;
 use crate::declaration::Attribute;
 use node::Node;
 use tfsdk::Value;
 
+/// What the expected object is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Against {
     /// The plan of a create or update.
@@ -63,6 +77,7 @@ pub(crate) struct Compared {
     pub learned: Memory,
 }
 
+/// One run over an object.
 struct Comparison<'a> {
     against: Against,
     /// The memory before this RPC.
@@ -132,7 +147,7 @@ pub(crate) fn compare_write(
     comparison.run(attributes, &root)
 }
 
-/// Like [`compare_write`], for the first write of an object.
+/// Like [`compare_write`], for the first write of an object. `values` are in the same order.
 pub(crate) fn compare_first(attributes: &'static [Attribute], values: [&Value; 4]) -> Compared {
     let (memory, carried) = (Memory::default(), Carried::Everything);
     compare_write(attributes, &memory, values, &carried, Leniency::Usual)
@@ -140,7 +155,8 @@ pub(crate) fn compare_first(attributes: &'static [Attribute], values: [&Value; 4
 
 /// Whether `stored` is the value `prior` of `attribute`, as far as a read shows it and it is Terraform's.
 pub(super) fn stays(attribute: &'static Attribute, prior: &Value, stored: &Value) -> bool {
-    let [prior, stored] = [prior, stored].map(|one| Value::object([(attribute.name, one.clone())]));
+    let [prior, stored] =
+        [prior, stored].map(|value| Value::object([(attribute.name, value.clone())]));
     let only = std::slice::from_ref(attribute);
     compare(only, &prior, &stored, Against::Plan)
         .differences
@@ -175,6 +191,7 @@ impl<'a> Comparison<'a> {
         self.result
     }
 
+    /// Whether the comparison follows a write, and builds a new memory.
     fn is_learning(&self) -> bool {
         self.leniency.is_some()
     }

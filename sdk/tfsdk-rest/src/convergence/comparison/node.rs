@@ -1,9 +1,16 @@
-//! Defines [`Node`], the position of the comparison in an object: one expected value (plan or state) with the value
-//! that the server has stored, and its keys in the *memory*, which records how the server rewrote values before.
+//! Defines [`Node`], the position of the comparison in an object: one expected value (plan or state) with the value that
+//! the server has stored, its declaration, and its keys in the memory, which records how the server rewrote values before.
+//!
+//! ```text
+//! path        rules[1].port
+//! expected    80
+//! stored      81
+//! keys        old "/rules/0/port", new "/rules/1/port", if the write has moved this rule down
+//! ```
 
-use crate::convergence::visit::{NEW, attribute_key, entry_key};
+use crate::convergence::memory::{NEW_ELEMENT, attribute_key, entry_key};
 use crate::declaration::{Attribute, Equality, Kind, Presence, string};
-use crate::value::{holds_secrets, is_empty, is_zero, member, of_elements, variant};
+use crate::value::{member, of_elements};
 use std::sync::LazyLock;
 use tfsdk::{AttributePath, Value};
 use tfsdk_conventions::secret;
@@ -32,6 +39,7 @@ pub(super) struct Node<'a> {
     pub parent: Option<(&'a Node<'a>, Step<'a>)>,
 }
 
+/// Marks the nodes to which special rules apply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Plain,
@@ -72,6 +80,7 @@ pub(super) struct Within {
     pub plain_type: bool,
 }
 
+/// How a node is reached from its parent.
 #[derive(Clone, Copy)]
 pub(super) enum Step<'a> {
     Attribute,
@@ -106,13 +115,19 @@ impl<'a> Node<'a> {
     pub(super) fn member(&'a self, attribute: &'static Attribute, stored: &'a Value) -> Self {
         let is_nested = attribute.kind.element().and_then(Kind::element).is_some();
         let is_plain = is_nested && attribute.presence != Presence::Computed;
-        let keys = self.keys.as_ref().filter(|_| attribute.is_argument());
+        let keys = match &self.keys {
+            Some(keys) if attribute.is_argument() => {
+                Some(keys.below(|key| attribute_key(key, attribute)))
+            }
+            _ => None,
+        };
         let child = self.child(attribute.name, stored);
+        let is_strict = attribute.is_strict() && !child.expected.is_null();
         Self {
             attribute,
             kind: &attribute.kind,
             equality: attribute.sameness(),
-            keys: keys.map(|keys| keys.below(|key| attribute_key(key, attribute))),
+            keys,
             within: Within {
                 sensitive: self.within.sensitive || attribute.sensitive,
                 secret: self.within.secret || attribute.sensitive,
@@ -120,7 +135,7 @@ impl<'a> Node<'a> {
                 withheld: self.within.withheld || attribute.may_be_withheld(),
                 accepts_similar: self.within.accepts_similar || attribute.may_be_similar(),
                 plain_type: self.within.plain_type || is_plain,
-                strict: self.within.strict || attribute.is_strict() && !child.expected.is_null(),
+                strict: self.within.strict || is_strict,
                 ..self.within
             },
             parent: Some((self, Step::Attribute)),
@@ -128,6 +143,7 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// The node of an entry of this map.
     pub(super) fn entry(&'a self, name: &'a str) -> Self {
         let keys = self.keys.as_ref();
         let mut entry = Self {
@@ -168,34 +184,8 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Whether the value must be remembered as a digest.
-    pub(super) fn holds_secret(&self) -> bool {
-        self.within.secret || holds_secrets(self.kind)
-    }
-
-    /// Whether `value`, in the place of this node, means the same as none.
-    pub(super) fn is_empty(&self, value: &Value) -> bool {
-        is_empty(value) && !self.has_tag(value)
-    }
-
-    pub(super) fn is_zero(&self, value: &Value) -> bool {
-        is_zero(value) && !self.has_tag(value)
-    }
-
-    /// An element has the `attribute` of its collection, so only its members can show a variant.
-    fn has_tag(&self, value: &Value) -> bool {
-        let mut members = self.kind.members().iter();
-        variant::has_tag(self.attribute, value)
-            || members.any(|one| variant::has_tag(one, member(value, one.name)))
-    }
-
-    /// Whether the declaration gives the order of the elements a meaning.
-    pub(super) fn is_ordered(&self) -> bool {
-        let by_content = matches!(
-            self.equality,
-            Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
-        );
-        matches!(self.kind, Kind::List(_)) && !by_content
+    pub(super) fn element_kind(&self) -> &'static Kind {
+        self.kind.element().unwrap_or(self.kind)
     }
 
     /// The top-level attribute that the value is in.
@@ -232,7 +222,7 @@ impl<'a> Node<'a> {
 
     fn inside(mut self, collection: &'a Self, step: Step<'a>) -> Self {
         self.attribute = collection.attribute;
-        self.kind = collection.kind.element().unwrap_or(collection.kind);
+        self.kind = collection.element_kind();
         self.equality = of_elements(collection.equality);
         self.within.collection = true;
         self.parent = Some((collection, step));
@@ -251,7 +241,7 @@ impl Keys {
     /// The keys of the element at `position`, which the prior state has at `before`.
     pub(super) fn element(&self, position: usize, before: Option<usize>) -> Self {
         Self {
-            old: before.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", self.old)),
+            old: before.map_or_else(|| NEW_ELEMENT.to_owned(), |at| format!("{}/{at}", self.old)),
             new: format!("{}/{position}", self.new),
         }
     }

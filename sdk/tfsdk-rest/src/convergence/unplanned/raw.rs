@@ -1,4 +1,11 @@
-//! Compares the values of two reads before their conversions, which may hide a change.
+//! Compares the *raw* values of two reads, as they were before hooks and expressions converted them. A conversion may hide
+//! a change from Terraform:
+//!
+//! ```text
+//!               raw               converted
+//! read before   {"timeout": 90}   {"timeout": 1}    in whole minutes
+//! read after    {"timeout": 60}   {"timeout": 1}    the write has changed 90 seconds to 60
+//! ```
 
 use super::{Unplanned, is_compared, names_credential};
 use crate::declaration::{Attribute, Kind};
@@ -10,66 +17,23 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{id, stamp};
 
-/// An object in a response, before and after its hooks and expressions.
+/// An object in a response.
 #[derive(Clone, Copy)]
 pub(crate) struct Converted<'a> {
+    /// Before the hooks and expressions.
     pub raw: &'a Json,
+    /// After them.
     pub json: &'a Json,
 }
 
-impl<'a> Converted<'a> {
-    /// The raw value from which the one at the pointer `place` was converted.
-    fn raw_at(mut self, place: &str) -> Option<&'a Json> {
-        for step in place.split('/').skip(1) {
-            let pointer = format!("/{step}");
-            let json = self.json.pointer(&pointer)?;
-            let raw = match self.raw.as_array().zip(self.json.as_array()) {
-                Some((raw, converted)) => source_of(step.parse().ok()?, converted, raw)?,
-                None => self.raw.pointer(&pointer)?,
-            };
-            self = Self { raw, json };
-        }
-        Some(self.raw)
-    }
-}
-
-/// The element of `raw` that became `converted[index]`. An expression may filter or sort a list, so that is the one with
-/// the most equal properties. Among several, the position decides if no element has left the list.
-fn source_of<'a>(index: usize, converted: &[Json], raw: &'a [Json]) -> Option<&'a Json> {
-    let element = converted.get(index)?;
-    if raw.get(index) == Some(element) {
-        return raw.get(index);
-    }
-    let equal_properties = |candidate: &Json| {
-        let properties = element.as_object().into_iter().flatten();
-        properties
-            .filter(|(name, value)| candidate.get(name).is_some_and(|other| other.eq(value)))
-            .count()
-    };
-    let counts = Vec::from_iter(raw.iter().map(equal_properties));
-    let most = *counts.iter().max()?;
-    let best = Vec::from_iter((0..raw.len()).filter(|at| counts[*at] == most));
-    match best[..] {
-        [only] => raw.get(only),
-        _ if raw.len() == converted.len() && best.contains(&index) => raw.get(index),
-        _ => None,
-    }
-}
-
-/// The changes that a conversion hides, as whole minutes hide that 90 seconds have become 60.
+/// The changes that a conversion hides: where both reads have the same converted value, but not the same raw one.
 pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
     let mut found = Unplanned::new();
     for chain in leaves(attributes, &[]) {
         let address = address(&chain);
         let [before, after] = reads.map(|read| raw_by_converted(attributes, &address, read));
-        let change = before.iter().find_map(|(converted, old)| {
-            let new = after.get(converted)?;
-            // Elements may share a converted value, and the plan may take it from some of them.
-            let lost = old.iter().find(|raw| !new.contains(raw))?;
-            let gained = new.iter().find(|raw| !old.contains(raw));
-            let replacement = gained.or(new.get(old.len() - 1))?;
-            Some([lost.clone(), replacement.clone()])
-        });
+        let change =
+            (before.iter()).find_map(|(converted, old)| replaced_value(old, after.get(converted)?));
         if let Some(values) = change {
             let is_secret = values.iter().any(names_credential);
             found.insert(address, (!is_secret).then_some(values));
@@ -78,7 +42,20 @@ pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 
     found
 }
 
-/// The paths to the arguments without members. The stored form of a secret may change with every write.
+/// A value of `old` that `new` lacks, and the one in its place. Both have the raw values behind one converted value; there
+/// are several if the attribute is in a list.
+fn replaced_value(old: &[Value], new: &[Value]) -> Option<[Value; 2]> {
+    let lost = old.iter().find(|raw| !new.contains(raw))?;
+    if let Some(gained) = new.iter().find(|raw| !old.contains(raw)) {
+        return Some([lost.clone(), gained.clone()]);
+    }
+    // If fewer elements have the converted value, the plan may have changed or removed that one.
+    let duplicate = new.get(old.len() - 1)?;
+    Some([lost.clone(), duplicate.clone()])
+}
+
+/// The chains of attributes that lead to the arguments without members. Secrets are left out, since their stored form
+/// may change with every write.
 fn leaves(
     attributes: &'static [Attribute],
     outer: &[&'static Attribute],
@@ -115,7 +92,8 @@ fn raw_by_converted(
     found
 }
 
-/// A raw value without its order and its timestamps. An object with an id is another object, which changes by itself.
+/// A raw value without its order and its timestamps. `None` for an object with an id: the response only embeds it, and
+/// it changes by itself.
 fn comparable(json: &Json) -> Option<Value> {
     match json {
         Json::Null => None,
@@ -128,11 +106,53 @@ fn comparable(json: &Json) -> Option<Value> {
                 lasting.filter_map(|(name, value)| Some((name.clone(), comparable(value)?)));
             Some(Value::map(values))
         }
-        Json::Array(all) => {
-            let mut values = all.iter().map(comparable).collect::<Option<Vec<_>>>()?;
+        Json::Array(elements) => {
+            let mut values = elements
+                .iter()
+                .map(comparable)
+                .collect::<Option<Vec<_>>>()?;
             values.sort();
             Some(Value::List(values))
         }
         scalar => Some(decode_quietly(&Kind::Dynamic, scalar).undynamic().clone()),
+    }
+}
+
+impl<'a> Converted<'a> {
+    /// The raw value from which the one at the pointer `place` was converted.
+    fn raw_at(mut self, place: &str) -> Option<&'a Json> {
+        for step in place.split('/').skip(1) {
+            let pointer = format!("/{step}");
+            let json = self.json.pointer(&pointer)?;
+            let raw = match self.raw.as_array().zip(self.json.as_array()) {
+                Some((raw, converted)) => source_of(step.parse().ok()?, converted, raw)?,
+                None => self.raw.pointer(&pointer)?,
+            };
+            self = Self { raw, json };
+        }
+        Some(self.raw)
+    }
+}
+
+/// The element of `raw` that became `converted[index]`. An expression may filter or sort a list, so that is the one with
+/// the most equal properties. Among several, the position decides if no element has left the list.
+fn source_of<'a>(index: usize, converted: &[Json], raw: &'a [Json]) -> Option<&'a Json> {
+    let element = converted.get(index)?;
+    if raw.get(index) == Some(element) {
+        return raw.get(index);
+    }
+    let equal_properties = |candidate: &Json| {
+        let properties = element.as_object().into_iter().flatten();
+        properties
+            .filter(|(name, value)| candidate.get(name).is_some_and(|other| other.eq(value)))
+            .count()
+    };
+    let counts = Vec::from_iter(raw.iter().map(equal_properties));
+    let most = *counts.iter().max()?;
+    let best = Vec::from_iter((0..raw.len()).filter(|position| counts[*position] == most));
+    match best[..] {
+        [only] => raw.get(only),
+        _ if raw.len() == converted.len() && best.contains(&index) => raw.get(index),
+        _ => None,
     }
 }

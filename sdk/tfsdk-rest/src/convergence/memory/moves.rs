@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub(crate) struct Moves(BTreeMap<String, BTreeMap<usize, usize>>);
 
 impl Moves {
-    pub(super) fn record(&mut self, list: &str, positions: BTreeMap<usize, usize>) {
+    pub(in crate::convergence) fn record(&mut self, list: &str, positions: BTreeMap<usize, usize>) {
         self.0.insert(list.to_owned(), positions);
     }
 
@@ -19,17 +19,20 @@ impl Moves {
         memory.rename_keys(|key| self.new_key(key));
     }
 
+    /// `key`, with the new position in each list that it leads through.
     fn new_key(&self, key: &str) -> String {
-        let (mut old, mut new) = (String::new(), Vec::new());
+        let mut old_prefix = String::new();
+        let mut new_tokens = Vec::new();
         for token in key.split('/') {
-            let kept = old.strip_suffix('/').and_then(|list| self.0.get(list));
-            new.push(match (kept, token.parse()) {
+            let list = old_prefix.strip_suffix('/');
+            let kept = list.and_then(|list| self.0.get(list));
+            new_tokens.push(match (kept, token.parse()) {
                 (Some(kept), Ok(position)) => new_position(kept, position).to_string(),
                 _ => token.to_owned(),
             });
-            old.extend([token, "/"]);
+            old_prefix.extend([token, "/"]);
         }
-        new.join("/")
+        new_tokens.join("/")
     }
 }
 
@@ -41,6 +44,7 @@ fn new_position(kept: &BTreeMap<usize, usize>, old: usize) -> usize {
     }
     let mut taken = Vec::from_iter(kept.values().copied());
     taken.sort_unstable();
+    // If n earlier elements are gone, this one takes the free position number n.
     let mut free = old - kept.range(..old).count();
     for position in taken {
         if position <= free {

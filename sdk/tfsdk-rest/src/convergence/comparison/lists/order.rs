@@ -1,0 +1,75 @@
+//! Decides whether another order of a list's elements is a difference, and learns from a write that the server does not
+//! keep the order of a list of objects.
+//!
+//! ```text
+//! prior state    written    stored
+//! none           [b, a]     [a, b]    the server sorts: the write warns, and later reads ignore the order
+//! [a, b]         [b, a]     [a, b]    the server may have ignored the write: a difference
+//! ```
+
+use super::pairing::{Counterparts, Pairs};
+use crate::convergence::comparison::Comparison;
+use crate::convergence::comparison::node::Node;
+use crate::convergence::memory::Fact;
+use crate::declaration::{Equality, Kind};
+
+impl Comparison<'_> {
+    /// Whether a different order counts as a difference. Learns from a write if the server does not keep the order.
+    pub(super) fn order_counts(
+        &mut self,
+        list: &Node<'_>,
+        counterparts: Option<&Counterparts<'_>>,
+        pairs: &Pairs,
+    ) -> bool {
+        if !list.is_ordered() {
+            return false;
+        }
+        let Some(counterparts) = counterparts else {
+            return true;
+        };
+        if self.is_learning() && self.shows_reordering(list, counterparts, pairs) {
+            self.learn(list, Fact::Unordered);
+            return false;
+        }
+        !self.is_unordered(list)
+    }
+
+    /// Whether this write shows that the server reorders the list. If the old order comes back, the server only ignored
+    /// the write.
+    fn shows_reordering(
+        &self,
+        list: &Node<'_>,
+        counterparts: &Counterparts<'_>,
+        pairs: &Pairs,
+    ) -> bool {
+        if list.within.omitted || list.within.strict || pairs.are_in_order() {
+            return false;
+        }
+        let has_old_order = pairs.partners == counterparts.retained_positions();
+        !has_old_order || self.memory.has_missed_write()
+    }
+
+    /// Whether the write must warn that the server has reordered the configured objects, and learns that it does so.
+    /// There is no warning if the declaration makes their order irrelevant, or an earlier write of the same list gave it.
+    pub(super) fn has_new_order(
+        &mut self,
+        list: &Node<'_>,
+        counterparts: &Counterparts<'_>,
+        pairs: &Pairs,
+    ) -> bool {
+        let is_matched_by_key = matches!(
+            (list.kind, list.equality),
+            (Kind::List(_), Equality::MatchedBy(_))
+        );
+        let has_order = list.is_ordered() || is_matched_by_key;
+        let is_written = self.is_learning() && !list.within.omitted;
+        if !has_order || !is_written || pairs.are_in_order() {
+            return false;
+        }
+        self.learn(list, Fact::Unordered);
+        let unmoved = (0..counterparts.priors.len()).map(Some);
+        let is_same_list = unmoved.eq(counterparts.prior_positions.iter().copied());
+        let has_warned = is_same_list && self.is_unordered(list);
+        !has_warned
+    }
+}

@@ -1,0 +1,154 @@
+//! Finds the counterparts of each expected element of a list or set: the stored element that it is compared with, and the
+//! configured and the prior one, which locate its facts in the memory.
+//!
+//! ```text
+//! expected    [{name: "a", port: 80}, {name: "b", port: 443}]
+//! stored      [{name: "b", port: 443}, {name: "a", port: 81}]    in a list keyed by name, the partners are [1, 0]
+//! ```
+
+use crate::convergence::comparison::Comparison;
+use crate::convergence::comparison::node::Node;
+use crate::declaration::{Equality, Kind};
+use crate::value::elements;
+use crate::value::pairing::{Pairing, pair, resembles};
+use tfsdk::Value;
+
+/// The expected elements, paired with stored ones.
+pub(super) struct Pairs {
+    /// For each expected element, its position on the server.
+    pub partners: Vec<Option<usize>>,
+    /// For each expected element, whether it was paired as declared, and not only by similarity.
+    pub is_exact: Vec<bool>,
+    /// The positions of the stored elements without a partner.
+    pub extra: Vec<usize>,
+}
+
+impl Pairs {
+    pub(super) fn are_complete(&self) -> bool {
+        self.extra.is_empty() && self.partners.iter().all(Option::is_some)
+    }
+
+    pub(super) fn are_in_order(&self) -> bool {
+        self.partners.iter().flatten().is_sorted()
+    }
+
+    /// The positions of the paired and the extra elements, in the server's order.
+    pub(super) fn stored_positions(&self) -> Vec<usize> {
+        let mut positions = self.extra.clone();
+        positions.extend(self.partners.iter().flatten());
+        positions.sort_unstable();
+        positions
+    }
+}
+
+/// The configured and the prior counterpart of each expected element.
+pub(super) struct Counterparts<'a> {
+    configs: Vec<Value>,
+    pub priors: &'a [Value],
+    /// For each expected element, its position in the prior state.
+    pub prior_positions: Vec<Option<usize>>,
+}
+
+impl Counterparts<'_> {
+    /// Like `prior_positions`, with `None` for an element that has replaced an unrelated one.
+    pub(super) fn retained_positions(&self) -> Vec<Option<usize>> {
+        let all = self.prior_positions.iter().zip(&self.configs);
+        all.map(|(position, config)| position.filter(|at| resembles(config, &self.priors[*at])))
+            .collect()
+    }
+
+    /// Gives `element`, which is at `index` of `list`, its memory keys, configuration and prior state.
+    pub(super) fn track<'a>(&'a self, list: &Node<'_>, index: usize, element: &mut Node<'a>) {
+        let prior_position = self.prior_positions[index];
+        element.keys = (list.keys.as_ref()).map(|keys| keys.element(index, prior_position));
+        element.config = &self.configs[index];
+        element.prior = prior_position
+            .and_then(|position| self.priors.get(position))
+            .unwrap_or(&Value::Null);
+    }
+}
+
+impl Comparison<'_> {
+    /// `None` if the memory does not apply to the elements.
+    pub(super) fn counterparts<'a>(&self, list: &Node<'a>) -> Option<Counterparts<'a>> {
+        if list.keys.is_none() || !list.has_keyed_parts() {
+            return None;
+        }
+        let expected = elements(list.expected);
+        if !self.is_learning() {
+            // A read expects the state, to which the memory belongs.
+            return Some(Counterparts {
+                configs: expected.to_vec(),
+                priors: &[],
+                prior_positions: (0..expected.len()).map(Some).collect(),
+            });
+        }
+        if !list.configures_objects() {
+            return None;
+        }
+        let (configs, priors) = (elements(list.config), elements(list.prior));
+        let configs = match list.kind {
+            Kind::List(_) if configs.len() == expected.len() => configs.to_vec(),
+            // Computed members can give a planned set another order.
+            _ => (expected.iter().zip(pair(expected, configs)))
+                .map(|(planned, position)| position.map_or(planned, |at| &configs[at]).clone())
+                .collect(),
+        };
+        Some(Counterparts {
+            prior_positions: pair(&configs, priors),
+            configs,
+            priors,
+        })
+    }
+
+    /// Pairs the elements by key, position or content, as declared. If the memory applies, or the elements have subsets,
+    /// the remaining ones are then paired by similarity.
+    pub(super) fn pair_elements(
+        &self,
+        list: &Node<'_>,
+        counterparts: Option<&Counterparts<'_>>,
+    ) -> Pairs {
+        let (expected, stored) = (elements(list.expected), elements(list.stored));
+        let kind = list.element_kind();
+        let mut pairing = Pairing::new(kind, list.equality, expected, stored);
+        let has_no_memory = counterparts.is_none();
+        match (list.kind, list.equality) {
+            (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
+                pairing.by_key(key, has_no_memory)
+            }
+            _ if list.is_ordered() && expected.len() == stored.len() => {
+                pairing.by_position(has_no_memory)
+            }
+            _ => {
+                pairing.by_content(has_no_memory);
+                if counterparts.is_some() && !self.is_learning() {
+                    self.unpair_rewritten(list, &mut pairing.partners);
+                }
+            }
+        }
+        let is_exact = pairing.partners.iter().map(Option::is_some).collect();
+        if let Some(counterparts) = counterparts {
+            pairing.by_similarity(&counterparts.configs);
+        } else if kind.has(|attribute| attribute.sameness() == Equality::Subset) {
+            pairing.by_similarity(expected);
+        }
+        Pairs {
+            extra: pairing.unpaired(),
+            partners: pairing.partners,
+            is_exact,
+        }
+    }
+
+    /// If the server rewrites an element, a stored one that equals the state must be a different element.
+    fn unpair_rewritten(&self, list: &Node<'_>, partners: &mut [Option<usize>]) {
+        let Some(keys) = &list.keys else {
+            return;
+        };
+        for (index, partner) in partners.iter_mut().enumerate() {
+            let key = format!("{}/{index}", keys.old);
+            if self.memory.has_rewrite_below(&key) {
+                *partner = None;
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! Compares an expected map (plan or state) with the stored one, entry by entry, and decides which keys the state has.
+//!
+//! ```text
+//! expected          stored                        new state after a read
+//! {"a": "1"}        {"a": "1", "b": null}         {"a": "1"}
+//! {"a": "1"}        {"a": "1", "b": "2"}          {"a": "1"} if a write has shown that the server adds b; else both
+//! {"X-Id": "1"}     {"x-id": "1"}                 {"X-Id": "1"} if a write has shown that the server changes case
+//! ```
+
+use super::node::{Keys, Node, Role};
+use super::verdict::Verdict;
+use super::{Against, Comparison};
+use crate::convergence::memory::Fact;
+use crate::declaration::Kind;
+use crate::value::{is_empty, member};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+use tfsdk::collect::IntoMap as _;
+use tfsdk_conventions::stamp;
+
+type Entries = BTreeMap<String, Value>;
+
+impl Comparison<'_> {
+    /// Compares a map, and returns it for the state.
+    ///
+    /// When a read first puts a map into the state, the keys that the server filled in are not hidden, and they stay.
+    /// Otherwise a configuration could match the map without any write having warned of those keys.
+    pub(super) fn map(&mut self, stored: &Entries, node: &Node<'_>) -> Value {
+        let found = self.entries(stored, node);
+        if self.against != Against::State || node.keys.is_none() || is_empty(&found) {
+            return found;
+        }
+        let is_hidden = |key: &String| member(&found, key).is_null() && !stored[key].is_null();
+        let shows_filled_keys = match node.expected.as_map() {
+            None => true,
+            Some(state) => (stored.keys()).any(|key| state.contains_key(key) && is_hidden(key)),
+        };
+        if !shows_filled_keys {
+            return found;
+        }
+        let without_memory = node.with_stored(node.stored);
+        self.entries(stored, &without_memory)
+    }
+
+    fn entries(&mut self, stored: &Entries, map: &Node<'_>) -> Value {
+        let expected_keys = map.expected.as_map().into_iter().flat_map(BTreeMap::keys);
+        let keys = BTreeSet::from_iter(expected_keys.chain(stored.keys()));
+        let entries =
+            (keys.into_iter()).filter_map(|key| Some((key.clone(), self.entry(stored, map, key)?)));
+        Value::Map(entries.into_map())
+    }
+
+    /// Compares one entry. `None` if the new state does not have its key.
+    fn entry(&mut self, stored: &Entries, map: &Node<'_>, key: &str) -> Option<Value> {
+        let expected = map.expected.as_map();
+        let mut entry = map.entry(key);
+        let has_expected_key = expected.is_some_and(|expected| expected.contains_key(key));
+        if is_absent(&entry, key) && !has_expected_key {
+            return None;
+        }
+        // A server need not store a null entry, and a map that is unknown or null has no keys to compare.
+        let is_stored = stored.contains_key(key) || entry.expected.is_null();
+        let is_expected = has_expected_key || expected.is_none();
+        if is_expected != is_stored {
+            entry.role = Role::OneSidedEntry;
+        }
+        entry.within.omitted = self.omits(&entry);
+        self.learn_unknown_origin(&entry);
+        let verdict = self.classify(&entry);
+        let is_same = matches!(verdict, Verdict::Same);
+        let value = self.resolve(verdict, &entry);
+
+        // Terraform requires the state after a write to have the planned keys.
+        let has_planned_keys = self.against == Against::Plan && expected.is_some();
+        if has_planned_keys || is_same {
+            return is_expected.then_some(value);
+        }
+        // Any other null stands for an entry that is gone, or that the server has filled in.
+        let is_stored_null = is_stored && entry.stored.is_null();
+        (!value.is_null() || is_stored_null).then_some(value)
+    }
+
+    /// The stored map with its keys in the configured case (`x-id` as `X-Id`). `None` if no key changes, or no write
+    /// has shown that the server changes case.
+    pub(super) fn rekeyed(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
+        let (Kind::Map(_), Value::Map(stored)) = (node.kind, node.stored) else {
+            return None;
+        };
+        let is_written = self.is_learning() && !node.within.omitted;
+        if !is_written && !self.memory.has(&keys.old, Fact::FoldsKeys) {
+            return None;
+        }
+        // A removed key that the server keeps in its own spelling is not one that it has added.
+        let known_maps = [node.expected, node.prior].map(Value::as_map);
+        let renamed = Vec::from_iter(stored.keys().map(|key| {
+            let has_key =
+                |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
+            let map = known_maps.into_iter().flatten().find(has_key);
+            map.and_then(|map| only_spelling(map, stored, key))
+                .unwrap_or(key)
+        }));
+        let differs = !renamed.iter().copied().eq(stored.keys());
+        differs.then(|| Value::map(renamed.into_iter().cloned().zip(stored.values().cloned())))
+    }
+}
+
+/// Whether a map entry of an argument counts as absent: if it is null, which is how servers list unset keys, or a
+/// modification time among an object's additional properties.
+fn is_absent(entry: &Node<'_>, key: &str) -> bool {
+    let is_timestamp = entry.attribute.inline && stamp::is_of_server(key);
+    (entry.stored.is_null() || is_timestamp) && entry.attribute.is_argument()
+}
+
+/// The key of `map` that differs from the stored `key` only in case, unless either map has several such keys.
+fn only_spelling<'a>(map: &'a Entries, stored: &Entries, key: &'a str) -> Option<&'a String> {
+    if map.contains_key(key) {
+        return None;
+    }
+    let mut found = spellings(map, key);
+    let first = found.next()?;
+    (found.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
+}
+
+fn spellings<'a>(map: &'a Entries, key: &'a str) -> impl Iterator<Item = &'a String> {
+    (map.keys()).filter(move |other| other.eq_ignore_ascii_case(key))
+}

@@ -1,0 +1,131 @@
+//! Compares an expected object (plan or state) with the stored one, attribute by attribute, and handles the attributes
+//! whose value in the state does not simply come from the response.
+//!
+//! ```text
+//! attribute                                         stored    new state
+//! write-only                                        any       null
+//! never returned, and "a" in the state              none      "a"
+//! optional, and null in the state                   ""        null
+//! unset, and derived from a sibling that is set     any       null
+//! ```
+
+use super::node::Node;
+use super::walk::{has_only_unknown_variants, resolve_unknowns};
+use super::{Against, Comparison};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::value::{chosen, collection, configured, is_empty_for, is_zero, member};
+use std::collections::BTreeMap;
+use tfsdk::Value;
+
+impl Comparison<'_> {
+    /// Compares an object, and returns it for the state.
+    pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
+        let stored = chosen(attributes, node.expected, node.stored);
+        let has_exclusions = attributes.iter().any(Attribute::has_exclusions);
+        let has_unreturned_variant = expects_unreturned_variant(attributes, node.expected);
+        let shown = attributes.iter().filter(|attribute| attribute.is_shown());
+        Value::object(shown.map(|attribute| {
+            let config = self
+                .is_learning()
+                .then(|| configured(attribute, node.config));
+            let mut child = node.member(attribute, &stored);
+            if let Some(config) = config.as_deref() {
+                child.config = config;
+                child.within.omitted = self.omits(&child);
+                self.learn_member(node, &mut child);
+            } else {
+                // A read needs keys only where the memory has facts.
+                child.keys.take_if(|keys| !self.memory.covers(&keys.old));
+            }
+
+            let cannot_be_computed = node.within.plain_type && attribute.may_be_computed();
+            // A variant that responses cannot show may come back as another one, which is no drift.
+            let is_misread_variant = has_unreturned_variant && attribute.is_form();
+            if child.expected.is_null() && (cannot_be_computed || is_misread_variant) {
+                return (attribute.name, Value::Null);
+            }
+            if has_exclusions && self.is_derived_from_sibling(attributes, node, &child) {
+                self.learn_normalisation(&child, &Value::Null);
+                return (attribute.name, Value::Null);
+            }
+            (attribute.name, self.attribute(node, &child))
+        }))
+    }
+
+    /// Whether the server has derived the unset `child` from a sibling that is set and conflicts with it, as it may return
+    /// a `size_mb` for a configured `size_gb`.
+    fn is_derived_from_sibling(
+        &self,
+        siblings: &'static [Attribute],
+        object: &Node<'_>,
+        child: &Node<'_>,
+    ) -> bool {
+        if !child.expected.is_null() || is_zero(child.stored) {
+            return false;
+        }
+        let conflicting = (siblings.iter()).filter(|sibling| sibling.excludes(child.attribute));
+        let mut sources = conflicting
+            .map(|sibling| object.member(sibling, object.stored))
+            .filter(|sibling| !sibling.expected.is_null() && !is_zero(sibling.stored));
+        sources.any(|source| {
+            if self.filled_value(child).is_some() {
+                return true;
+            }
+            // A value that stays as it was is a failed removal, unless the server has derived the sibling before.
+            let has_changed = child.prior != child.stored;
+            self.is_learning() && (has_changed || self.filled_value(&source).is_some())
+        })
+    }
+
+    /// Compares one attribute of `object`, allowing for those that reads do not return.
+    fn attribute(&mut self, object: &Node<'_>, node: &Node<'_>) -> Value {
+        let attribute = node.attribute;
+        if attribute.write_only {
+            return Value::Null;
+        }
+        let has_no_value = object.expected.is_unknown() || node.expected.is_null();
+        let is_first_read = self.against == Against::State && has_no_value;
+        match (is_first_read, attribute.returned) {
+            (true, true) => first_read(attribute, self.value(&node.expecting_anything())),
+            (true, false) => Value::Null,
+            (false, true) => self.value(node),
+            // A value that only the response to the create shows fills in an unknown one.
+            (false, false) => resolve_unknowns(node.kind, node.expected, node.stored),
+        }
+    }
+}
+
+fn expects_unreturned_variant(attributes: &[Attribute], expected: &Value) -> bool {
+    attributes.iter().any(|attribute| {
+        let is_set = || {
+            !matches!(
+                member(expected, attribute.name),
+                Value::Null | Value::Unknown(_)
+            )
+        };
+        attribute.is_form() && !attribute.returned && is_set()
+    })
+}
+
+/// What a read stores for an attribute without a value in the state, as after an import.
+fn first_read(attribute: &Attribute, found: Value) -> Value {
+    match (attribute.presence, &attribute.kind) {
+        // A required collection must have been configured as empty.
+        (Presence::Required, Kind::Map(_)) if found.is_null() => Value::Map(BTreeMap::new()),
+        (Presence::Required, kind) if found.is_null() && kind.element().is_some() => {
+            collection(kind, Vec::new())
+        }
+        (Presence::Optional, _) if counts_as_omitted(attribute, &found) => Value::Null,
+        _ => found,
+    }
+}
+
+/// An empty optional value counts as omitted, unless it has a default or is the chosen variant.
+fn counts_as_omitted(attribute: &Attribute, found: &Value) -> bool {
+    let is_additional_properties = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
+    let is_variant = attribute.inline && !is_additional_properties;
+    if is_variant || attribute.provider_default().is_some() {
+        return false;
+    }
+    is_empty_for(attribute, found) || has_only_unknown_variants(&attribute.kind, found)
+}

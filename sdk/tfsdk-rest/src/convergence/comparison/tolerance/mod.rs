@@ -1,0 +1,259 @@
+//! Grades a value that the server stored differently from what was sent: from `Equal` (another spelling) down to
+//! `Different` (not stored). The values from before the write are evidence of whether the server has ignored it.
+//!
+//! ```text
+//! sent before    stored before    sent      stored               grade
+//! none           none             "Tea "    "Tea"                Equal
+//! none           none             "main"    "refs/heads/main"    Similar
+//! none           none             none      "blue"               Equal: the server's default
+//! "red"          "red"            none      "red"                Different: the removal was ignored
+//! ```
+//!
+//! An object, map or document gets the worst grade of its parts. `lists` grades lists and sets.
+
+mod lists;
+
+use super::node::Node;
+use super::spelling::{is_proven_equal, is_respelled, parsed};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::value::equality::json_text;
+use crate::value::secrets::mask;
+use crate::value::{Resemblance, enum_members, is_empty, is_zero, member};
+use tfsdk::Value;
+use tfsdk_conventions::secret;
+
+/// One value before and after a write.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct WrittenValue<'a> {
+    pub sent: &'a Value,
+    pub stored: &'a Value,
+    /// The prior state.
+    pub sent_before: &'a Value,
+    pub stored_before: &'a Value,
+    /// A secret may come back hashed or encrypted.
+    pub is_secret: bool,
+    /// Whether its strings are members of an enum.
+    pub is_enum: bool,
+    /// Whether the server may have merged a document into one to which someone else had added.
+    pub may_merge: bool,
+    /// The type of the innermost values.
+    pub scalar_kind: &'static Kind,
+    /// Inside a JSON document, only the same document is proven equal.
+    pub in_document: bool,
+    /// Whether the value is a list that is declared to have no order.
+    pub ignores_order: bool,
+    /// Whether the mapping accepts a similar value.
+    pub accepts_similar: bool,
+}
+
+impl<'a> WrittenValue<'a> {
+    pub(super) fn of(node: &Node<'a>, stored_before: &'a Value) -> Self {
+        let scalar_kind = innermost(node.kind);
+        Self {
+            sent: node.config,
+            stored: node.stored,
+            sent_before: node.prior,
+            stored_before,
+            is_secret: node.within.secret,
+            is_enum: false,
+            may_merge: false,
+            scalar_kind,
+            in_document: matches!(scalar_kind, Kind::Dynamic) && !node.config.is_null(),
+            ignores_order: matches!(node.kind, Kind::List(_)) && !node.is_ordered(),
+            accepts_similar: node.within.accepts_similar,
+        }
+    }
+
+    fn member(self, name: &str) -> Self {
+        Self {
+            sent: member(self.sent, name),
+            stored: member(self.stored, name),
+            sent_before: member(self.sent_before, name),
+            stored_before: member(self.stored_before, name),
+            is_secret: self.is_secret || secret::mentions_credential(name),
+            ignores_order: false,
+            ..self
+        }
+    }
+
+    /// Grades the stored value of `attribute`, or of its element of `kind`, against the sent one.
+    pub(super) fn grade(self, attribute: &Attribute, kind: &Kind) -> Resemblance {
+        let allowed = enum_members(attribute);
+        let is_enum_member = |text| allowed.contains(&text);
+        match kind {
+            Kind::Object(members) if self.sent.is_null() => self.grade_unsent_object(members),
+            Kind::Json => self.grade_documents(),
+            // Enum members such as `m` and `M` differ.
+            _ if !self.sent.is_null() && self.stored.as_str().is_some_and(is_enum_member) => {
+                Resemblance::Different
+            }
+            _ => {
+                let is_enum = !allowed.is_empty();
+                Self { is_enum, ..self }.grade_values()
+            }
+        }
+    }
+
+    /// Of an object that was not sent, only the members count that a removal clears, and that are not at their default.
+    fn grade_unsent_object(self, members: &[Attribute]) -> Resemblance {
+        let counted = members.iter().filter(|attribute| {
+            let is_cleared = matches!(attribute.presence, Presence::Required | Presence::Optional)
+                || attribute.is_enforced();
+            let stored = member(self.stored, attribute.name);
+            is_cleared && attribute.server_default().as_ref() != Some(stored)
+        });
+        worst(counted.map(|attribute| {
+            self.member(attribute.name)
+                .grade(attribute, &attribute.kind)
+        }))
+    }
+
+    /// Grades strings by the JSON documents in them.
+    fn grade_documents(self) -> Resemblance {
+        let documents = [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
+        let [sent, stored, sent_before, stored_before] = documents.each_ref();
+        if stored.is_null() && is_empty(sent) {
+            return Resemblance::Equal;
+        }
+        let document = WrittenValue {
+            sent,
+            stored,
+            sent_before,
+            stored_before,
+            in_document: !sent.is_null(),
+            is_enum: false,
+            ..self
+        };
+        document.grade_values()
+    }
+
+    /// An old value that was stored as sent, and is still there, is no spelling of a similar new one.
+    fn grade_values(self) -> Resemblance {
+        let is_ignored = self.stored == self.sent_before && self.stored == self.stored_before;
+        match self.grade_by_type() {
+            Resemblance::Similar if is_ignored && !self.accepts_similar => Resemblance::Different,
+            grade => grade,
+        }
+    }
+
+    /// Descends into maps, lists and JSON strings.
+    fn grade_by_type(self) -> Resemblance {
+        let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
+        let has_documents = matches!(self.scalar_kind, Kind::Json) && !self.in_document;
+        let is_proven = || is_proven_equal(self.scalar_kind, sent, stored);
+        match (sent, stored) {
+            _ if sent == stored => Resemblance::Equal,
+            (Value::String(_), Value::String(_)) if has_documents => self.grade_documents(),
+            (
+                Value::Map(sent) | Value::Object(sent),
+                Value::Map(stored) | Value::Object(stored),
+            ) => {
+                let added = stored.keys().filter(|name| !sent.contains_key(*name));
+                worst(sent.keys().chain(added).map(|name| self.grade_member(name)))
+            }
+            (Value::Number(_), _) if is_proven() => Resemblance::Equal,
+            _ if is_proven() => self.grade_equivalent(),
+            _ if is_zero(sent) && is_zero(stored) => self.grade_equivalent(),
+            (Value::Null, _) if self.keeps_secret() || self.ignores_removal() => {
+                Resemblance::Different
+            }
+            (Value::Null, _) => Resemblance::Equal,
+            (Value::String(sent), Value::String(stored)) => self.grade_strings(sent, stored),
+            (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => self.grade_list(),
+            _ => Resemblance::Different,
+        }
+    }
+
+    /// Grades two values that usually mean the same, such as `"a "` and `"a"`, or null and 0. In a document they may not.
+    fn grade_equivalent(self) -> Resemblance {
+        if !self.in_document || self.is_secret {
+            Resemblance::Equal
+        } else if self.sent.undynamic().is_null() || self.stored.undynamic().is_null() {
+            Resemblance::Rearranged
+        } else {
+            Resemblance::Similar
+        }
+    }
+
+    /// For a value that was not sent: whether the server has kept the earlier one.
+    fn ignores_removal(self) -> bool {
+        if self.sent_before.is_null() {
+            return false;
+        }
+        self.stored == self.stored_before || self.keeps_all_elements()
+    }
+
+    /// Grades two strings. What the server kept may be its spelling of a new string too, so only the two are compared.
+    fn grade_strings(self, sent: &str, stored: &str) -> Resemblance {
+        // The server once stored this very string as it was sent, so it is unlikely to rewrite it.
+        let was_stored_as_sent = self.sent == self.sent_before && !self.follows_request();
+        if self.is_enum || stored.is_empty() || was_stored_as_sent {
+            if is_respelled(self.sent.undynamic(), self.stored.undynamic()) {
+                return Resemblance::Similar;
+            }
+            return Resemblance::Different;
+        }
+        if self.is_secret && self.follows_request() {
+            return Resemblance::Equal;
+        }
+        let is_document = |text| json_text::parse_document(text).is_some();
+        if is_document(sent) && is_document(stored) {
+            let replaced_whole = Self {
+                may_merge: false,
+                ..self
+            };
+            return replaced_whole.grade_documents();
+        }
+        Resemblance::of(sent, stored)
+    }
+
+    fn grade_member(self, name: &str) -> Resemblance {
+        let part = self.member(name);
+        let is_never_returned = part.stored.is_null() && part.stored_before.is_null();
+        if is_never_returned && secret::mentions_credential(name) {
+            return Resemblance::Equal;
+        }
+        // A member that appears in a merging update may be someone else's.
+        let is_new =
+            part.sent.is_null() && part.sent_before.is_null() && part.stored_before.is_null();
+        let has_appeared = !self.sent_before.is_null() && is_new && !is_zero(part.stored);
+        if self.may_merge && has_appeared {
+            return Resemblance::Different;
+        }
+        // A new member of a declared object is normal, but a new key of a map or document is an addition.
+        let has_free_keys = self.in_document || matches!(self.sent, Value::Map(_));
+        let is_added = has_free_keys && part.sent.is_null() && !part.stored.is_null();
+        if !is_added {
+            return part.grade_values();
+        }
+        let is_removal_ignored = !part.sent_before.is_null() && part.stored == part.stored_before;
+        if is_removal_ignored {
+            return Resemblance::Different;
+        }
+        part.grade_values().min(Resemblance::Rearranged)
+    }
+
+    /// Whether the server still shows a mask or hash for a removed secret.
+    pub(super) fn keeps_secret(self) -> bool {
+        let is_removed = self.is_secret && self.sent.is_null() && !self.sent_before.is_null();
+        is_removed && self.stored.as_str().is_some_and(mask::is_stand_in)
+    }
+
+    /// Whether the server reacts to this value: an unchanged one was rewritten in the earlier write too, or a changed one
+    /// has changed the stored one.
+    fn follows_request(self) -> bool {
+        if self.sent == self.sent_before {
+            self.sent_before != self.stored_before
+        } else {
+            self.stored != self.stored_before
+        }
+    }
+}
+
+fn innermost(kind: &'static Kind) -> &'static Kind {
+    kind.element().map_or(kind, innermost)
+}
+
+fn worst(grades: impl Iterator<Item = Resemblance>) -> Resemblance {
+    grades.min().unwrap_or(Resemblance::Equal)
+}

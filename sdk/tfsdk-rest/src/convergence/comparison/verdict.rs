@@ -1,0 +1,164 @@
+//! Decides whether a value that the server has stored is the expected one (from the plan or state), a harmless rewrite
+//! of it, or drift. A new rule on drift belongs in `classify`, or in `rewrites` if only a write can show it.
+//!
+//! ```text
+//! after a write of "Tea "    stored "Tea "    Same
+//! after a write of "Tea "    stored "Tea"     Normalised, which the memory records
+//! in a later read            stored "Tea"     Normalised, because the memory has it
+//! in a later read            stored "tea"     Drift, because no write has shown this rewrite
+//! ```
+
+use super::node::{Keys, Node, Role};
+use super::{Against, Comparison};
+use crate::convergence::memory::Fact;
+use crate::declaration::{Equality, Kind};
+use crate::value::equality::json_text;
+use crate::value::{Resemblance, enum_members, is_empty};
+use tfsdk::Value;
+
+pub(super) enum Verdict {
+    /// The values mean the same, so the expected spelling stays.
+    Same,
+    /// The stored value is the server's spelling of this sent value.
+    Normalised(Value),
+    /// Like `Normalised`, but nothing proves that both mean the same, so the write warns.
+    Similar(Value, Resemblance),
+    /// The stored map, with its keys in the letter case of the configuration.
+    Rekeyed(Value),
+    /// Only this part of the stored document counts.
+    Subset(Value),
+    /// The expected value is unknown, so the stored one is taken.
+    Chosen,
+    /// The members or elements are compared one by one.
+    ByParts,
+    /// The server has another value.
+    Drift,
+}
+
+impl Comparison<'_> {
+    /// Returns the verdict on one pair of values, without recording anything. The first rule that applies decides.
+    pub(super) fn classify(&self, node: &Node<'_>) -> Verdict {
+        if let Some(verdict) = self.classify_as_rewrite(node) {
+            return verdict;
+        }
+        if let Some(verdict) = self.classify_as_subset(node) {
+            return verdict;
+        }
+        if let Some(part) = self.without_added_nulls(node) {
+            return Verdict::Subset(part);
+        }
+        if node.expected.is_unknown() {
+            return Verdict::Chosen;
+        }
+        if node.role == Role::OneSidedEntry {
+            return Verdict::Drift;
+        }
+        // The parts may have facts in the memory, so they are visited even if the whole is equal.
+        if node.has_parts() && node.keys.is_some() && node.has_keyed_parts() {
+            return Verdict::ByParts;
+        }
+        if self.is_same(node) {
+            Verdict::Same
+        } else if node.has_parts() {
+            Verdict::ByParts
+        } else {
+            Verdict::Drift
+        }
+    }
+
+    /// The verdict if the server rewrote the sent value. A write grades the rewrite; a read looks it up in the memory.
+    fn classify_as_rewrite(&self, node: &Node<'_>) -> Option<Verdict> {
+        if !node.within.strict && !node.stored.is_null() && node.is_derived_link() {
+            return Some(Verdict::Normalised(Value::Null));
+        }
+        if node.role == Role::LeftToServer {
+            return None;
+        }
+        let keys = node.keys.as_ref()?;
+        let is_substituted = self.memory.has(&keys.old, Fact::Substituted);
+        if node.within.strict && !is_empty(node.stored) && !is_substituted {
+            return None;
+        }
+        if let Some(stored) = self.rekeyed(node, keys) {
+            return Some(Verdict::Rekeyed(stored));
+        }
+        if !self.is_learning() {
+            return self.recorded_rewrite(node, keys).map(Verdict::Normalised);
+        }
+        if is_substituted {
+            return None;
+        }
+        self.classify_written(node, keys)
+    }
+
+    /// In a read: the sent value for which the memory has the stored one.
+    fn recorded_rewrite(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
+        // The state shows the stored value, so a recorded rewrite belongs to an element that is gone.
+        if node.within.list && node.expected == node.stored {
+            return None;
+        }
+        // Added elements stay visible until a write has tried to remove them.
+        if self.memory.has(&keys.old, Fact::Added) {
+            return None;
+        }
+        let state = match node.expected {
+            Value::Unknown(_) => &Value::Null,
+            state => state,
+        };
+        self.memory.sent(&keys.old, node.kind, [state, node.stored])
+    }
+
+    /// The verdict on a document of which only the configured members count, such as `{"a": 1}` in `{"a": 1, "b": 2}`.
+    fn classify_as_subset(&self, node: &Node<'_>) -> Option<Verdict> {
+        if node.equality != Equality::Subset || node.role == Role::OneSidedEntry {
+            return None;
+        }
+        let part = json_text::stated_part(node.kind, node.expected, node.stored)?;
+        // A prior state that came from a read also has the members of others, which no write removes.
+        let prior_is_read = match &node.keys {
+            Some(keys) => self.memory.has_read_subset(node.attribute, &keys.old),
+            None => self.memory.is_imported(),
+        };
+        let values = [node.expected, node.prior, node.stored];
+        if !prior_is_read && json_text::keeps_removed(node.kind, values) {
+            return Some(Verdict::Drift);
+        }
+        Some(Verdict::Subset(part))
+    }
+
+    /// The stored document without the null members that the expected one lacks, if it has any: `{"a": 1}` for
+    /// `{"a": 1, "b": null}`.
+    pub(super) fn without_added_nulls(&self, node: &Node<'_>) -> Option<Value> {
+        let is_document = matches!(node.kind, Kind::Json | Kind::Dynamic);
+        if !is_document || !node.attribute.is_argument() || node.expected == node.stored {
+            return None;
+        }
+        if self.against == Against::Plan && !node.expected.is_wholly_known() {
+            return None;
+        }
+        json_text::without_added_nulls(node.kind, node.expected, node.stored)
+    }
+
+    /// Whether the two values mean the same, so that there is no rewrite to record.
+    fn is_same(&self, node: &Node<'_>) -> bool {
+        if node.expected.is_wholly_known() && node.stored_equals(node.expected) {
+            return true;
+        }
+        if self.is_unordered(node) && node.stored_has_elements_of(node.expected) {
+            return true;
+        }
+        node.is_mask_of_expected() || is_same_enum_member(node)
+    }
+}
+
+/// Whether the response has the expected member of an enum in another letter case, such as `ACTIVE` for `active`.
+fn is_same_enum_member(node: &Node<'_>) -> bool {
+    let (Some(expected), Some(stored)) = (node.expected.as_str(), node.stored.as_str()) else {
+        return false;
+    };
+    let members = enum_members(node.attribute);
+    !node.within.strict
+        && members.contains(&expected)
+        && !members.contains(&stored)
+        && expected.eq_ignore_ascii_case(stored)
+}

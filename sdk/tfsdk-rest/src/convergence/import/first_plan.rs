@@ -1,0 +1,119 @@
+//! Separates the real changes in the first plan after an import from the differences that an import cannot avoid.
+//!
+//! ```text
+//! imported state      configuration
+//! {"a": 1}            {"a": 1, "b": null}    no change: an import leaves out the null members of a document
+//! {"a": 1, "b": 2}    {"a": 1}, a subset     no change: the import cannot know which members will be configured
+//! size = 5            no size                a change, and one that the configuration does not mention
+//! ```
+
+use crate::convergence::memory::Memory;
+use crate::convergence::visit::{Then, Traversal, descend_if};
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::equality::json_text;
+use crate::value::{View, changed, equal, is_zero_for};
+use std::collections::BTreeSet;
+use tfsdk::Value;
+
+/// Whether the imported value `prior` differs from `plan`, but only in a way that an import cannot avoid.
+pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+    if let Some(without_nulls) = json_text::without_added_nulls(&attribute.kind, prior, plan)
+        && !changed(attribute, &without_nulls, prior)
+    {
+        return true;
+    }
+    attribute.sameness() == Equality::Subset
+        && plan != prior
+        && is_subset(&attribute.kind, plan, prior)
+}
+
+/// Whether `plan` has such a difference, and no other change.
+pub(crate) fn is_unchanged_import(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    plan: &Value,
+) -> bool {
+    let mut has_any = false;
+    let mut reverted = plan.clone();
+    let traversal = Traversal::new(attributes, [prior, config]);
+    traversal.visit(&mut reverted, |place, planned, [prior, config]| {
+        let is_unavoidable = is_in_import(place.attribute, planned, prior);
+        let is_left_to_server = planned.is_unknown() && config.is_null();
+        if is_unavoidable || is_left_to_server {
+            planned.clone_from(prior);
+        }
+        has_any |= is_unavoidable;
+        Then::Descend
+    });
+    has_any && reverted == *prior
+}
+
+/// Reduces `state` to what an update to `plan` may change. If a subset was imported or not configured, its further
+/// members belong to others, and the update must not take them for removed.
+pub(crate) fn own_part(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    plan: &Value,
+    state: &mut Value,
+) {
+    let traversal = Traversal::new(attributes, [plan]);
+    traversal.visit(state, |place, value, [planned]| {
+        let attribute = place.attribute;
+        if memory.is_imported() && is_in_import(attribute, planned, value) {
+            value.clone_from(planned);
+        } else if attribute.sameness() == Equality::Subset
+            && memory.has_read_subset(attribute, &place.key)
+            && let Some(part) = json_text::stated_part(&attribute.kind, planned, value)
+        {
+            *value = part;
+        }
+        descend_if(value != planned)
+    });
+}
+
+/// Only documents may have further members: a map has the same keys, and a list the same length.
+fn is_subset(kind: &Kind, plan: &Value, prior: &Value) -> bool {
+    match (kind, plan, prior) {
+        (Kind::List(inner), Value::List(plan), Value::List(prior)) => {
+            let mut pairs = plan.iter().zip(prior);
+            plan.len() == prior.len() && pairs.all(|(plan, prior)| is_subset(inner, plan, prior))
+        }
+        (Kind::Map(inner), Value::Map(plan), Value::Map(prior)) => {
+            let mut pairs = plan.values().zip(prior.values());
+            plan.keys().eq(prior.keys()) && pairs.all(|(plan, prior)| is_subset(inner, plan, prior))
+        }
+        _ if plan == prior => true,
+        _ => json_text::stated_part(kind, plan, prior)
+            .is_some_and(|part| equal(kind, Equality::Json, plan, &part, View::Whole)),
+    }
+}
+
+/// The addresses of the values that `plan` changes although the configuration does not mention them.
+pub(crate) fn unconfigured_changes(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    plan: &Value,
+) -> BTreeSet<String> {
+    let mut addresses = BTreeSet::new();
+    let traversal = Traversal::new(attributes, [prior, config]);
+    traversal.inspect(plan, |place, planned, [prior, config]| {
+        let attribute = place.attribute;
+        if config.is_null() && !attribute.is_form() && resets(attribute, planned, prior) {
+            addresses.insert(place.address());
+        }
+        descend_if(attribute.is_argument() && !config.is_null())
+    });
+    addresses
+}
+
+/// Whether the server will lose the value `prior`.
+fn resets(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
+    if prior.is_null() || !changed(attribute, planned, prior) {
+        return false;
+    }
+    // Null and a zero value are the same to most servers.
+    let was_zero = is_zero_for(attribute, prior) || prior.as_str() == Some("{}");
+    let stays_zero = was_zero && is_zero_for(attribute, planned);
+    let stays_default = planned.is_null() && attribute.server_default().as_ref() == Some(prior);
+    !stays_zero && !stays_default
+}

@@ -1,0 +1,151 @@
+//! Makes the computed values in a plan unknown that the update outdates. Terraform fails an apply whose result differs
+//! from a known planned value.
+//!
+//! ```text
+//! the update changes           becomes unknown, unless it is configured
+//! name, from "My Shop"         slug = "my-shop", and url = "/shops/my-shop"
+//! owner.id                     owner.name
+//! size_gb                      size_mb, which conflicts with it
+//! type, from "tcp" to "http"   path, which only the new variant has
+//! ```
+
+use super::identity::{Identity, predict_ids};
+use crate::convergence::stale::stale_members;
+use crate::convergence::visit::{Place, Then, Traversal};
+use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::value::followers::{Changes, Tie};
+use crate::value::{changed, member, put};
+use crate::wire::request::is_of_another_variant;
+use tfsdk::Value;
+use tfsdk_conventions::id;
+
+/// Values that only identify the object keep their prior value.
+pub(crate) fn predict_computed(
+    resource: &Resource,
+    [config, prior]: [&Value; 2],
+    plan: &mut Value,
+) {
+    if plan == prior {
+        return;
+    }
+    let attributes = resource.attributes;
+    let changes = Changes::of(attributes, config, prior);
+    predict_ids(resource, &changes, prior, plan);
+    forget_conflicting(attributes, config, prior, plan);
+    let prediction = Prediction {
+        changes,
+        identity: Identity::of(resource, prior, plan),
+    };
+    let traversal = Traversal::new(attributes, [prior, config]);
+    traversal.visit(plan, |place, planned, [prior, config]| {
+        if place.is_guessed || is_unconfigured_reference(place.attribute, config) {
+            return Then::Skip;
+        }
+        prediction.predict(place, config, prior, planned);
+        prediction.forget_stale_members(place.attribute, config, prior, planned);
+        Then::Descend
+    });
+}
+
+struct Prediction<'a> {
+    changes: Changes,
+    identity: Identity<'a>,
+}
+
+impl Prediction<'_> {
+    fn predict(&self, place: &Place<'_>, config: &Value, prior: &Value, planned: &mut Value) {
+        let attribute = place.attribute;
+        let is_of_new_variant = planned.is_null()
+            && attribute.may_be_computed()
+            && is_of_another_variant(attribute, place.counterpart_of_parent());
+        forget_conflicting(attribute.kind.members(), config, prior, planned);
+
+        let is_output = attribute.presence == Presence::Computed && attribute.returned;
+        if is_output && self.identity.is_kept_url(prior) {
+            planned.clone_from(prior);
+            return;
+        }
+        let is_outdated = planned == prior && self.follows_changes(place, config, prior);
+        if is_outdated || is_of_new_variant {
+            *planned = Value::unknown();
+        }
+    }
+
+    /// Whether the server has derived `prior` from an argument that changes, and may derive another value now.
+    fn follows_changes(&self, place: &Place<'_>, config: &Value, prior: &Value) -> bool {
+        let attribute = place.attribute;
+        if self.changes.is_empty() || !is_chosen_by_server(attribute, config) {
+            return false;
+        }
+        if self.changes.tie_of(attribute, prior) < Some(Tie::Slug) {
+            return false;
+        }
+        if self.identity.is_id(prior) || self.identity.is_copy_of_kept_id(attribute, prior) {
+            return false;
+        }
+        let may_be_slug = attribute.may_follow_name() && !place.is_sensitive;
+        let is_computed_path = attribute.presence == Presence::Computed
+            && prior.as_str().is_some_and(|text| text.contains('/'));
+        may_be_slug || is_computed_path
+    }
+
+    /// Makes the unconfigured members of a nested object unknown if its `id`, `name` or `type` changes.
+    fn forget_stale_members(
+        &self,
+        attribute: &Attribute,
+        config: &Value,
+        prior: &Value,
+        planned: &mut Value,
+    ) {
+        let Some(members) = planned.as_object_mut() else {
+            return;
+        };
+        for stale in stale_members(attribute, config, prior) {
+            let is_left_to_server = stale.may_be_computed()
+                && stale.provider_default().is_none()
+                && member(config, stale.name).is_null();
+            if is_left_to_server && !self.identity.is_id(member(prior, stale.name)) {
+                members.insert(stale.name.to_owned(), Value::unknown());
+            }
+        }
+    }
+}
+
+/// Makes the unconfigured members of an object unknown that conflict with a changed one: the server derives or clears them.
+fn forget_conflicting(members: &[Attribute], config: &Value, prior: &Value, planned: &mut Value) {
+    if !members.iter().any(Attribute::has_exclusions) {
+        return;
+    }
+    for argument in members {
+        let configured = member(config, argument.name);
+        if configured.is_null() || !changed(argument, configured, member(prior, argument.name)) {
+            continue;
+        }
+        for other in members.iter().filter(|other| other.excludes(argument)) {
+            if other.is_argument() && is_chosen_by_server(other, member(config, other.name)) {
+                put(planned, other.name, Value::unknown());
+            }
+        }
+    }
+}
+
+/// Whether an update may give the attribute a value of the server's choice, and responses show it.
+fn is_chosen_by_server(attribute: &Attribute, config: &Value) -> bool {
+    match attribute.presence {
+        _ if !attribute.returned => false,
+        Presence::Computed => true,
+        Presence::OptionalComputed => {
+            config.is_null() && attribute.default.is_none() && !attribute.replaces
+        }
+        _ => false,
+    }
+}
+
+/// Whether it is an unconfigured object with an id of its own, whose names are not derived from this object's.
+fn is_unconfigured_reference(attribute: &Attribute, config: &Value) -> bool {
+    let Kind::Object(members) = attribute.kind else {
+        return false;
+    };
+    let has_id = members.iter().any(|inner| id::PLAIN.contains(&inner.name));
+    has_id && attribute.is_argument() && config.is_null()
+}

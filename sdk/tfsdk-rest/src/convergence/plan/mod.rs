@@ -1,0 +1,47 @@
+//! Adjusts the plan of an update. Terraform keeps the prior value of an optional and computed argument that is removed,
+//! and cannot know which computed values an update changes.
+//!
+//! ```text
+//! prior state      name = "Tea", size = 5, url = "/drinks/tea"
+//! configuration    name = "Coffee"
+//! plan             name = "Coffee", size = 3 (its default), url = (known after apply)
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | What is planned for a removed argument? | `resets` |
+//! | Which computed values become unknown? | `computed`; `identity` for ids and the object's own URL |
+//! | What does a repair after the write expect of them? | `repair` |
+
+mod computed;
+mod identity;
+mod repair;
+mod resets;
+
+pub(crate) use computed::predict_computed;
+pub(crate) use repair::follow_server;
+pub(crate) use resets::{is_default, removed_create_only, reset_removed};
+
+use super::memory::{Fact, Memory};
+use super::visit::{Then, Traversal};
+use crate::declaration::Attribute;
+use tfsdk::Value;
+
+/// Whether `plan` differs from `prior` only in the computed values that any update makes unknown.
+pub(crate) fn is_idle(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    prior: &Value,
+    plan: &Value,
+) -> bool {
+    let mut known = plan.clone();
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.visit(&mut known, |place, planned, [prior]| {
+        // An unknown argument that was configured stands for its removal.
+        if planned.is_unknown() && !memory.has(&place.key, Fact::Configured) {
+            planned.clone_from(prior);
+        }
+        Then::Descend
+    });
+    known == *prior
+}

@@ -1,0 +1,91 @@
+//! The empty value that may stand for a removed argument in a request, if the argument's validators allow it.
+//!
+//! ```text
+//! type                         empty value
+//! string, flag                 "", false
+//! list, set, map               [], [], {}
+//! JSON document                {}, if the server has an object
+//! object {a: "x", b: null}     {a: ""}, unless a member is required or a variant
+//! number                       none: 0 is a value of its own
+//! ```
+
+use crate::convergence::import::is_often_on;
+use crate::declaration::{Attribute, Clear, Kind, Presence};
+use crate::schema::is_valid;
+use crate::value::{is_zero_for, member};
+use std::collections::BTreeMap;
+use tfsdk::Value;
+
+/// The value that empties `stored`, unless the plan leaves the choice of a string to the server.
+pub(super) fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
+    if is_string_chosen_by_server(attribute) {
+        return None;
+    }
+    valid_empty(attribute, stored)
+}
+
+pub(super) fn allows_empty(attribute: &Attribute) -> bool {
+    valid_empty(attribute, &Value::Null).is_some()
+}
+
+pub(super) fn is_string_chosen_by_server(attribute: &Attribute) -> bool {
+    attribute.presence == Presence::OptionalComputed
+        && matches!(attribute.kind, Kind::String)
+        && attribute.returned
+}
+
+/// Whether one of the requests of a removal has the empty value.
+pub(in crate::convergence) fn tries_empty(attribute: &Attribute) -> bool {
+    attribute.is_reset()
+        && matches!(attribute.clear, Clear::ByBody | Clear::Null)
+        && empty(attribute, &Value::Null).is_some()
+}
+
+/// Whether `attribute` is a nullable flag whose default may be true, so that its removal never sends false.
+pub(in crate::convergence) fn is_flag_cleared_only_by_null(attribute: &Attribute) -> bool {
+    let is_nullable_flag =
+        matches!(attribute.kind, Kind::Boolean) && attribute.clear == Clear::Null;
+    let may_default_to_true =
+        is_often_on(attribute) || attribute.presence == Presence::OptionalComputed;
+    is_nullable_flag && attribute.is_reset() && may_default_to_true
+}
+
+fn valid_empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
+    let value = match attribute.kind {
+        Kind::String => Value::string(""),
+        Kind::Boolean => Value::Bool(false),
+        Kind::List(_) => Value::list([]),
+        Kind::Set(_) => Value::set([]),
+        Kind::Map(_) => Value::Map(BTreeMap::new()),
+        Kind::Json if stored.as_str().is_some_and(|text| text.starts_with('{')) => {
+            Value::string("{}")
+        }
+        Kind::Object(members) => emptied_object(members, stored)?,
+        _ => return None,
+    };
+    is_valid(attribute, &value).then_some(value)
+}
+
+/// An object that clears each member that `stored` has.
+fn emptied_object(members: &[Attribute], stored: &Value) -> Option<Value> {
+    let needs_value = |inner: &Attribute| inner.presence == Presence::Required || inner.is_form();
+    if members.iter().any(needs_value) {
+        return None;
+    }
+    let shown = members.iter().filter(|inner| inner.is_shown());
+    Some(Value::object(shown.map(|inner| {
+        let cleared = cleared_member(inner, member(stored, inner.name));
+        (inner.name, cleared.unwrap_or_default())
+    })))
+}
+
+/// The default or the empty value. `None` if the member has nothing to clear, or the server chooses its value.
+fn cleared_member(attribute: &Attribute, stored: &Value) -> Option<Value> {
+    let is_cleared = attribute.presence == Presence::Optional || attribute.is_enforced();
+    if !is_cleared || is_zero_for(attribute, stored) {
+        return None;
+    }
+    attribute
+        .server_default()
+        .or_else(|| valid_empty(attribute, stored))
+}

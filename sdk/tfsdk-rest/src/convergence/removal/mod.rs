@@ -1,0 +1,112 @@
+//! Chooses the values that an update sends to clear removed arguments: null, an empty value, a default, or none.
+//!
+//! OpenAPI documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one
+//! the other way if the server rejects the first or keeps the value. Neither sends a value that the plan did not show:
+//! an empty value may stand for null, but 0 never does.
+//!
+//! ```text
+//! note is removed    PUT {"name": "Tea"}                 the response still has the note
+//!                    PUT {"name": "Tea", "note": ""}
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which requests are tried, in which order? | `attempts` |
+//! | Which value does each have for one removed argument? | `choices` |
+//! | What is an argument's empty value? | `empty` |
+//!
+//! The functions here prepare a plan or a state for that.
+
+mod attempts;
+mod choices;
+mod empty;
+
+pub(crate) use attempts::Removal;
+pub(super) use empty::{is_flag_cleared_only_by_null, tries_empty};
+
+use super::memory::{Fact, Memory, top_level_key};
+use super::visit::{Traversal, descend_if};
+use crate::declaration::{Attribute, Presence};
+use crate::value::{is_zero_for, member, put};
+use crate::wire::request::{Content, explicit_null};
+use std::borrow::Cow;
+use tfsdk::Value;
+
+/// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
+pub(crate) fn mark(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    prior: &Value,
+    plan: &mut Value,
+) {
+    let traversal = Traversal::new(attributes, [prior]);
+    traversal.visit(plan, |place, planned, _| {
+        // Nothing is removed from a new element that takes the place of another.
+        if planned.is_unknown()
+            && !place.in_renamed_element
+            && memory.has(&place.key, Fact::Configured)
+        {
+            *planned = Value::Null;
+        }
+        descend_if(memory.covers(&place.key))
+    });
+}
+
+/// `state` without the top-level objects that `plan` returns to their default, since their secrets go with them.
+pub(crate) fn without_removed<'a>(
+    attributes: &[Attribute],
+    memory: &Memory,
+    plan: &Value,
+    state: &'a Value,
+) -> Cow<'a, Value> {
+    let mut state = Cow::Borrowed(state);
+    for attribute in attributes {
+        let is_unknown_object =
+            !attribute.kind.members().is_empty() && member(plan, attribute.name).is_unknown();
+        if is_unknown_object && memory.has(&top_level_key(attribute), Fact::Configured) {
+            put(state.to_mut(), attribute.name, Value::Null);
+        }
+    }
+    state
+}
+
+/// Where `request` has an emptied object for one that `plan` removes, sends null for the members that would stay otherwise.
+pub(crate) fn null_members(
+    attributes: &'static [Attribute],
+    [prior, plan]: [&Value; 2],
+    request: &mut Value,
+) {
+    let traversal = Traversal::new(attributes, [prior, plan]);
+    traversal.visit(request, |place, sent, [prior, planned]| {
+        let is_removed = planned.is_null() && !prior.is_null();
+        if is_removed && sent.as_object().is_some() {
+            for inner in place.attribute.kind.members() {
+                let was_set = inner.write_only || !is_zero_for(inner, member(prior, inner.name));
+                if was_set && clears_nothing(inner, member(sent, inner.name)) {
+                    put(sent, inner.name, explicit_null());
+                }
+            }
+        }
+        descend_if(sent != prior)
+    });
+}
+
+/// Whether a server that merges keeps its value for `sent`: an omitted value, an empty document, or a map whose keys no
+/// read shows.
+fn clears_nothing(attribute: &Attribute, sent: &Value) -> bool {
+    let is_unreturned_map = !attribute.returned && sent.as_map().is_some();
+    sent.is_null() || sent.as_str() == Some("{}") || is_unreturned_map
+}
+
+/// The top-level attributes with a zero value that nobody configured. Some servers return such a value and then reject it.
+pub(crate) fn echoed_zeros(attributes: &[Attribute], content: Content<'_>) -> Vec<&'static str> {
+    let echoed = attributes.iter().filter(|attribute| {
+        let [config, plan, prior] = [content.config, content.plan, content.prior]
+            .map(|object| member(object, attribute.name));
+        let is_servers_choice = attribute.presence == Presence::OptionalComputed
+            && attribute.default.is_none()
+            && config.is_null();
+        is_servers_choice && plan == prior && is_zero_for(attribute, plan)
+    });
+    echoed.map(|attribute| attribute.name).collect()
+}

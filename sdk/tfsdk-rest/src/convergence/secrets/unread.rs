@@ -1,0 +1,81 @@
+//! Handles *unread* secrets: those for which a response has nothing, a mask or a hash.
+//!
+//! ```text
+//! the state has                    then
+//! "****", from an import           an update omits it, or the server would take the mask for the new password
+//! "old", and an update has failed  the state forgets it, because no read can show whether the server has "new"
+//! ```
+
+use crate::convergence::visit::{Then, Traversal};
+use crate::declaration::Attribute;
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{changed, is_empty};
+use tfsdk::Value;
+
+/// Whether `stored`, from a response, cannot be compared with `secret`: it is empty, a mask or a password hash.
+pub(crate) fn is_unread(attribute: &Attribute, stored: &Value, secret: &Value) -> bool {
+    if !may_be_secret(attribute) {
+        return false;
+    }
+    let Some(text) = stored.as_str().filter(|text| !text.is_empty()) else {
+        return is_empty(stored);
+    };
+    let secret = secret.as_str().unwrap_or_default();
+    let is_hashed = mask::is_hash(text) && !mask::is_hash(secret);
+    // The beginning alone may be another, shorter secret.
+    let is_masked = mask::abbreviates(text, secret) && !secret.starts_with(text);
+    is_hashed || is_masked
+}
+
+/// Removes from a request the masks, such as `****`, and hashes that the state has for unconfigured secrets.
+pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
+    let traversal = Traversal::new(attributes, [&Value::Null, config]);
+    traversal.visit(object, |place, value, [_, config]| {
+        let is_unconfigured = config.is_null() && !place.is_guessed;
+        let is_secret = place.is_sensitive || may_be_secret(place.attribute);
+        if is_unconfigured && is_secret && is_mask_or_hash(place.attribute, value) {
+            *value = Value::Null;
+        }
+        Then::Descend
+    });
+}
+
+/// A hash is the real value of an attribute such as `password_hash`.
+fn is_mask_or_hash(attribute: &Attribute, value: &Value) -> bool {
+    let Some(text) = value.as_str() else {
+        return false;
+    };
+    mask::is_mask(text) || (mask::is_hash(text) && !attribute.name.contains("hash"))
+}
+
+/// After a failed update: takes the old values out of `state` that no read shows and that an accepted request, with the
+/// attributes `sent`, may have replaced. The next apply then sends the configured one, whichever that is.
+pub(crate) fn forget_unread(
+    attributes: &'static [Attribute],
+    sent: &[&str],
+    plan: &Value,
+    state: &mut Value,
+) {
+    let traversal = Traversal::new(attributes, [plan]);
+    traversal.visit(state, |place, value, [planned]| {
+        let attribute = place.attribute;
+        let is_top_level = !place.address().contains('.');
+        if is_top_level && !sent.contains(&attribute.name) {
+            return Then::Skip;
+        }
+        let may_be_masked = attribute.sensitive && value.as_str().is_some();
+        let is_unverifiable = !attribute.returned || may_be_masked;
+        if is_unverifiable && !planned.is_null() && changed(attribute, planned, value) {
+            *value = forgotten(value, planned);
+        }
+        Then::Descend
+    });
+}
+
+/// Null; for a map, the keys of both with null. A merge patch needs them, to remove those that the configuration lacks.
+fn forgotten(old: &Value, planned: &Value) -> Value {
+    let (Some(old), Some(planned)) = (old.as_map(), planned.as_map()) else {
+        return Value::Null;
+    };
+    Value::map((old.keys().chain(planned.keys())).map(|key| (key, Value::Null)))
+}

@@ -1,0 +1,45 @@
+//! Removes from the memory the values of arguments that a new release of the provider has made write-only. Terraform
+//! promises to store them nowhere.
+//!
+//! ```text
+//! "/account": {"sent": {"user": "Ann ", "pin": "1234"}, …}    is forgotten once pin is write-only
+//! ```
+
+use crate::convergence::memory::{Fact, Memory};
+use crate::convergence::visit::{Then, Traversal, any_inside};
+use crate::declaration::{Attribute, Kind};
+use tfsdk::Value;
+
+/// `memory` without such values; `None` if it has none.
+pub(crate) fn without_write_only(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    state: &Value,
+) -> Option<Memory> {
+    let is_write_only = |attribute: &Attribute| attribute.write_only;
+    if !memory.has_anywhere(Fact::Sent) || !Kind::Object(attributes).has(is_write_only) {
+        return None;
+    }
+    let mut cleaned = memory.clone();
+    let traversal = Traversal::new(attributes, [state]);
+    traversal.inspect(state, |place, _, _| {
+        let attribute = place.attribute;
+        if !attribute.write_only && !attribute.kind.has(is_write_only) {
+            return Then::Skip;
+        }
+        let sent = memory.value(&place.key, Fact::Sent, &attribute.kind);
+        if sent.is_some_and(|sent| has_write_only_value(attribute, &sent)) {
+            cleaned.forget(&place.key);
+        }
+        Then::Descend
+    });
+    (cleaned != *memory).then_some(cleaned)
+}
+
+fn has_write_only_value(attribute: &Attribute, value: &Value) -> bool {
+    let is_set = |attribute: &Attribute, value: &Value| attribute.write_only && !value.is_null();
+    is_set(attribute, value)
+        || any_inside(&attribute.kind, value, &Value::Null, |inner, value, _| {
+            is_set(inner, value)
+        })
+}

@@ -1,0 +1,255 @@
+//! Walks the arguments of an object, and decides for each value that a write has changed whether the plan accounts for it.
+//!
+//! ```text
+//! prior    plan       before    after
+//! "a"      "b"        "a"       "b"     planned
+//! "a"      unknown    "a"       "b"     planned: the server chooses it
+//! "a"      "a"        "x"       "a"     unplanned: someone else's change is undone
+//! null     null       "blue"    ""      unplanned: a filled-in value is lost
+//! ```
+//!
+//! A `chain` is the list of attributes that leads to a value.
+
+use super::overwritten::{loses_their_element, loses_their_part};
+use super::{Sides, Unplanned, counterparts, has_alternative, is_compared, record};
+use crate::convergence::stale::stale_members;
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::changes::value_changed;
+use crate::value::followers::{Changes, Tie};
+use crate::value::{changed, elements, is_empty, is_zero};
+use crate::wire::request::{Content, Phase, address, is_of_another_variant};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+use tfsdk_conventions::stamp;
+
+/// The unplanned changes in the top-level `arguments` of an object with `attributes`.
+pub(crate) fn find(
+    attributes: &'static [Attribute],
+    arguments: &[&'static Attribute],
+    content: Content<'_>,
+    object: Sides<'_>,
+) -> Unplanned {
+    let mut search = Search {
+        phase: content.phase,
+        planned: Changes::of(attributes, content.config, content.prior),
+        is_edited: false,
+        found: Unplanned::new(),
+    };
+    for argument in arguments {
+        let sides = object.member(argument.name);
+        search.is_edited = changed(argument, sides.plan, sides.prior);
+        search.member(&[], attributes, argument, object);
+    }
+    search.found
+}
+
+struct Search {
+    phase: Phase,
+    planned: Changes,
+    /// Whether the plan changes a part of the top-level argument that is being searched.
+    is_edited: bool,
+    found: Unplanned,
+}
+
+impl Search {
+    /// Compares `attribute` in `object`, to which the chain `outer` leads.
+    fn member(
+        &mut self,
+        outer: &[&'static Attribute],
+        siblings: &[Attribute],
+        attribute: &'static Attribute,
+        object: Sides<'_>,
+    ) {
+        let sides = object.member(attribute.name);
+        if sides.before == sides.after || !is_compared(attribute) {
+            return;
+        }
+        let follows_alternative = has_alternative(siblings, attribute, object.plan)
+            || has_alternative(siblings, attribute, object.prior);
+        if sides.plan.is_null() && follows_alternative {
+            return;
+        }
+        if !is_of_another_variant(attribute, object.plan) {
+            self.value(&[outer, &[attribute]].concat(), &attribute.kind, sides);
+        }
+    }
+
+    fn value(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+        if sides.before == sides.after {
+            return;
+        }
+        match (kind, sides.plan) {
+            (Kind::Object(members), Value::Object(_)) => self.object(chain, members, sides),
+            // A create sets a collection as a whole.
+            _ if self.phase != Phase::Update => self.whole(chain, kind, sides),
+            (Kind::Map(element_kind), Value::Map(_)) => self.map(chain, element_kind, sides),
+            (
+                Kind::List(element_kind) | Kind::Set(element_kind),
+                Value::List(_) | Value::Set(_),
+            ) => {
+                self.elements(chain, element_kind, sides);
+                if !self.has_found_inside(chain) {
+                    self.whole(chain, kind, sides);
+                }
+            }
+            _ if loses_their_part(kind, sides) => self.record(chain, sides),
+            _ => self.whole(chain, kind, sides),
+        }
+    }
+
+    fn object(
+        &mut self,
+        chain: &[&'static Attribute],
+        members: &'static [Attribute],
+        object: Sides<'_>,
+    ) {
+        let stale = Vec::from_iter(stale_members(last(chain), object.plan, object.prior));
+        for attribute in members {
+            if stale.iter().all(|stale| stale.name != attribute.name) {
+                self.member(chain, members, attribute, object);
+            }
+        }
+    }
+
+    fn map(&mut self, chain: &[&'static Attribute], kind: &Kind, map: Sides<'_>) {
+        let reads = [map.before, map.after]
+            .into_iter()
+            .filter_map(Value::as_map);
+        for key in BTreeSet::from_iter(reads.flat_map(BTreeMap::keys)) {
+            if !stamp::is_of_server(key) {
+                self.entry(chain, kind, key, entry_in_any_case(map, key));
+            }
+        }
+    }
+
+    fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, entry: Sides<'_>) {
+        let is_added_by_both =
+            entry.prior.is_null() && !entry.plan.is_null() && !entry.refreshed.is_null();
+        let overwrites_theirs =
+            is_added_by_both && value_changed(kind, Equality::Exact, entry.before, entry.after);
+        if !overwrites_theirs && !kind.members().is_empty() {
+            self.value(chain, kind, entry);
+        } else if overwrites_theirs || self.is_unplanned(last(chain), kind, entry) {
+            // An entry has the address of its map, so a change is shown with its key.
+            let [before, after] =
+                [entry.before, entry.after].map(|value| Value::map([(key, value.clone())]));
+            record(&mut self.found, chain, [&before, &after]);
+        }
+    }
+
+    /// Compares the objects that the plan keeps in a list, and looks for elements that only the write has removed or added.
+    fn elements(&mut self, chain: &[&'static Attribute], kind: &Kind, list: Sides<'_>) {
+        let [plan, prior] = [list.plan, list.prior].map(elements);
+        let [refreshed, before, after] = [list.refreshed, list.before, list.after].map(elements);
+        let [plan_to_prior, plan_to_after] =
+            [prior, after].map(|other| counterparts(kind, plan, other));
+        let [prior_to_refreshed, prior_to_before] =
+            [refreshed, before].map(|other| counterparts(kind, prior, other));
+        for (index, planned) in plan.iter().enumerate() {
+            let (Some(in_prior), Some(in_after)) = (plan_to_prior[index], plan_to_after[index])
+            else {
+                continue;
+            };
+            match (prior_to_refreshed[in_prior], prior_to_before[in_prior]) {
+                // Someone else had removed it, and the write has put it back.
+                (None, None) => self.record(chain, list),
+                (Some(in_refreshed), Some(in_before)) if !kind.members().is_empty() => {
+                    let element = Sides {
+                        plan: planned,
+                        prior: &prior[in_prior],
+                        refreshed: &refreshed[in_refreshed],
+                        before: &before[in_before],
+                        after: &after[in_after],
+                    };
+                    self.value(chain, kind, element);
+                }
+                _ => {}
+            }
+        }
+        if loses_their_element(kind, list) {
+            self.record(chain, list);
+        }
+    }
+
+    fn whole(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+        if self.is_unplanned(last(chain), kind, sides) {
+            self.record(chain, sides);
+        }
+    }
+
+    fn is_unplanned(&self, attribute: &Attribute, kind: &Kind, sides: Sides<'_>) -> bool {
+        let equality = attribute.sameness();
+        if !differ(kind, equality, sides.before, sides.after) {
+            return false;
+        }
+        if self.phase == Phase::Create {
+            // A create shows no prior values, and lets the server choose. Only a loss is against its plan.
+            let is_unconfigured = sides.plan.is_null() || sides.plan.is_unknown();
+            return is_unconfigured && is_zero(sides.after);
+        }
+        if sides.plan.is_unknown() || value_changed(kind, equality, sides.plan, sides.prior) {
+            return false;
+        }
+        // The write has undone someone else's change.
+        if differ(kind, equality, sides.refreshed, sides.prior) {
+            return true;
+        }
+        // A planned value has only been encoded again, as a salted hash is.
+        if !sides.plan.is_null() {
+            return false;
+        }
+        !self.is_filled_in_again(attribute, sides)
+    }
+
+    /// Whether a value that the state hides has changed to fit an edit around it, or an argument from which it is derived.
+    fn is_filled_in_again(&self, attribute: &Attribute, sides: Sides<'_>) -> bool {
+        let has_value = !is_zero(sides.after);
+        match self.planned.tie_of(attribute, sides.before) {
+            Some(Tie::Slug | Tie::Link) => true,
+            Some(Tie::Mention) => has_value,
+            None => has_value && self.is_edited,
+        }
+    }
+
+    fn has_found_inside(&self, chain: &[&'static Attribute]) -> bool {
+        let prefix = format!("{}.", address(chain));
+        self.found.keys().any(|found| found.starts_with(&prefix))
+    }
+
+    fn record(&mut self, chain: &[&'static Attribute], sides: Sides<'_>) {
+        record(&mut self.found, chain, [sides.before, sides.after]);
+    }
+}
+
+/// The entry at the server's `key`. Terraform may have that key in another letter case.
+fn entry_in_any_case<'a>(map: Sides<'a>, key: &str) -> Sides<'a> {
+    let entry = map.member(key);
+    let is_in_terraform =
+        !entry.plan.is_null() || !entry.prior.is_null() || !entry.refreshed.is_null();
+    if is_in_terraform || entry.before == entry.after {
+        return entry;
+    }
+    let mut prior_keys = map.prior.as_map().into_iter().flat_map(BTreeMap::keys);
+    let Some(prior_key) = prior_keys.find(|prior_key| prior_key.eq_ignore_ascii_case(key)) else {
+        return entry;
+    };
+    Sides {
+        before: entry.before,
+        after: entry.after,
+        ..map.member(prior_key)
+    }
+}
+
+/// Servers often omit a zero value, so it does not differ from none.
+fn differ(kind: &Kind, equality: Equality, left: &Value, right: &Value) -> bool {
+    let are_both_zero = is_zero(left) && is_zero(right);
+    let is_one_omitted = is_empty(left) || is_empty(right);
+    if are_both_zero && is_one_omitted {
+        return false;
+    }
+    value_changed(kind, equality, left, right)
+}
+
+fn last(chain: &[&'static Attribute]) -> &'static Attribute {
+    chain[chain.len() - 1]
+}
