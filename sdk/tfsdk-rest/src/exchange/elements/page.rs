@@ -29,7 +29,7 @@ impl Elements<'_> {
         let items = self.take_items(&mut envelope, accepted)?;
         let mut page = Page {
             envelope,
-            sent_envelope: None,
+            unconverted_envelope: None,
             items,
             received: None,
         };
@@ -39,7 +39,7 @@ impl Elements<'_> {
                 return Err(self.not_a_list(accepted));
             }
             page.received = Some(self.received_items(&unconverted, &page.items));
-            page.sent_envelope = self.with_dropped(&page.envelope, unconverted);
+            page.unconverted_envelope = self.with_dropped(&page.envelope, unconverted);
         }
         Ok(page)
     }

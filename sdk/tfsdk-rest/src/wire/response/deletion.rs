@@ -1,6 +1,13 @@
-//! Recognises the progress of a deletion in an object that can still be read, by properties such as `status: deleting`.
+//! Recognises the progress of a deletion in an object that can still be read, by its statuses and flags.
+//!
+//! ```text
+//! {"status": "deleting"}                              Running
+//! {"status": "DELETE_FAILED"}                         Failed
+//! {"status": "deleting", "purge_at": "2999-01-01"}    Recorded: nobody waits for that
+//! {"status": "active"}                                Unmarked
+//! ```
 
-use super::gone::{deletion_mark, is_unset};
+use super::soft_delete::{deletion_mark, is_unset};
 use crate::value::time::loose_moment;
 use std::time::{Duration, SystemTime};
 use tfsdk::value::json::Json;
@@ -18,6 +25,7 @@ pub(crate) enum Deletion {
     Unmarked,
 }
 
+/// Folded statuses and flag names of a running deletion.
 const RUNNING: [&str; 5] = [
     "beingdeleted",
     "deleteinprogress",
@@ -26,85 +34,49 @@ const RUNNING: [&str; 5] = [
     "tearingdown",
 ];
 
-/// The object of a `type_name` without the statuses of other things, such as `backup_status`.
-pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
-    const QUALIFIERS: &str = "current delete deletion entity lifecycle object operating operation operational \
-        provision provisioning resource";
-    let noun = type_name.rsplit('_').next().unwrap_or_default();
-    let is_own = |name: &str| {
-        let folded = fold(name);
-        let mut subjects = STATUSES
-            .iter()
-            .filter_map(|ending| folded.strip_suffix(ending));
-        subjects.all(|subject| {
-            subject.is_empty() || subject.ends_with(noun) || is_listed(subject, QUALIFIERS)
-        })
-    };
-    let mut own = object.clone();
-    if let Json::Object(members) = &mut own {
-        members.retain(|name, _| is_own(name));
-    }
-    own
-}
+const STATUS_ENDINGS: [&str; 4] = ["status", "state", "phase", "lifecycle"];
 
-const STATUSES: [&str; 4] = ["status", "state", "phase", "lifecycle"];
-
-fn is_status(folded: &str) -> bool {
-    STATUSES.iter().any(|ending| folded.ends_with(ending))
-}
-
-fn is_flag(folded: &str) -> bool {
-    let word = folded.trim_start_matches("is");
-    matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
-}
-
-/// Such as `purge_at` or `scheduledDeletionDate`, unless it is past: that is the time of a backup or an earlier purge.
-fn is_end_of_grace(folded: &str, value: &Json) -> bool {
-    let has = |word: &str| folded.contains(word);
-    let is_time = ["at", "after", "date", "time", "until"].map(|end| folded.ends_with(end));
-    let is_end = ["purge", "recoverable", "restorable"]
-        .map(has)
-        .contains(&true);
-    let text = value.as_str().map_or(value.to_string(), str::to_owned);
-    let time = loose_moment(&text).or_else(|| loose_moment(&format!("{text}T00:00")));
-    // The server's clock may be ahead.
-    let is_past = time.is_some_and(|time| time < SystemTime::now() + Duration::from_secs(60));
-    is_time.contains(&true) && (is_end || has("scheduled") && has("delet")) && !is_past
-}
+/// The server's clock may be ahead by so much.
+const CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 impl Deletion {
     pub(crate) fn of(object: &Json) -> Self {
-        let members = || object.as_object().into_iter().flatten();
-        if members().any(|(name, value)| !is_unset(value) && is_end_of_grace(&fold(name), value)) {
+        if members(object).any(|(name, value)| is_end_of_grace_period(&fold(name), value)) {
             return Self::Recorded;
         }
         // Any other nested object may be a reference, with a status of its own.
-        let parts = members().filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
-        let nested = parts.flat_map(|(_, part)| part.as_object().into_iter().flatten());
-        let mut signs = (members().chain(nested)).filter_map(|(name, one)| Self::sign(name, one));
-        let marked = || deletion_mark(object).map(|_| Self::Recorded);
-        signs.next().or_else(marked).unwrap_or(Self::Unmarked)
+        let own_parts =
+            members(object).filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
+        let mut properties = members(object).chain(own_parts.flat_map(|(_, part)| members(part)));
+        if let Some(progress) = properties.find_map(|(name, value)| Self::of_property(name, value))
+        {
+            return progress;
+        }
+        match deletion_mark(object) {
+            Some(_) => Self::Recorded,
+            None => Self::Unmarked,
+        }
     }
 
     /// The progress since the object was `before`. A status that it had already, such as `terminated`, does not come
     /// from this delete, and neither does the failure of an earlier attempt.
     pub(crate) fn since(before: &Json, object: &Json) -> Self {
-        let status = |one: &Json| Some(fold(&deletion_mark(one)?.1?));
-        let is_unchanged = status(object)
-            .is_some_and(|now| !now.starts_with("delet") && Some(now) == status(before));
         match Self::of(object) {
-            Self::Recorded if is_unchanged => Self::Unmarked,
+            Self::Recorded if has_earlier_status(before, object) => Self::Unmarked,
             failed @ Self::Failed(_) if failed == Self::of(before) => Self::Unmarked,
-            seen => seen,
+            progress => progress,
         }
     }
 
-    fn sign(name: &str, value: &Json) -> Option<Self> {
+    fn of_property(name: &str, value: &Json) -> Option<Self> {
         let folded = fold(name);
         if is_flag(&folded) {
             return (!is_unset(value)).then(|| Self::Running(name.to_owned()));
         }
-        let status = value.as_str().filter(|_| is_status(&folded))?;
+        if !is_status(&folded) {
+            return None;
+        }
+        let status = value.as_str()?;
         let word = fold(status);
         match of_object(status) {
             State::Deleting => Some(Self::Running(status.to_owned())),
@@ -114,6 +86,69 @@ impl Deletion {
             _ => None,
         }
     }
+}
+
+/// The object of a `type_name` without the statuses of other things, such as `backup_status` in a disk.
+pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
+    let noun = type_name.rsplit('_').next().unwrap_or_default();
+    let mut own = object.clone();
+    if let Json::Object(members) = &mut own {
+        members.retain(|name, _| !is_foreign_status(&fold(name), noun));
+    }
+    own
+}
+
+/// `status`, `disk_status` and `lifecycle_state` are about the disk itself.
+fn is_foreign_status(folded_name: &str, noun: &str) -> bool {
+    const QUALIFIERS: &str = "current delete deletion entity lifecycle object operating operation operational \
+        provision provisioning resource";
+    let is_own = |subject: &str| {
+        subject.is_empty() || subject.ends_with(noun) || is_listed(subject, QUALIFIERS)
+    };
+    let subject = (STATUS_ENDINGS.iter()).find_map(|ending| folded_name.strip_suffix(ending));
+    subject.is_some_and(|subject| !is_own(subject))
+}
+
+/// Whether the status that marks `object` as deleted is the one from `before`, and does not literally say "deleted".
+fn has_earlier_status(before: &Json, object: &Json) -> bool {
+    let status_of = |object: &Json| {
+        let (_, status) = deletion_mark(object)?;
+        Some(fold(&status?))
+    };
+    status_of(object)
+        .is_some_and(|status| !status.starts_with("delet") && status_of(before) == Some(status))
+}
+
+/// Such as `purge_at` or `scheduledDeletionDate`, unless it is past: that is the time of a backup or an earlier purge.
+fn is_end_of_grace_period(folded_name: &str, value: &Json) -> bool {
+    let has = |word: &str| folded_name.contains(word);
+    let is_time = (["at", "after", "date", "time", "until"].iter())
+        .any(|ending| folded_name.ends_with(ending));
+    let is_scheduled_deletion = has("scheduled") && has("delet");
+    let is_end =
+        is_scheduled_deletion || ["purge", "recoverable", "restorable"].into_iter().any(has);
+    is_time && is_end && !is_unset(value) && !is_past(value)
+}
+
+fn is_past(time_or_date: &Json) -> bool {
+    let text = (time_or_date.as_str()).map_or(time_or_date.to_string(), str::to_owned);
+    let time = loose_moment(&text).or_else(|| loose_moment(&format!("{text}T00:00")));
+    time.is_some_and(|time| time < SystemTime::now() + CLOCK_SKEW)
+}
+
+fn is_status(folded_name: &str) -> bool {
+    STATUS_ENDINGS
+        .iter()
+        .any(|ending| folded_name.ends_with(ending))
+}
+
+fn is_flag(folded_name: &str) -> bool {
+    let word = folded_name.trim_start_matches("is");
+    matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
+}
+
+fn members(object: &Json) -> impl Iterator<Item = (&String, &Json)> {
+    object.as_object().into_iter().flatten()
 }
 
 #[cfg(test)]

@@ -1,4 +1,10 @@
-//! Rate-limit response headers: how long until an exhausted quota resets.
+//! Reads from the headers of a response how long the next request must wait.
+//!
+//! ```text
+//! 429    X-RateLimit-Reset: 90                      90 seconds
+//! 403    RateLimit: "hour";r=0;t=90, "day";r=8;t=9  90 seconds, for the quota that has nothing remaining
+//! 403    X-RateLimit-Reset: 90                      none: nothing shows that the quota is exhausted
+//! ```
 
 use crate::value::time::moment;
 use http::HeaderMap;
@@ -18,13 +24,18 @@ pub(crate) fn reset(status: u16, headers: &HeaderMap) -> Option<Duration> {
     if !matches!(status, 403 | 429) {
         return None;
     }
-    let quotas = separate_headers(headers).chain(combined_header(headers));
-    let (counted, uncounted): (Vec<_>, Vec<_>) = quotas.partition(|one| one.remaining.is_some());
-    let exhausted = counted.iter().filter(|quota| quota.remaining < Some(1.0));
+    let quotas = Vec::from_iter(separate_headers(headers).chain(combined_header(headers)));
+    let exhausted =
+        (quotas.iter()).filter(|quota| quota.remaining.is_some_and(|count| count < 1.0));
+    if let Some(longest) = exhausted.map(|quota| quota.reset).max() {
+        return Some(longest);
+    }
     // The headers accompany every response, so a 403 needs a count that proves exhaustion.
-    let presumed = uncounted.iter().filter(|_| status == 429);
-    let longest = exhausted.map(|quota| quota.reset).max();
-    longest.or_else(|| presumed.map(|quota| quota.reset).min())
+    if status == 403 {
+        return None;
+    }
+    let uncounted = quotas.iter().filter(|quota| quota.remaining.is_none());
+    uncounted.map(|quota| quota.reset).min()
 }
 
 /// The server's clock, which its absolute times refer to; the local one may be skewed.
@@ -53,11 +64,7 @@ fn separate_headers(headers: &HeaderMap) -> impl Iterator<Item = Quota> {
 fn combined_header(headers: &HeaderMap) -> impl Iterator<Item = Quota> {
     let values = headers.get_all("ratelimit").into_iter();
     let values = values.filter_map(|value| value.to_str().ok());
-    let policies = values.flat_map(|value| match value.contains("reset=") {
-        true => vec![value],
-        false => value.split(',').collect(),
-    });
-    policies.filter_map(|policy| {
+    values.flat_map(policies).filter_map(|policy| {
         let parameter = |names: [&str; 2]| {
             let mut pairs = policy
                 .split([',', ';'])
@@ -69,6 +76,14 @@ fn combined_header(headers: &HeaderMap) -> impl Iterator<Item = Quota> {
             reset: delay(parameter(["t", "reset"])?, server_time(headers))?,
         })
     })
+}
+
+/// In the older draft, commas separate the parameters of one policy; in the newer one, they separate policies.
+fn policies(header: &str) -> Vec<&str> {
+    if header.contains("reset=") {
+        return vec![header];
+    }
+    header.split(',').collect()
 }
 
 /// Parses seconds, a Go duration (`1m30s`) or a point in time.

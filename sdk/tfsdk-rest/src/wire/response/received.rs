@@ -1,4 +1,10 @@
-//! An HTTP response of any status, with its body.
+//! An HTTP response of any status, with its body and with what the client knows about the attempts that led to it.
+//!
+//! ```text
+//! 403 with Retry-After: 9          is_rate_limited
+//! 502, to a write                  may_have_happened: the API behind a gateway may have applied it
+//! 503 with Retry-After             has not happened: the server turned it away
+//! ```
 
 use super::{has_condition, is_notice, parse_quietly, rate_limit, reports_error};
 use crate::failure::Failure;
@@ -13,6 +19,7 @@ pub(crate) struct Response {
     pub content_type: String,
     pub location: Option<String>,
     pub retry_after: Option<String>,
+    /// The `Link` headers.
     pub links: Vec<String>,
     /// All headers.
     pub headers: HeaderMap,
@@ -23,13 +30,13 @@ pub(crate) struct Response {
     pub total: Option<String>,
     /// Why the body is truncated. The truncated body of a successful write is dropped.
     pub cut_off: Option<Shown>,
-    /// Why its expression has left it without a body.
+    /// The failure of the mapping's expression on this response, which then has no body.
     pub unreadable: Option<Failure>,
     /// Whether an earlier attempt of the same request may have been applied.
     pub doubtful: bool,
-    /// A sentence on why the request was not retried although the server named a time.
+    /// If the pause that the server asked for was too long to wait for a retry, a sentence that says so.
     pub late: Option<String>,
-    /// The pause after which the sender of a checked request may repeat it.
+    /// The pause before a retry that the client leaves to the sender, who first checks whether the write was applied.
     pub postponed: Option<Duration>,
     /// Whether the request has failed in each of its retries.
     pub is_exhausted: bool,
@@ -83,8 +90,11 @@ impl Response {
 
     /// Whether a rate limit rejected the request. Some APIs use 403 for that.
     pub(crate) fn is_rate_limited(&self) -> bool {
-        self.status == 429
-            || self.status == 403 && (self.retry_after.is_some() || self.reset().is_some())
+        match self.status {
+            429 => true,
+            403 => self.retry_after.is_some() || self.reset().is_some(),
+            _ => false,
+        }
     }
 
     /// `404 Not Found`
@@ -96,20 +106,23 @@ impl Response {
         }
     }
 
-    /// The body in which to look for an error. An expression can bring one to light, but cannot hide one.
+    /// The body in which to look for an error. An expression can bring one to light, but cannot hide one: if only the
+    /// server's own body has an error or a notice, that body counts.
     pub(crate) fn report(&self) -> &[u8] {
-        let is_report = |json| reports_error(&json) || is_notice(&json);
-        let has_error = |body| parse_quietly(body).is_some_and(|json| reports_error(&json));
-        match &self.unconverted {
-            Some(sent) if parse_quietly(sent).is_some_and(is_report) && !has_error(&self.body) => {
-                sent
-            }
-            _ => &self.body,
+        let Some(original) = &self.unconverted else {
+            return &self.body;
+        };
+        let was_report =
+            parse_quietly(original).is_some_and(|json| reports_error(&json) || is_notice(&json));
+        let is_still_error = || parse_quietly(&self.body).is_some_and(|json| reports_error(&json));
+        if was_report && !is_still_error() {
+            return original;
         }
+        &self.body
     }
 
-    /// The `failure` to use this response, as a transient one after a notice. An error in its place may be the API's
-    /// usual response for a missing object.
+    /// Marks the `failure` to use this response as transient if the body reports a condition, such as maintenance. An
+    /// error does not count: it may be the API's usual response for a missing object.
     pub(crate) fn classified(&self, failure: Failure) -> Failure {
         let json = parse_quietly(self.report()).unwrap_or_default();
         if has_condition(&json) && !reports_error(&json) {

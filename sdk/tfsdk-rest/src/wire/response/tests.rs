@@ -3,9 +3,11 @@
 use super::Response;
 use super::*;
 use crate::declaration::{
-    JSON, Kind, STRING, boolean, integer, json, list, map, number, object, set, string,
+    Attribute, JSON, Kind, STRING, boolean, integer, json, list, map, number, object, set, string,
 };
-use tfsdk::Number;
+use crate::value::secrets::Secrets;
+use tfsdk::value::json::Json;
+use tfsdk::{Number, Value};
 
 static OWNER: &[Attribute] = &[string("email"), integer("age")];
 static ATTRIBUTES: &[Attribute] = &[

@@ -1,4 +1,11 @@
 //! Recognises elements and pages that a list has already returned, by their digests.
+//!
+//! ```text
+//! earlier page              this page                 new
+//! [{id: 1}, {id: 2}]        [{id: 2}, {id: 3}]        [{id: 3}]
+//! [{id: 1, views: 7}]       [{id: 1, views: 8}]       nothing: the page has the same ids
+//! ["a", "b"]                ["b", "c"]                ["b", "c"]: without ids, equal elements may be different ones
+//! ```
 
 use std::collections::{BTreeSet, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -14,21 +21,22 @@ pub(super) struct Seen {
 impl Seen {
     /// Whether any element was on an earlier page.
     pub(super) fn overlaps(&self, page: &[Json]) -> bool {
-        page.iter()
-            .any(|one| self.elements.contains(&digest(&one.to_string())))
+        (page.iter()).any(|element| self.elements.contains(&digest(&element.to_string())))
     }
 
-    /// Records `page` and removes its repetitions. An element without an id may have a legitimate
-    /// twin, so it is removed only if the whole page is repeated.
+    /// Records `page` and removes its repetitions. An element without an id is removed only if the whole page is repeated.
     pub(super) fn retain_new(&mut self, page: &mut Vec<Json>) {
-        let digests: Vec<_> = page.iter().map(|one| digest(&one.to_string())).collect();
-        let ids: BTreeSet<_> = page.iter().filter_map(id).collect();
-        let has_same_ids = ids.len() == page.len() && !self.pages.insert(digest(&ids));
-        let mut known = digests.iter().map(|one| self.elements.contains(one));
-        if has_same_ids || known.clone().all(|known| known) {
+        let digests = Vec::from_iter(page.iter().map(|element| digest(&element.to_string())));
+        let ids = BTreeSet::from_iter(page.iter().filter_map(id));
+        let has_distinct_ids = ids.len() == page.len();
+        let repeats_ids = has_distinct_ids && !self.pages.insert(digest(&ids));
+        if repeats_ids || digests.iter().all(|digest| self.elements.contains(digest)) {
             page.clear();
         }
-        page.retain(|one| known.next() == Some(false) || id(one).is_none());
+        let elements = std::mem::take(page).into_iter().zip(&digests);
+        let new = elements
+            .filter(|(element, digest)| !self.elements.contains(digest) || id(element).is_none());
+        page.extend(new.map(|(element, _)| element));
         self.elements.extend(digests);
     }
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::declaration::{
     after_last, cursor, link_header, next_url, offset, offset_from, one_page, page_number,
 };
-use crate::wire::response::paging::{is_true, number};
+use crate::wire::response::paging::{is_true, next_link, number};
 
 /// Where `paging` leads after each of these answers; a list is at `items`.
 fn way(paging: Option<&'static Paging>, answers: &[&str]) -> Vec<String> {
@@ -233,6 +233,6 @@ proptest::proptest! {
     #[test]
     fn no_link_header_breaks_it(header in "[<>;,=\"a-z/ ]{0,60}") {
         let response = Response { links: vec![header], ..Response::default() };
-        let _ = link(&response);
+        let _ = next_link(&response);
     }
 }

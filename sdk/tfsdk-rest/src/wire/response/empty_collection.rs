@@ -1,0 +1,178 @@
+//! Distinguishes a successful response that omits an empty collection from one that is about something else. Only the
+//! first shows that an object, which would be in that collection, is gone.
+//!
+//! ```text
+//! GET /boxes, whose list is at /boxes
+//!
+//! {"total": 0}                     the list is empty
+//! {"message": "No boxes found"}    the list is empty
+//! {"status": "maintenance"}        a notice, which shows nothing
+//! {"colour": "red"}                not recognisable as the envelope of a list
+//! ```
+
+use super::notice::{is_good_news, names_condition, says_all_is_well};
+use super::{has_condition, is_notice, paging, reports_error};
+use crate::declaration::Operation;
+use crate::value::embedded;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::{PropertyPath, Template, envelope, fold, id, is_listed, placeholder};
+
+/// The folded names of the properties by which an envelope describes its list, beside ids and pagination.
+const OF_LISTS: &str = "kind object apiversion schemas odatacontext etag self selflink href url \
+    limit offset start size pagesize perpage maxresults requestid responsemetadata";
+
+/// Whether `json`, which has no collection at the `unwraps` of `read`, means that the collection is empty.
+pub(crate) fn omits_collection(read: &Operation, json: &Json) -> bool {
+    if says_none_found(read, json) {
+        return true;
+    }
+    if !parent_omits_collection(read, json) {
+        return false;
+    }
+    // A parent object may have any properties. An envelope exists only for its list, so it must be recognisable without it.
+    let first_step = PropertyPath::new(read.unwraps).steps().next();
+    let is_envelope_without_list =
+        first_step.is_some_and(|name| json.get(&name).is_none() && is_in_envelope(read, &name));
+    !is_envelope_without_list || describes_list(read, json)
+}
+
+/// Like [`omits_collection`], if `json` is known to be a parent object.
+pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
+    let mut holder = json;
+    for step in PropertyPath::new(read.unwraps).steps() {
+        match holder.get(&step) {
+            // Go writes null for an empty list, and a conversion from XML an empty string.
+            Some(Json::Null) => return !reports_error(json),
+            Some(Json::String(text)) => return text.is_empty(),
+            Some(Json::Bool(_) | Json::Number(_)) => return false,
+            Some(inner) => holder = inner,
+            None => break,
+        }
+    }
+    if is_notice(holder) {
+        return false;
+    }
+    !has_condition(holder) || is_about_request(read, json) || is_about_request(read, holder)
+}
+
+/// Whether a step of `unwraps` selects one of any number of objects: `0`, `*` or a placeholder such as `{name}`.
+pub(super) fn selects(step: &str) -> bool {
+    matches!(step, "0" | "*") || placeholder::address(step).is_some()
+}
+
+/// Whether `json` has the key of an object, a parameter of `read`, or pagination, none of which a notice has.
+fn is_about_request(read: &Operation, json: &Json) -> bool {
+    let mut members = json.as_object().into_iter().flatten();
+    members.any(|(name, _)| {
+        let folded = fold(name);
+        let is_key = id::KEYS.contains(&folded.as_str()) && !names_condition(&folded);
+        let is_parameter =
+            (Template::new(read.path).parameters()).any(|parameter| fold(parameter) == folded);
+        is_key || is_parameter || paging::is_metadata(read.pages, name)
+    })
+}
+
+/// Whether the response to `read` only wraps its `property`, as that to `GET /boxes` wraps `boxes` or `items`.
+fn is_in_envelope(read: &Operation, property: &str) -> bool {
+    if selects(property) {
+        return false;
+    }
+    let is_named_by_path = collection_name(read) == fold(property);
+    let is_generic = envelope::is_generic(property.trim_end_matches('s'));
+    read.pages.is_some() || is_named_by_path || is_generic
+}
+
+fn describes_list(read: &Operation, json: &Json) -> bool {
+    let Some(members) = json.as_object() else {
+        return json.is_null();
+    };
+    let is_of_list =
+        |name: &String| is_listed(&fold(name), OF_LISTS) || envelope::is_metadata(name);
+    members.is_empty()
+        || is_about_request(read, json)
+        || members.keys().any(is_of_list)
+        || says_all_is_well(json)
+        || only_confirms(json)
+}
+
+/// Whether `json` reports success or a count of zero under any name, as `{"result": "ok"}` and `{"hits": 0}` do, and
+/// nothing else that could be news, such as `"index": "rebuilding"` or objects under another name than the list's.
+fn only_confirms(json: &Json) -> bool {
+    let (mut has_good_news, mut has_other_news) = (false, false);
+    embedded::walk("", json, &mut |name, value| {
+        if is_good_news(name, value) {
+            has_good_news = true;
+            return;
+        }
+        has_other_news |= match value {
+            Json::Array(elements) => !elements.is_empty(),
+            Json::Bool(is_set) => *is_set,
+            // A version or a time begins with a digit.
+            Json::String(text) => text.starts_with(char::is_alphabetic),
+            _ => false,
+        };
+    });
+    has_good_news && !has_other_news && !reports_error(json)
+}
+
+/// Whether `json` has a message such as "No boxes found" for `GET /boxes`.
+fn says_none_found(read: &Operation, json: &Json) -> bool {
+    let collection = collection_name(read);
+    if collection.is_empty() || reports_error(json) {
+        return false;
+    }
+    let start = format!("no{collection}");
+    let members = json.as_object().into_iter().flatten();
+    let mut texts = members.filter_map(|(_, value)| value.as_str());
+    texts.any(|text| fold(text).starts_with(&start))
+}
+
+/// The last segment of the path, folded.
+fn collection_name(read: &Operation) -> String {
+    let last_segment = read.path.trim_end_matches('/').rsplit('/').next();
+    fold(last_segment.unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::get;
+
+    #[test]
+    fn only_an_envelope_or_a_parent_omits_a_collection() {
+        let list = get("/boxes").unwraps("/boxes");
+        let parent = get("/shelves/{id}").unwraps("/spec/boxes");
+        for (body, by_list, by_parent) in [
+            ("{}", true, true),
+            ("null", true, true),
+            (r#"{"boxes": null}"#, true, true),
+            (r#"{"kind": "storage#boxes"}"#, true, true),
+            (r#"{"TotalCount": 0}"#, true, true),
+            (r#"{"status": "OK"}"#, true, true),
+            (r#"{"code": 0, "msg": ""}"#, true, true),
+            (r#"{"message": "No records found."}"#, true, true),
+            (r#"{"id": 7, "status": "maintenance"}"#, true, true),
+            (r#"{"result": "ok"}"#, true, true),
+            (r#"{"header": {"outcome": "Success"}}"#, true, true),
+            (r#"{"hits": 0, "took": 3}"#, true, true),
+            (r#"{"result": "ok", "rows": [{"id": 7}]}"#, false, true),
+            (r#"{"result": "later"}"#, false, true),
+            (r#"{"health": "ok", "index": "rebuilding"}"#, false, true),
+            (r#"{"message": "No boxes found"}"#, true, false),
+            (r#"{"message": "No upstream found"}"#, false, false),
+            (r#"{"colour": "red"}"#, false, true),
+            (r#"{"maintenance": false}"#, false, true),
+            (r#"{"maintenance": true}"#, false, false),
+            (r#"{"status": "maintenance"}"#, false, false),
+            (r#"{"message": "Later", "request_id": "a"}"#, false, false),
+            (r#"{"status": "maintenance", "eta": "10m"}"#, false, false),
+            (r#"{"status": "maintenance", "url": "/a"}"#, false, false),
+            (r#"{"spec": "unavailable"}"#, false, false),
+            (r#"{"spec": {"status": "loading"}}"#, false, false),
+        ] {
+            let json = Json::parse(body).unwrap();
+            let found = [&list, &parent].map(|read| omits_collection(read, &json));
+            assert_eq!(found, [by_list, by_parent], "{body}");
+        }
+    }
+}

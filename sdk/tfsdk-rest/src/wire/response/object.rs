@@ -1,0 +1,122 @@
+//! Decodes the object in a response by its attributes, and decides whether the response has such an object at all.
+//!
+//! ```text
+//! attributes: name, size (a number), and the constant type = "drink"
+//!
+//! {"name": "Tea"}                     lacks size
+//! {"name": "Tea", "size": "big"}      size is null, and a misfit
+//! {"name": "Pie", "type": "food"}     a misfit: it is another variant, which a list skips
+//! {"status": "maintenance"}           an error body, not an object without values
+//! ```
+
+use super::{Response, has_condition, is_deleted, is_notice, parse_quietly, reports_error};
+use crate::declaration::{Attribute, Presence, SoftDelete};
+use crate::value::{Misfit, Weight, decode, member, pointer, projection, variant};
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Value};
+
+/// An object decoded from a response. Values of the wrong type are null, and listed in `misfits`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Decoded {
+    pub value: Value,
+    pub misfits: Vec<Misfit>,
+    /// The attributes that responses should have, and that this one omits.
+    pub lacks: Vec<&'static str>,
+}
+
+/// Decodes `attributes` from `json`, which is at the pointer `base` of the body.
+pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) -> Decoded {
+    let mut misfits = Vec::new();
+    let root = AttributePath::root();
+    let value = decode::object(attributes, json, &root, base, &mut misfits);
+    if attributes.iter().any(Attribute::is_form) {
+        decode::knows_variant(attributes, json, &root, base, &mut misfits);
+    }
+    misfits.extend(
+        differing_constants(attributes, json).map(|constant| Misfit {
+            scalar: None,
+            path: root.clone(),
+            pointer: format!("{base}{}", pointer::of_attribute(constant)),
+            what: "has a type that this resource does not manage".to_owned(),
+            weight: Weight::OtherVariant,
+        }),
+    );
+    let lacks = (attributes.iter())
+        .filter(|attribute| {
+            is_in_responses(attribute) && projection::read(attribute, json).is_none()
+        })
+        .map(|attribute| attribute.name)
+        .collect();
+    Decoded {
+        value,
+        misfits,
+        lacks,
+    }
+}
+
+/// Whether a lookup or a list must skip the object, because it is soft-deleted or of another variant.
+pub(crate) fn is_excluded(
+    attributes: &[Attribute],
+    deleted: Option<&SoftDelete>,
+    json: &Json,
+) -> bool {
+    deleted.is_some_and(|sign| is_deleted(sign, json))
+        || differing_constants(attributes, json).next().is_some()
+}
+
+/// Whether `response` has an error or a notice in place of the object that was `decoded` from it.
+pub(crate) fn is_error_body(
+    attributes: &[Attribute],
+    decoded: &Decoded,
+    response: &Response,
+) -> bool {
+    let Some(json) = parse_quietly(response.report()) else {
+        return false;
+    };
+    let expected = Vec::from_iter(
+        (attributes.iter()).filter(|attribute| is_in_responses(attribute) && !attribute.inline),
+    );
+    // An object of only variants or additional properties could have almost any content.
+    if expected.is_empty() {
+        return !decoded.lacks.is_empty() && reports_error(&json);
+    }
+    if (expected.iter()).all(|attribute| decoded.lacks.contains(&attribute.name)) {
+        return reports_error(&json) || has_condition(&json) || is_notice(&json);
+    }
+    if !is_notice(&json) {
+        return false;
+    }
+    // Some attributes have values. But the `status` of a notice may be taken for the object's, and expressions fill in
+    // defaults.
+    let are_all_from_expressions =
+        (expected.iter()).all(|attribute| projection::read(attribute, &json).is_none());
+    lacks_all_arguments(&expected, &decoded.value)
+        || (are_all_from_expressions && reports_error(&json))
+}
+
+/// Whether `object` has no argument, although one is required.
+fn lacks_all_arguments(attributes: &[&Attribute], object: &Value) -> bool {
+    let has_required =
+        (attributes.iter()).any(|attribute| attribute.presence == Presence::Required);
+    let mut arguments = attributes
+        .iter()
+        .filter(|attribute| attribute.is_argument());
+    has_required && arguments.all(|argument| member(object, argument.name).is_null())
+}
+
+fn is_in_responses(attribute: &Attribute) -> bool {
+    attribute.returned && !attribute.write_only && attribute.is_shown()
+}
+
+/// The constants, such as a discriminator, for which `json` has another value.
+fn differing_constants<'a>(
+    attributes: &'a [Attribute],
+    json: &'a Json,
+) -> impl Iterator<Item = &'a Attribute> {
+    let constants =
+        (attributes.iter()).filter(|attribute| !attribute.is_shown() && attribute.returned);
+    constants.filter(|constant| {
+        let found = json.pointer(&pointer::of_attribute(constant));
+        found.is_some_and(|found| !found.is_null()) && !variant::has_value(constant, json)
+    })
+}
