@@ -1,4 +1,14 @@
 //! The HTTP client: sends a request with authentication, retries, rate limits and redirects.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is the client configured? | `connection`, `limits`, `parameters`; `transport` and `crypto` build it |
+//! | Where does a request go? | `endpoint`, `servers`, `base_url`; `next` for a link in a response; `redirect`, `see_other` |
+//! | How is it authenticated? | `signing` for one request, with the credentials of `authentication` |
+//! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, and `attempt` one round |
+//! | What comes back? | `receive` reads the response, and `refusal` words an error |
+//! | What do the resources of one run share? | `read_cache`; `recent` creates, `edits` and `deletions` |
+//! | How can requests be watched? | `log`, with each `adaptation` of a write; `observe` and `codec` for tools such as the live test |
 
 mod adaptation;
 mod attempt;

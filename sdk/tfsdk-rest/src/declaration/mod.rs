@@ -3,6 +3,18 @@
 //! A [`Provider`] lists [`Resource`]s. Each has [`Attribute`]s and a [`Binding`] to API
 //! [`Operation`]s.
 
+// The modules are private, so their map is not part of the documentation.
+//
+// | Question | Modules |
+// | --- | --- |
+// | What does a provider offer? | `provider`, `resource`, `data_source`, `search`, `action`, `ephemeral`, `custom`; `extensions` for later additions |
+// | How does it reach the API? | `server`, `connection`, `authentication`, `grant`, `parameter` |
+// | What is an attribute? | `attribute`, `kind`, `flags`, `literal`, `validator`, `form`, `compared`, `change`; `wire` for its property |
+// | How does Terraform see a resource and its old states? | `layout`, `migration` |
+// | What is a request? | `operation`, `argument`, `content`, `paging`; `gone` for the responses that mean a missing object |
+// | Which requests make up a lifecycle? | `binding`, `identity`, `update`, `precondition`, `then`, `switch`, `wait`, `element` |
+// | Where does hand-written code run? | `hooks` |
+
 mod action;
 mod argument;
 mod attribute;

@@ -4,6 +4,16 @@
 //! A listed hook without a function, or the key of a removed attribute, is a compile error. See
 //! [`Hooks`](crate::declaration::Hooks) for an example.
 
+// The modules are private, so their map is not part of the documentation.
+//
+// | Question | Modules |
+// | --- | --- |
+// | What does a hook see? | `known`, `planning`, `outgoing`, `attempt`; `site` names the running hook |
+// | Which hooks and expressions does a type have? | `transforms`, `expression`, `points`; `attribute` for validators and plan modifiers |
+// | When do they run? | `apply` on plans and after a delete; `requests`; `responses`; `remote` in another process |
+// | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, and `restore` puts back what it hides |
+// | What do they make of secrets? | `secrets` |
+
 mod apply;
 pub(crate) mod attempt;
 mod attribute;

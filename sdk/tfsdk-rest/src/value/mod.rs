@@ -1,4 +1,15 @@
 //! Terraform values as their attributes declare them: access, decoding from JSON, equality and secrets. Pure.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Where is a value? | `address` in a Terraform value; `pointer` and `selection` in JSON; `places` in both, at any depth |
+//! | How does a response become a value? | `decode`; `variant` for a `oneOf`; `computed` for data sources; `undocumented` for the properties that no attribute covers |
+//! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form`; `hidden` for the differences that a conversion hides |
+//! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
+//! | Are two values the same? | `equality` and `format` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
+//! | Has the server derived a value from an argument? | `followers` |
+//! | What may be shown or stored? | `secrets`, `digest`, `plain_text` |
+//! | How is JSON without a declared type handled? | `untyped` encodes it, `embedded` finds documents in strings, and `time` parses times and durations |
 
 mod address;
 pub(crate) mod changes;

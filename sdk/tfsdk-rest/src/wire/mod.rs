@@ -1,4 +1,11 @@
 //! HTTP messages as data: builds requests from values, and interprets responses and their pages. Pure.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What is sent? | `request`; `edit` brings an outdated read up to date before a body is built from it |
+//! | What has come back? | `response`; `message` for the text of an error |
+//! | Which object is meant? | `identity` by its attributes, `location` by a URL, `keyed` by the name of a property |
+//! | What may be logged? | `redaction` |
 
 pub(crate) mod edit;
 mod identity;

@@ -1,4 +1,13 @@
 //! Authenticates requests, with credentials from the provider block or the environment.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What can the practitioner configure? | `parameters` declares the arguments, and `given` reads them; `unsent` reports those that no request would use |
+//! | Which schemes authenticate a request? | `schemes` |
+//! | How are credentials applied? | `fixed` for keys, basic and bearer; `digest`; `hook` for hand-written code |
+//! | Where does a token come from? | `command`, `file`, or a `grant`, which `placeholders` completes and `fetch` sends to the endpoint that `discovery` may find |
+//! | What proves the client's identity in place of a secret? | `assertion`, `oidc` |
+//! | When is a token renewed? | `token` caches it, and `jwt` reads its lifetime |
 
 mod assertion;
 mod command;

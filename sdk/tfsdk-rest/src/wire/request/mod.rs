@@ -4,6 +4,16 @@
 //! `json_patch`, `echo` and `stated` only print it. What belongs to others comes from a read: `kept` finds what must be
 //! sent back, and `masked_secrets` what must not. Hooks and expressions then `rewrite` the result, and the
 //! `mask_filter` sees it last.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does the request say? | `decision`, `view`; `removed` for removed values; `exclusive` for conflicting properties |
+//! | What is in the URL and the headers? | `path`, `arguments`, `styled`, `scopes`; `key` for idempotency keys; `mask` for update masks |
+//! | How is the body built? | `body` chooses among `encode`, `json_patch`, `echo` and `stated`; `element` and `part` resolve the placeholders of a template; `rewrite` runs hooks |
+//! | What if the body is not JSON? | `form`, `multipart`, `whole` |
+//! | What goes back as it was read? | `kept`; `version` for optimistic locking; `order` for the elements of a shared set |
+//! | Which secrets does it have, or must it not have? | `sent_secrets`, `masked_secrets`, `mask_filter` |
+//! | Do two requests send the same? | `payload` |
 
 mod arguments;
 mod body;
