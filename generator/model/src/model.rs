@@ -349,6 +349,27 @@ impl Kind {
         matches!(self, Kind::String | Kind::Scalar(_) | Kind::Json)
     }
 
+    /// Whether it is a string, a number, a boolean, or a choice of these. JSON text is not.
+    #[doc(hidden)]
+    pub fn is_scalar(&self) -> bool {
+        self.is_string_or_number() || *self == Kind::Boolean
+    }
+
+    /// Whether it is a scalar of one type, unlike [`Kind::Scalar`], for which the API accepts several.
+    #[doc(hidden)]
+    pub fn is_primitive(&self) -> bool {
+        self.is_scalar() && !matches!(self, Kind::Scalar(_))
+    }
+
+    /// Whether it is a scalar other than a boolean, as an id is.
+    #[doc(hidden)]
+    pub fn is_string_or_number(&self) -> bool {
+        matches!(
+            self,
+            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
+        )
+    }
+
     /// The kind of the values inside collections.
     pub fn innermost(&self) -> &Kind {
         match self {

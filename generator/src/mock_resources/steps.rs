@@ -259,15 +259,15 @@ fn add_removals(resource: &Resource, operation: &Operation, layout: &Layout, ste
         let is_whole = is_named || operation.sends_full_object();
         if drops_omitted || is_whole && attribute.clear == Clear::Omit {
             step.resets.extend(pointers(attribute));
-        } else if attribute.clear == Clear::Empty || is_whole && !is_scalar(attribute) {
+        } else if attribute.clear == Clear::Empty || is_whole && is_collection_or_object(attribute) {
             step.replaces.extend(pointers(attribute));
         }
     }
 }
 
-fn is_scalar(attribute: &Attribute) -> bool {
+fn is_collection_or_object(attribute: &Attribute) -> bool {
     let kind = &attribute.kind;
-    kind.innermost() == kind && kind.object().is_none()
+    kind.innermost() != kind || kind.object().is_some()
 }
 
 /// Where the stored object has an attribute, or the members of a variant.

@@ -1,7 +1,6 @@
 //! Validates a model's attributes: names, and that presence, plan rule, default, equality and type agree.
 
 use super::findings::{Findings, literal_words, type_words};
-use super::is_scalar;
 use crate::model::{
     Attribute, AttributeMap, Clear, Equality, Fact, Form, Kind, Literal, OnDestroy, PlanRule,
     Presence, Resource, Sent,
@@ -162,7 +161,7 @@ fn check_attribute(place: &str, attribute: &Attribute, owner: Owner, findings: &
             });
             let wrong = match found.map(|found| &found.kind) {
                 None => Some(format!("its elements have no `{key}` to match them by")),
-                Some(kind) if is_scalar(kind) => None,
+                Some(kind) if kind.is_scalar() => None,
                 Some(kind) => Some(format!(
                     "elements must be matched by a scalar, but their `{key}` is {}",
                     type_words(kind)

@@ -1,7 +1,6 @@
 //! Validates conditional replacement (`replace` with `when`): each condition must be possible for its attribute.
 
 use super::findings::{Findings, type_words};
-use super::is_scalar;
 use crate::model::{Attribute, Change, Equality, Kind, Literal, Presence};
 
 pub(super) fn check(place: &str, attribute: &Attribute, findings: &mut Findings) {
@@ -55,7 +54,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
             }
             _ => "`shrinks` and `grows` need a number or a collection",
         },
-        Change::Between { .. } if !is_scalar(kind) => "`from` and `to` apply only to scalars",
+        Change::Between { .. } if !kind.is_scalar() => "`from` and `to` apply only to scalars",
         Change::Between { from, to } => {
             return from
                 .iter()

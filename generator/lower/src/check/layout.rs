@@ -1,7 +1,6 @@
 //! Validates the attributes that a resource presents as Terraform blocks, and those that it derives from a template.
 
 use super::findings::{Fault, Findings, fault};
-use super::is_scalar;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Resource, import_names};
 use crate::naming;
@@ -177,7 +176,7 @@ fn check_derived(resource: &Resource, name: &str, template: &str) -> Result<(), 
                 return Err((why, near.map(|near| format!("did you mean `{near}`?"))));
             }
             Some(one) if one.sensitive || one.write_only => "is a secret",
-            Some(one) if !is_scalar(&one.kind) || one.presence == Presence::Constant => {
+            Some(one) if !one.kind.is_scalar() || one.presence == Presence::Constant => {
                 "is not a scalar stored in the state"
             }
             Some(_) => continue,

@@ -101,11 +101,6 @@ fn check_all(provider: &Provider, mut findings: Findings) {
     action::check(provider, &mut findings);
 }
 
-fn is_scalar(kind: &Kind) -> bool {
-    let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
-    numbers || kind.is_text() && *kind != Kind::Json
-}
-
 fn check_type_name(provider: &Provider, name: &str, findings: &mut Findings) {
     if !naming::is_type_name(name) {
         findings.add(name, "at", "this is not a valid Terraform name");

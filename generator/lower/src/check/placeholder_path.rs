@@ -60,7 +60,7 @@ fn inside(kind: &Kind, path: &str) -> Result<Kind, Unresolved> {
         _ if path.is_empty() => return Ok(kind.clone()),
         // The members of a JSON or dynamic value are unknown until run time.
         Kind::Json | Kind::Dynamic if !path.contains('*') => return Ok(Kind::String),
-        _ if super::is_scalar(kind) && Side::strip(&format!(".{path}")).is_empty() => {
+        _ if kind.is_scalar() && Side::strip(&format!(".{path}")).is_empty() => {
             return Ok(kind.clone());
         }
         Kind::List(element) | Kind::Set(element) if step == "*" => {

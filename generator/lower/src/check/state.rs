@@ -1,7 +1,6 @@
 //! Validates a resource's import formats, resource identity, state upgrades and former names.
 
 use super::findings::{Fault, Findings, fault};
-use super::is_scalar;
 use crate::diagnostic::nearest;
 use crate::model::{LAST_VERSION, Presence, Resource, import_names};
 use crate::naming;
@@ -86,7 +85,7 @@ fn identifies(names: &[&str], resource: &Resource) -> Result<(), Fault> {
             let fix = near.map(|near| format!("did you mean `{near}`?"));
             return Err((format!("there is no attribute `{name}`"), fix));
         };
-        if !is_scalar(&one.kind) || one.write_only || one.presence == Presence::Constant {
+        if !one.kind.is_scalar() || one.write_only || one.presence == Presence::Constant {
             return Err(fault(format!(
                 "`{name}` is not a scalar stored in the state"
             )));

@@ -85,11 +85,11 @@ fn can_hold(new: &Attribute, old: &Attribute) -> bool {
             2 * old.keys().filter(|name| new.contains_key(*name)).count() > old.len()
         });
     // A derived step converts between these.
-    let is_scalar =
+    let is_convertible =
         |one: &Attribute| matches!(one.kind, Kind::String | Kind::Integer | Kind::Number);
     let [from, to] = [old, new].map(|one| {
         (
-            if is_scalar(old) && is_scalar(new) && old.wire == new.wire {
+            if is_convertible(old) && is_convertible(new) && old.wire == new.wire {
                 String::new()
             } else {
                 type_name(&one.kind)

@@ -209,7 +209,7 @@ impl Body {
             let mut variants = self.variants(api).into_iter();
             variants.any(|one| one.schema.shape == Shape::Any || fits(&one.schema.shape))
         };
-        let is_scalar = |shape: &Shape| matches!(shape, Shape::Scalar(_));
+        let has_several_types = |shape: &Shape| matches!(shape, Shape::Scalar(_));
         match kind {
             _ if !self.exists() => false,
             Kind::Json | Kind::Dynamic => true,
@@ -224,17 +224,17 @@ impl Body {
                     && self.elements(api).fits(api, element, is_response)
             }
             Kind::Object(_) => has_shape(&|shape| matches!(shape, Shape::Object(_))),
-            Kind::String => has_shape(&|shape| *shape == Shape::String || is_scalar(shape)),
-            Kind::Boolean => has_shape(&|shape| *shape == Shape::Boolean || is_scalar(shape)),
+            Kind::String => has_shape(&|shape| *shape == Shape::String || has_several_types(shape)),
+            Kind::Boolean => has_shape(&|shape| *shape == Shape::Boolean || has_several_types(shape)),
             Kind::Integer => has_shape(&|shape| {
-                matches!(shape, Shape::Integer | Shape::Number) || is_scalar(shape)
+                matches!(shape, Shape::Integer | Shape::Number) || has_several_types(shape)
             }),
             Kind::Number => has_shape(&|shape| {
                 *shape == Shape::Number
                     || is_response && *shape == Shape::Integer
-                    || is_scalar(shape)
+                    || has_several_types(shape)
             }),
-            Kind::Scalar(_) => is_response || has_shape(&is_scalar),
+            Kind::Scalar(_) => is_response || has_shape(&has_several_types),
         }
     }
 

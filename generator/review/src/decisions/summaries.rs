@@ -113,14 +113,10 @@ fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     (!names.is_empty()).then(|| Row::new(Label::Unread, "", &text))
 }
 
-fn is_argument(attribute: &Attribute) -> bool {
-    attribute.presence.is_argument()
-}
-
 fn may_replace(attribute: &Attribute) -> bool {
-    is_argument(attribute) && (attribute.replaces || !attribute.replaces_when.is_empty())
+    attribute.presence.is_argument() && (attribute.replaces || !attribute.replaces_when.is_empty())
 }
 
 fn is_unread_argument(attribute: &Attribute) -> bool {
-    is_argument(attribute) && attribute.returned == Returned::Never
+    attribute.presence.is_argument() && attribute.returned == Returned::Never
 }

@@ -21,7 +21,7 @@ pub fn of(name: &str, old: &Member, new: &Attribute, is_sdkv2: bool) -> Option<S
         Type::Dynamic => Some(Shape::Type("dynamic".to_owned())),
         Type::Tuple => None,
         ty if ty.object().is_some() => of_object(old, &new.kind, is_sdkv2),
-        Type::String if !is_scalar(&new.kind) => {
+        Type::String if !is_scalar_or_json(&new.kind) => {
             let is_json =
                 name.ends_with("_json") || words::terms(&old.description).contains("json");
             is_json.then(|| Shape::Type("json".to_owned()))
@@ -30,8 +30,8 @@ pub fn of(name: &str, old: &Member, new: &Attribute, is_sdkv2: bool) -> Option<S
     }
 }
 
-fn is_scalar(kind: &Kind) -> bool {
-    kind.is_text() || matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean)
+fn is_scalar_or_json(kind: &Kind) -> bool {
+    kind.is_scalar() || *kind == Kind::Json
 }
 
 fn of_object(old: &Member, new: &Kind, is_sdkv2: bool) -> Option<Shape> {

@@ -142,11 +142,7 @@ fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
         let mut steps = path.split('.');
         let outermost = resource.attributes.get(steps.next()?)?;
         let attribute = steps.try_fold(outermost, |outer, step| outer.kind.object()?.get(step))?;
-        let is_scalar = matches!(
-            attribute.kind,
-            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
-        );
-        if !is_scalar || attribute.sensitive || attribute.write_only {
+        if !attribute.kind.is_scalar() || attribute.sensitive || attribute.write_only {
             return None;
         }
         parts.push(Part {

@@ -53,10 +53,10 @@ fn defining(attributes: &AttributeMap) -> Vec<&str> {
     optional.retain(|(name, one)| !one.sensitive && !matches!(*name, "state" | "status"));
     // The URL of an object with a name is mostly its own, which the server sets.
     let is_named = |name: &str| is_listed(name, DEFINING) && !(has_name && name == "url");
-    let is_scalar = |one: &Attribute| one.kind == Kind::String;
+    let is_string = |one: &Attribute| one.kind == Kind::String;
     let named = optional
         .iter()
-        .filter(|(name, one)| is_named(name) && is_scalar(one));
+        .filter(|(name, one)| is_named(name) && is_string(one));
     let illustrated = optional.iter().filter(|(name, one)| {
         let is_reference = name.ends_with("_id") && one.example.is_some();
         let is_number = matches!(one.kind, Kind::Integer | Kind::Number)

@@ -78,7 +78,7 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         || is_in_example
         || id_parameter(subject, key).is_some_and(|parameter| {
             let response = Body::response(subject.api, Some(create.documented), "");
-            is_scalar(&response) || has_candidate(subject, &response, &fold(parameter), 0)
+            allows_string_or_number(&response) || has_candidate(subject, &response, &fold(parameter), 0)
         })
 }
 
@@ -95,7 +95,7 @@ fn id_parameter<'a>(subject: &Subject<'a>, key: &Member<'_>) -> Option<&'a Strin
         .map(|(name, _)| name)
 }
 
-fn is_scalar(body: &Body) -> bool {
+fn allows_string_or_number(body: &Body) -> bool {
     (body.schemas.iter()).any(|one| {
         matches!(
             one.shape,
@@ -114,7 +114,7 @@ fn has_candidate(subject: &Subject<'_>, body: &Body, parameter: &str, depth: usi
     names.iter().any(|name| {
         let folded = fold(name);
         let mut value = body.at(api, pointer("").child(name).as_str());
-        if is_scalar(&value) {
+        if allows_string_or_number(&value) {
             let mut owners = id::in_responses().filter_map(|id| folded.strip_suffix(id));
             return folded == parameter
                 || id::is_self_link(&folded)

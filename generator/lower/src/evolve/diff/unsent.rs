@@ -18,7 +18,7 @@ fn members([old, new]: [&AttributeMap; 2], outer: &[Delivery<'_>; 2], log: &mut 
         return;
     }
     for ((old_name, old), (new_name, new)) in pairs::attributes(old, new).kept {
-        if !is_argument(old) || !is_argument(new) {
+        if !old.presence.is_argument() || !new.presence.is_argument() {
             continue;
         }
         let (before, after) = (
@@ -40,10 +40,6 @@ fn members([old, new]: [&AttributeMap; 2], outer: &[Delivery<'_>; 2], log: &mut 
             members([old, new], &[before, after], log);
         }
     }
-}
-
-fn is_argument(attribute: &Attribute) -> bool {
-    attribute.presence.is_argument()
 }
 
 /// Records the loss in place of the entries that describe its causes as compatible.

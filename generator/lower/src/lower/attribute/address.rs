@@ -7,7 +7,7 @@ use crate::source::Pointer;
 /// The attribute at the dotted address `name`, if its type can be an id.
 pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
     let found = attributes.find_single(name);
-    found.filter(|one| is_id_kind(&one.kind))
+    found.filter(|one| one.kind.is_string_or_number())
 }
 
 pub fn find_mut<'a>(attributes: &'a mut AttributeMap, name: &str) -> Option<&'a mut Attribute> {
@@ -20,24 +20,12 @@ pub fn find_mut<'a>(attributes: &'a mut AttributeMap, name: &str) -> Option<&'a 
     }
 }
 
-pub fn is_id_kind(kind: &Kind) -> bool {
-    matches!(
-        kind,
-        Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
-    )
-}
-
-/// Whether it is a string, a number or a boolean.
-pub fn is_scalar(kind: &Kind) -> bool {
-    is_id_kind(kind) || *kind == Kind::Boolean
-}
-
 /// The addresses of all attributes that can be an id, each prefixed with `before`.
 pub fn id_addresses(attributes: &AttributeMap, before: &str) -> Vec<String> {
     let mut names = Vec::new();
     for (name, attribute) in attributes {
         match &attribute.kind {
-            kind if is_id_kind(kind) => names.push(format!("{before}{name}")),
+            kind if kind.is_string_or_number() => names.push(format!("{before}{name}")),
             Kind::Object(inner) => names.extend(id_addresses(inner, &format!("{before}{name}."))),
             _ => {}
         }
@@ -65,7 +53,7 @@ fn collect_scalars(all: &AttributeMap, path: &str, known: &mut Vec<String>) {
 /// Whether the attribute at the dotted address `name` exists and is a scalar.
 pub fn has_scalar(attributes: &AttributeMap, name: &str) -> bool {
     let kind = attributes.find_single(name).map(|one| &one.kind);
-    kind.is_some_and(|kind| is_scalar(kind) || matches!(kind, Kind::Json | Kind::Dynamic))
+    kind.is_some_and(|kind| kind.is_scalar() || matches!(kind, Kind::Json | Kind::Dynamic))
 }
 
 /// The dotted addresses of all attributes.

@@ -87,7 +87,7 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
         let mut members = members.values();
         let known = members.find(|member| member.wire == stated)?;
         // At the depth limit the key is JSON text, which identifies nothing.
-        return super::address::is_scalar(&known.kind).then(|| known.wire.clone());
+        return known.kind.is_scalar().then(|| known.wire.clone());
     }
     let found = id::KEYS.iter().find(|name| {
         members.get(**name).is_some_and(|member| {

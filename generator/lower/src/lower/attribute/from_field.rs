@@ -117,7 +117,7 @@ pub fn lower(
 fn has_borrowed_description(api: &Api, scope: &Scope, attribute: &Attribute) -> bool {
     let is_projected =
         PropertyPath::new(&attribute.wire).is_pointer() || !attribute.sent_at.is_empty();
-    let is_key = super::address::is_id_kind(attribute.kind.innermost());
+    let is_key = attribute.kind.innermost().is_string_or_number();
     let of_objects = || {
         scope
             .objects

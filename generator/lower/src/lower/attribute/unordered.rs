@@ -15,7 +15,7 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
         return None;
     };
     let element = api.schema(element);
-    let is_scalar = matches!(
+    let has_key_elements = matches!(
         element.shape,
         Shape::String | Shape::Integer | Shape::Scalar(_)
     );
@@ -23,16 +23,16 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
     let because = if prose::is_unordered(&array.description) {
         return Some("its description says that the order does not matter");
     } else if ordering::MEMBERSHIPS.contains(&last)
-        || is_scalar && ordering::UNORDERED_SCALARS.contains(&last)
+        || has_key_elements && ordering::UNORDERED_SCALARS.contains(&last)
     {
         "servers often reorder collections of this name"
-    } else if is_scalar
+    } else if has_key_elements
         && name
             .split('_')
             .any(|word| ordering::FILTERS.contains(&word))
     {
         "its name suggests that only membership matters"
-    } else if is_scalar && field.wire.contains("/*/") {
+    } else if has_key_elements && field.wire.contains("/*/") {
         "it refers to other objects, which servers often reorder"
     } else if element.shape == Shape::String && element.values.len() > 1 {
         "its elements are enum values"

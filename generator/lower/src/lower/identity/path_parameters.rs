@@ -451,7 +451,7 @@ fn in_body(
 pub fn scalar(attributes: &AttributeMap, name: &str) -> bool {
     attributes
         .get(name)
-        .is_some_and(|one| address::is_id_kind(&one.kind))
+        .is_some_and(|one| one.kind.is_string_or_number())
 }
 
 /// The name for a parameter's attribute. A parent's bare `id` gets its collection's noun as a prefix.

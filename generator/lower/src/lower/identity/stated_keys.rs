@@ -127,7 +127,7 @@ pub fn add(
         let address = renaming::original(entry, attributes, key).to_owned();
         let is_new = !identity.bound.values().any(|bound| *bound == address);
         let found = address::find_mut(attributes, &address)
-            .filter(|one| is_new && address::is_scalar(&one.kind));
+            .filter(|one| is_new && one.kind.is_scalar());
         let Some(attribute) =
             found.filter(|one| Some(key) == last || one.presence != Presence::Computed)
         else {

@@ -10,7 +10,7 @@ use crate::diagnostic::Sink;
 use crate::lower::attribute::cache::Objects;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{address, construct, likely_secrets};
+use crate::lower::attribute::{construct, likely_secrets};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::Context;
 use crate::lower::field::per_body::Shapes;
@@ -167,7 +167,7 @@ fn path_attribute(
     };
     let mut attribute =
         parameter::attribute(context.api, parameter, &name, Presence::Required, None);
-    if !address::is_scalar(&attribute.kind) {
+    if !attribute.kind.is_scalar() {
         attribute.kind = Kind::String;
         attribute.validators.clear();
     }

@@ -63,7 +63,7 @@ impl<'a> FollowUps<'a> {
         let is_open = |name: &String, attribute: &Attribute| {
             attribute.presence == Presence::Computed
                 && attribute.returned == Returned::Always
-                && matches!(attribute.kind, Kind::String | Kind::Integer | Kind::Number | Kind::Boolean)
+                && attribute.kind.is_primitive()
                 // The provider may wait for a status.
                 && !is_listed(name, states::SERVER_STATUS_NAMES)
                 && !self.bound.values().any(|key| key == name)
@@ -200,11 +200,7 @@ impl<'a> FollowUps<'a> {
     fn in_query(&self, operation: &Operation, name: &str, attribute: &Attribute) -> Option<Then> {
         let context = self.subject.context;
         let parameter = query_value(operation)?;
-        let is_scalar = matches!(
-            attribute.kind,
-            Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
-        );
-        if !is_scalar || !context.mapping.follows(Rule::SubpathSetters) {
+        if !attribute.kind.is_primitive() || !context.mapping.follows(Rule::SubpathSetters) {
             return None;
         }
         let bound = self.shared_parameters(operation);

@@ -3,7 +3,6 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::json_pointer;
-use crate::lower::attribute::address::is_scalar;
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::projection::{self, EACH};
@@ -172,7 +171,7 @@ fn report_scalars(entry: &ResourceMapping, resource: &Resource, sink: &mut Sink)
             .attributes
             .find(&renaming::followed(address, entry));
         if attribute.is_some_and(|one| {
-            is_scalar(&one.kind) && one.wire.split('/').skip(1).any(|step| step == EACH)
+            one.kind.is_scalar() && one.wire.split('/').skip(1).any(|step| step == EACH)
         }) {
             let message = format!(
                 "`*` does not work in this `from`: it gives a list, and `{address}` is a scalar"

@@ -131,7 +131,7 @@ impl Lint<'_> {
         let is_key = |one: &Attribute| {
             one.presence != Presence::Computed
                 && one.sent != Sent::Never
-                && crate::lower::attribute::address::is_id_kind(&one.kind)
+                && one.kind.is_string_or_number()
         };
         let mut required = attributes
             .iter()

@@ -6,7 +6,6 @@
 use super::parameter::given;
 use super::{conditional_headers, parameter};
 use crate::infer;
-use crate::lower::attribute::address;
 use crate::lower::context::Context;
 use crate::lower::provider::optional_scopes;
 use crate::model::{
@@ -163,7 +162,7 @@ impl Sources<'_> {
         let namesake = || {
             let name = naming::attribute(&parameter.name).ok()?;
             let attribute = self.attributes.get(&name)?;
-            let is_plain = address::is_scalar(&attribute.kind) && !attribute.sensitive;
+            let is_plain = attribute.kind.is_scalar() && !attribute.sensitive;
             (is_plain && attribute.presence == Presence::Required)
                 .then_some(Argument::Attribute(name))
         };

@@ -1,8 +1,8 @@
 //! Converts one OpenAPI parameter into an attribute, and into the request argument that sends it.
 
 use crate::diagnostic::{Code, Diagnostic};
+use crate::lower::attribute::kind;
 use crate::lower::attribute::scope::Scope;
-use crate::lower::attribute::{address, kind};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::schema::{description, validators, values};
@@ -80,7 +80,7 @@ pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
 
 /// The argument that sends an attribute as the parameter. Most styles do not affect a scalar.
 pub fn argument(parameter: &Parameter, attribute: &str, kind: &Kind) -> Argument {
-    let single = address::is_scalar(kind);
+    let single = kind.is_scalar();
     let style = parameter.style.filter(|style| match style {
         Style::Json | Style::Reserved => true,
         _ => !single,

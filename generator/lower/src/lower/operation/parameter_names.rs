@@ -3,7 +3,6 @@
 
 use super::parameter;
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::lower::attribute::address;
 use crate::model::{Attribute, AttributeMap, Presence, Sent, Validator};
 use crate::naming;
 use crate::openapi::{Api, Location, Operation, Parameter};
@@ -153,7 +152,7 @@ impl Names {
 
 /// Whether the attribute can be sent as the parameter: it is a scalar or has the same type, and their enums agree.
 fn can_fill(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
-    let single = address::is_scalar(&attribute.kind);
+    let single = attribute.kind.is_scalar();
     let wanted = parameter::attribute(api, parameter, "", attribute.presence, None);
     let same = single || attribute.kind == wanted.kind;
     let differ = enum_values(attribute).zip(enum_values(&wanted));

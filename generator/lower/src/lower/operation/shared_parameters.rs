@@ -120,7 +120,7 @@ fn own_name(
         .ok()?
         .name;
     match attributes.get(&name) {
-        Some(known) if address::is_scalar(&known.kind) => None,
+        Some(known) if known.kind.is_scalar() => None,
         Some(_) => Some(format!("{name}_in_{}", location_name(parameter.location))),
         None => Some(name),
     }

@@ -3,7 +3,6 @@
 
 use super::parameter;
 use crate::infer;
-use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::model::{
@@ -134,7 +133,7 @@ fn argument(
     // A key is one element of a parameter that takes several.
     if let Kind::List(element) | Kind::Set(element) = &attribute.kind
         && is_key
-        && address::is_scalar(element)
+        && element.is_scalar()
     {
         attribute.kind = Kind::clone(element);
         attribute.validators.clear();
@@ -160,7 +159,7 @@ pub fn keys_of_link(operations: &Operations, attributes: &mut AttributeMap) -> V
         let key = key.filter(|key| key.presence == Presence::Required && !key.sensitive);
         if let Some(key) = key.filter(|_| !keys.iter().any(|known| known == name)) {
             key.replaces = true;
-            if address::is_scalar(&key.kind) {
+            if key.kind.is_scalar() {
                 key.reasons.push(infer::reason(
                     "identity.link",
                     "it names a side of the link",

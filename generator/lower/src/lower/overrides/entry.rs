@@ -7,7 +7,7 @@ use super::retype::{self, Around, retype};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::tree_overrides::TreeOverrides;
-use crate::lower::attribute::{address, equality, presence, relocated, unordered};
+use crate::lower::attribute::{equality, presence, relocated, unordered};
 use crate::lower::decided;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
@@ -326,7 +326,7 @@ fn apply_at(
             if let Some(other) = attributes.get(called) {
                 // Two path parameters then share one attribute.
                 let is_required = |one: &Attribute| {
-                    one.presence == Presence::Required && address::is_id_kind(&one.kind)
+                    one.presence == Presence::Required && one.kind.is_string_or_number()
                 };
                 if attribute.sent == Sent::Never
                     && is_required(&attribute)

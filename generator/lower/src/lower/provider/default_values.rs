@@ -102,7 +102,7 @@ impl<'a> Entry<'a> {
         let all = self.provider.resources.iter();
         all.filter_map(|(type_name, resource)| {
             let own = resource.attributes.find(&self.address.value)?;
-            is_argument(own).then_some((type_name, resource, own))
+            own.presence.is_argument().then_some((type_name, resource, own))
         })
     }
 
@@ -231,7 +231,7 @@ impl<'a> Entry<'a> {
                 "remove `block`, or `rename` the attribute",
             )
         } else if (path.iter().rev().skip(1))
-            .any(|one| one.is_form() || !is_argument(one) || one.write_only)
+            .any(|one| one.is_form() || !one.presence.is_argument() || one.write_only)
         {
             (
                 "its attribute is inside a variant, or an object that is not stored as configured",
@@ -254,7 +254,7 @@ impl<'a> Entry<'a> {
             format!("no resource has labels or tags at `{address}` that an update can change");
         let objects = self.provider.resources.values();
         let mut nested = objects.flat_map(|one| one.attributes.iter()).filter(|(_, one)| {
-            matches!(&one.kind, Kind::Object(members) if members.get(address).is_some_and(is_argument))
+            matches!(&one.kind, Kind::Object(members) if members.get(address).is_some_and(|one| one.presence.is_argument()))
         });
         let help = match nested.next().filter(|_| self.resources_with_attribute().next().is_none()) {
             Some((outer, _)) => format!("did you mean `{outer}.{address}`?"),
@@ -266,10 +266,6 @@ impl<'a> Entry<'a> {
                 .help(help),
         );
     }
-}
-
-fn is_argument(attribute: &Attribute) -> bool {
-    attribute.presence.is_argument()
 }
 
 fn wanted(argument: Argument) -> String {

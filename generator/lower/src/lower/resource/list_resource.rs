@@ -170,7 +170,7 @@ pub fn add(
     entry: Option<&ResourceMapping>,
     resource: &mut Resource,
 ) {
-    let plain = |name: &String| resource.attributes.find(name).is_some_and(is_scalar);
+    let plain = |name: &String| resource.attributes.find(name).is_some_and(is_visible_scalar);
     let is_wanted = is_at_root(resource) || super::refresh::is_wanted(context.mapping, entry);
     if resource.import.is_empty() || !resource.import.iter().all(plain) || !is_wanted {
         return;
@@ -224,7 +224,7 @@ fn parents(
         resource
             .attributes
             .find(&name)
-            .filter(|attribute| is_scalar(attribute))?;
+            .filter(|attribute| is_visible_scalar(attribute))?;
         Some((parameter, name))
     });
     bound.collect()
@@ -237,20 +237,17 @@ fn resource_path(resource: &Resource) -> Option<&model::Operation> {
         .or(operations.update.as_ref())
 }
 
-fn is_scalar(attribute: &Attribute) -> bool {
+/// Whether it is no secret, and a primitive or a choice of scalars that the mapping has stated.
+fn is_visible_scalar(attribute: &Attribute) -> bool {
     let kind = &attribute.kind;
-    let single = matches!(
-        kind,
-        Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
-    );
     let is_converted =
         matches!(kind, Kind::Scalar(_)) && decided::on_attribute(attribute, Aspect::Type);
-    (single || is_converted) && !attribute.sensitive && !attribute.write_only
+    (kind.is_primitive() || is_converted) && !attribute.sensitive && !attribute.write_only
 }
 
 /// Whether it is a non-secret scalar that responses return.
 pub fn is_plain(attribute: &Attribute) -> bool {
-    is_scalar(attribute) && attribute.returned == Returned::Always
+    is_visible_scalar(attribute) && attribute.returned == Returned::Always
 }
 
 /// Whether the elements of a list have an attribute.

@@ -79,10 +79,6 @@ pub fn explain(
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
         decisions.push(Decision::new("sensitive.unmarked", "plans show its value"));
     }
-    let is_scalar = matches!(
-        attribute.kind,
-        Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
-    );
     for decision in decisions
         .iter_mut()
         .filter(|_| !matches!(counterpart, Some(None)))
@@ -101,7 +97,7 @@ pub fn explain(
             _ => None,
         };
         decision.change.extend(of_resource.map(str::to_owned));
-        if managed && !in_path && is_scalar {
+        if managed && !in_path && attribute.kind.is_primitive() {
             decision
                 .change
                 .extend(switch_lines(&decision.rule, &key, attribute));

@@ -180,7 +180,7 @@ fn twice(subject: &Subject<'_>, argument: &Member<'_>) -> Option<Finding> {
     let twin = subject.members.iter().find(|one| {
         one.is_sent_argument()
             && one.is_single()
-            && is_scalar(one.attribute)
+            && is_string_or_integer(one.attribute)
             && is_named(one, &folded)
             && may_be_equal(one.attribute, argument.attribute)
     })?;
@@ -225,7 +225,7 @@ fn may_be_equal(first: &Attribute, second: &Attribute) -> bool {
     both.is_none_or(|(first, second)| first.iter().any(|value| second.contains(value)))
 }
 
-fn is_scalar(attribute: &Attribute) -> bool {
+fn is_string_or_integer(attribute: &Attribute) -> bool {
     matches!(attribute.kind, model::Kind::String | model::Kind::Integer)
 }
 

@@ -88,10 +88,7 @@ fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
             one.returned == Returned::Never,
             one.sent != Sent::Always,
             !one.deprecated.is_empty(),
-            !matches!(
-                one.kind,
-                Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
-            ),
+            !one.kind.is_primitive(),
             PREFERRED
                 .iter()
                 .position(|preferred| preferred == name)

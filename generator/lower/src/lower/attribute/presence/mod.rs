@@ -170,8 +170,8 @@ const PLAN: &[Rule<PlanRule>] = &[
         "plan.immutable",
         "its description says that it never changes",
         |facts, _| {
-            let is_scalar = matches!(facts.kind, Kind::String | Kind::Integer);
-            (is_scalar && prose::is_immutable(&facts.schema.description))
+            let is_string_or_integer = matches!(facts.kind, Kind::String | Kind::Integer);
+            (is_string_or_integer && prose::is_immutable(&facts.schema.description))
                 .then_some(PlanRule::KeepsPriorValue)
         },
     ),
@@ -184,8 +184,7 @@ const PLAN: &[Rule<PlanRule>] = &[
 
 const REPLACES: &[Rule<bool>] = &[
     rule("replace.nobody_sets_it", "", |_, presence| {
-        let unset = [Presence::Computed, Presence::Constant];
-        unset.contains(&presence).then_some(false)
+        (!presence.is_argument()).then_some(false)
     }),
     rule(
         "replace.create_only",

@@ -295,7 +295,7 @@ fn identifying(
     members: &mut Attributes,
     sink: &mut Sink,
 ) -> Option<String> {
-    let is_id = |one: &Attribute| address::is_id_kind(&one.kind) || one.kind == Kind::Number;
+    let is_id = |one: &Attribute| one.kind.is_string_or_number() || one.kind == Kind::Number;
     let found = address::resolve(members, &path.value);
     let found = found.filter(|address| members.find(address).is_some_and(is_id));
     let is_argument = |address: &&String| {

@@ -3,7 +3,6 @@
 
 use super::stated::Stated;
 use super::{Usage, limits};
-use crate::lower::attribute::address;
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::lower::overrides::settings::make_computed;
@@ -329,7 +328,7 @@ pub fn keep_element_key(locked: &Attribute, merged: &mut Attribute) {
     };
     let by_wire = || members.values().find(|one| one.wire == *key);
     let member = members.get(key).or_else(by_wire);
-    if member.is_some_and(|one| address::is_scalar(&one.kind)) {
+    if member.is_some_and(|one| one.kind.is_scalar()) {
         merged.equality = locked.equality.clone();
     }
 }

@@ -2,7 +2,7 @@
 //! error in an attribute's own entry is skipped here.
 
 use super::Owner;
-use crate::lower::attribute::{address, relocated};
+use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::example;
 use crate::lower::overrides::expression;
@@ -79,7 +79,7 @@ pub fn keys<'r>(
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
         "undocumented" => attribute.is(Fact::MappedSchema),
         "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
-        "type" if converts && address::is_scalar(&attribute.kind) => true,
+        "type" if converts && attribute.kind.is_scalar() => true,
         "type" if rule.of.is_none() => attribute.is(Fact::MappedSchema),
         "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
         "type" if has_form && wire_form::convert(&mut attribute.clone(), rule) => true,

@@ -100,7 +100,7 @@ fn needed(settings: &Settings<'_>, resource: &Resource) -> BTreeSet<String> {
 fn keep_facts_of_creation(noun: &str, attributes: &mut AttributeMap) {
     for (name, attribute) in attributes.iter_mut() {
         let is_open = is_unknown(attribute)
-            && address::is_scalar(&attribute.kind)
+            && attribute.kind.is_scalar()
             && !decided::by_mention(attribute, Aspect::Stability);
         let may_change = name
             .split('_')
