@@ -72,6 +72,8 @@ pub use extensions::{
     BEFORE_REQUEST, BehavesAs, Discovery, Extensions, HookArgument, HookPoints, Oidc, OidcFlow,
     SchemeExtension,
 };
+#[doc(hidden)]
+pub use facts::data;
 pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};

@@ -200,7 +200,7 @@ fn is_placed(attribute: &Attribute) -> bool {
 }
 
 fn placement(resource: &Resource, attribute: &Attribute, address: &str, at: &str) -> Claim {
-    let [read_form, _] = attribute.wire_forms();
+    let [read_form, _] = attribute.encodings();
     let spelling = match places::is_respelled(attribute) {
         true => ", in the mapping's spelling",
         false => "",

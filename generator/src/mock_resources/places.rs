@@ -1,7 +1,9 @@
 //! Where requests and responses have an attribute, as the pointers and moves of the mock's description.
 
 use crate::mock_steps;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, Sent, Validator};
+use crate::model::{
+    Attribute, AttributeMap, Kind, Presence, Resource, Returned, Sent, Validator, WireForm,
+};
 use openapi_mock::description::{Case, Move};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -102,7 +104,7 @@ fn is_in_bodies(attribute: &Attribute) -> bool {
 }
 
 pub fn is_respelled(attribute: &Attribute) -> bool {
-    attribute.wire_forms().iter().any(Option::is_some)
+    attribute.encodings().iter().any(Option::is_some)
 }
 
 /// The pointers of the moved arguments below `outer`. The mock must not invent values for them.
@@ -125,8 +127,11 @@ pub fn unset(attributes: &AttributeMap, outer: &str) -> Vec<String> {
 }
 
 /// The pairs of Terraform's value and the API's in a wire form; empty for a form that is a word.
-fn table(form: Option<&str>) -> Vec<(Value, Value)> {
-    serde_json::from_str(form.unwrap_or_default()).unwrap_or_default()
+fn table(form: Option<&WireForm>) -> &[(Value, Value)] {
+    match form {
+        Some(WireForm::Values(rows)) => rows,
+        _ => &[],
+    }
 }
 
 /// How responses spell the scalar that Terraform has as `text`; `None` if they omit it.
@@ -135,8 +140,8 @@ pub fn as_read(attribute: &Attribute, text: &str) -> Option<String> {
         Kind::Boolean | Kind::Integer | Kind::Number => serde_json::from_str(text).ok()?,
         _ => json!(text),
     };
-    let [read, _] = attribute.wire_forms();
-    match spelled(&value, read) {
+    let [read, _] = attribute.encodings();
+    match spelled(&value, read.as_ref()) {
         Value::Null => None,
         Value::String(text) => Some(text),
         other => Some(other.to_string()),
@@ -148,9 +153,10 @@ fn spellings(attribute: &Attribute) -> Vec<(Value, Value)> {
     if !is_respelled(attribute) {
         return Vec::new();
     }
-    let [read, sent] = attribute.wire_forms();
-    let rows = table(sent).into_iter().chain(table(read));
-    let mut values = Vec::from_iter(rows.map(|(natural, _)| natural));
+    let [read, sent] = attribute.encodings();
+    let (read, sent) = (read.as_ref(), sent.as_ref());
+    let rows = table(sent).iter().chain(table(read));
+    let mut values = Vec::from_iter(rows.map(|(natural, _)| natural.clone()));
     if *attribute.kind.innermost() == Kind::Boolean {
         values.extend([json!(true), json!(false)]);
     }
@@ -163,26 +169,26 @@ fn spellings(attribute: &Attribute) -> Vec<(Value, Value)> {
     Vec::from_iter(pairs.map(|value| (spelled(value, sent), spelled(value, read))))
 }
 
-fn spelled(value: &Value, form: Option<&str>) -> Value {
+fn spelled(value: &Value, form: Option<&WireForm>) -> Value {
     let text = |value: &Value| value.as_str().map_or(value.to_string(), str::to_owned);
     match (form, value) {
-        (Some("string"), _) => json!(text(value)),
-        (Some("number"), Value::Bool(flag)) => json!(u8::from(*flag)),
-        (Some("uppercase"), Value::String(own)) => json!(own.to_uppercase()),
-        (Some("lowercase"), Value::String(own)) => json!(own.to_lowercase()),
+        (Some(WireForm::String), _) => json!(text(value)),
+        (Some(WireForm::Number), Value::Bool(flag)) => json!(u8::from(*flag)),
+        (Some(WireForm::Uppercase), Value::String(own)) => json!(own.to_uppercase()),
+        (Some(WireForm::Lowercase), Value::String(own)) => json!(own.to_lowercase()),
         _ => {
-            let mut rows = table(form).into_iter();
+            let mut rows = table(form).iter();
             let row = rows.find(|(natural, _)| text(natural) == text(value));
-            row.map_or_else(|| value.clone(), |(_, wire)| wire)
+            row.map_or(value, |(_, wire)| wire).clone()
         }
     }
 }
 
 /// A response without a case of its own has the opposite of the request's.
 fn case(attribute: &Attribute) -> Option<Case> {
-    match attribute.wire_forms() {
-        [Some("uppercase"), _] => Some(Case::Upper),
-        [Some("lowercase"), _] | [None, Some("uppercase")] => Some(Case::Lower),
+    match attribute.encodings() {
+        [Some(WireForm::Uppercase), _] => Some(Case::Upper),
+        [Some(WireForm::Lowercase), _] | [None, Some(WireForm::Uppercase)] => Some(Case::Lower),
         _ => None,
     }
 }

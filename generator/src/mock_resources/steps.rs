@@ -259,7 +259,8 @@ fn add_removals(resource: &Resource, operation: &Operation, layout: &Layout, ste
         let is_whole = is_named || operation.sends_full_object();
         if drops_omitted || is_whole && attribute.clear == Clear::Omit {
             step.resets.extend(pointers(attribute));
-        } else if attribute.clear == Clear::Empty || is_whole && is_collection_or_object(attribute) {
+        } else if attribute.clear == Clear::Empty || is_whole && is_collection_or_object(attribute)
+        {
             step.replaces.extend(pointers(attribute));
         }
     }

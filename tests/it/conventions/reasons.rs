@@ -70,8 +70,8 @@ const PRINTERS: [&str; 15] = [
 /// Methods of other types than `Reason`.
 const OTHER_NAMES: [&str; 3] = ["PAGINATION.names()", "block.names()", "relation.names()"];
 
-const FACTS_WITH_DATA: &str = "EntryDigests Expression MappedByRule MappedEntry MappedReference MaxProperties Noun Paired \
-    PageText PathPattern ReadAs RefersTo RequestExample SentAs SplitVariant Switch";
+const FACTS_WITH_DATA: &str = "EntryDigests Expression ImportExample MappedByRule MappedEntry MappedReference MaxProperties Noun \
+    Paired PageText PathPattern Polled ReadAs ReadOnlyProperties RefersTo RequestExample SentAs SplitVariant Switch";
 
 fn handles_data(name: &str, text: &str) -> bool {
     let code = OTHER_NAMES
@@ -96,7 +96,7 @@ fn data_in_reasons_has_one_writer_and_reader() {
     for (name, text) in files("generator", ".rs") {
         let is_test = name.contains("tests") || name.contains("kitchen_sink");
         if !is_test && !name.starts_with(READERS[0]) && handles_data(&name, &text) {
-            found.push(format!("{name}: uses the text of a reason; go through `facts/data.rs`, or list it in `PRINTERS`"));
+            found.push(format!("{name}: uses the text of a reason; give it a type in `facts/data.rs`, or list it in `PRINTERS`"));
         }
     }
     report(&found);

@@ -9,6 +9,7 @@ mod waiting;
 
 pub use plain::{attribute, operation};
 
+use crate::model::data::{Converts, Direction, Expression, MaxProperties, ReadOnlyProperties};
 use crate::model::*;
 use alone::{actions, ephemeral};
 use paging::pages;
@@ -331,7 +332,7 @@ pub fn provider(text: &str) -> Provider {
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))
         .collect(),
-        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Fact::MaxProperties.because("1"), Reason::of_read_only(&[format!("/{text}")]), waiting::poll(text), waiting::switch(text), Reason::of_expression("from", text), Reason {
+        reasons: vec![Fact::RefreshesFromList.because(text), Fact::KeepsOmitted.because(text), Fact::ExactWrites.because(text), Reason::of(MaxProperties(1)), Reason::of(ReadOnlyProperties(vec![&format!("/{text}")])), waiting::poll(text), waiting::switch(text), Reason::of(Expression { key: Converts::Itself.key(Direction::FromResponse), source: text }), Reason {
             rule: "text".to_owned(),
             because: text.to_owned(),
         }],

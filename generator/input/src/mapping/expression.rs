@@ -4,10 +4,9 @@
 use super::read::Reader;
 use super::{AttributeMapping, Placed, ResourceMapping, keys};
 use crate::diagnostic::{Code, Diagnostic, harmless, nearest};
+use crate::model::data::Direction;
 use crate::source::{Pointer, Position, Tree};
 use tfsdk_jq::Program;
-
-const DIRECTIONS: [&str; 2] = ["from", "to"];
 
 const WANTED: &str = "a jq expression in quotes, such as `'map(.id)'`";
 
@@ -68,7 +67,7 @@ impl ResourceMapping {
         for owner in owners {
             let steps = owner.pointer.segments().skip(outer);
             let inner = steps.fold(Pointer::root(), |pointer, step| pointer.child(&step));
-            for direction in DIRECTIONS {
+            for direction in Direction::BOTH.map(Direction::key) {
                 let source = tree.at(&inner.child(direction).child("jq"));
                 let source = source.and_then(Tree::as_str).map(|source| Placed {
                     value: source.to_owned(),
@@ -83,13 +82,18 @@ impl ResourceMapping {
 impl AttributeMapping {
     /// The source of its expression under `from` or `to`.
     #[doc(hidden)]
-    pub fn expression(&self, direction: &str) -> Option<&str> {
-        let (_, wire) = self.written.iter().find(|(key, _)| **key == *direction)?;
+    pub fn expression(&self, direction: Direction) -> Option<&str> {
+        let (_, wire) = self
+            .written
+            .iter()
+            .find(|(key, _)| **key == *direction.key())?;
         wire.get("jq")?.as_str()
     }
 
     #[doc(hidden)]
     pub fn has_expression(&self) -> bool {
-        DIRECTIONS.iter().any(|key| self.expression(key).is_some())
+        Direction::BOTH
+            .into_iter()
+            .any(|direction| self.expression(direction).is_some())
     }
 }

@@ -14,6 +14,7 @@ use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
+use crate::model::data::MappedEntry;
 use crate::model::{Presence, Reason};
 use crate::source::{Position, Tree};
 use contradiction::Section;
@@ -252,7 +253,7 @@ impl Reader<'_> {
         let mut attribute = AttributeMapping {
             position: at.clone(),
             written: tree.members().to_vec(),
-            reasons: vec![Reason::of_entry(written.collect())],
+            reasons: vec![Reason::of(MappedEntry(written.collect()))],
             ..Default::default()
         };
         self.contradictions(Section::Attribute, tree, at);

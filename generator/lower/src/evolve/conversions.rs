@@ -2,15 +2,16 @@
 //!
 //! If such a value also changes its type, `gen` cannot know what a stored value becomes: `"a,b"` may be `["a", "b"]`.
 
-use crate::model::{Attribute, Reason, Resource};
+use crate::model::data::{Direction, Expression};
+use crate::model::{Attribute, Reason, Resource, WireForm};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// Whether the expressions and hooks that can change any value of a response differ.
 pub(super) fn differ_for_object(old: &Resource, new: &Resource) -> bool {
     let [old, new] = [old, new].map(|resource| {
-        let expressions = resource.reasons.iter().filter_map(Reason::expression);
-        let of_responses = expressions.filter(|(key, _)| key.ends_with("from"));
+        let expressions = Reason::all::<Expression<'_>>(&resource.reasons);
+        let of_responses = expressions.filter(|one| one.key.direction == Direction::FromResponse);
         let has_hook = resource.hooks.iter().any(|hook| hook == "after_read");
         (BTreeSet::from_iter(of_responses), has_hook)
     });
@@ -28,20 +29,20 @@ pub(super) fn with_other_hooks(old: &Resource, new: &Resource) -> BTreeSet<Strin
 
 pub(super) fn differ_for_attribute(old: &Attribute, new: &Attribute) -> bool {
     let [old, new] = [old, new].map(|attribute| {
-        let expressions = ["from", "to"].map(|direction| attribute.expression(direction));
-        let tables = attribute
-            .wire_forms()
-            .map(|form| form.filter(|form| translates(form)));
+        let expressions = Direction::BOTH.map(|direction| attribute.expression(direction));
+        let tables = attribute.encodings().map(|form| form.filter(translates));
         (expressions, tables)
     });
     old != new
 }
 
 /// Whether a wire form is a table that does more than a `convert` step.
-fn translates(form: &str) -> bool {
-    let rows: Vec<[Value; 2]> = serde_json::from_str(form).unwrap_or_default();
-    let mut rows = rows.iter().filter(|[_, sent]| !sent.is_null());
-    rows.any(|[configured, sent]| spelling(configured) != spelling(sent))
+fn translates(form: &WireForm) -> bool {
+    let WireForm::Values(rows) = form else {
+        return false;
+    };
+    let mut rows = rows.iter().filter(|(_, sent)| !sent.is_null());
+    rows.any(|(configured, sent)| spelling(configured) != spelling(sent))
 }
 
 /// Equal for the scalars that `convert` turns into each other.

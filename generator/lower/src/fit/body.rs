@@ -225,7 +225,9 @@ impl Body {
             }
             Kind::Object(_) => has_shape(&|shape| matches!(shape, Shape::Object(_))),
             Kind::String => has_shape(&|shape| *shape == Shape::String || has_several_types(shape)),
-            Kind::Boolean => has_shape(&|shape| *shape == Shape::Boolean || has_several_types(shape)),
+            Kind::Boolean => {
+                has_shape(&|shape| *shape == Shape::Boolean || has_several_types(shape))
+            }
             Kind::Integer => has_shape(&|shape| {
                 matches!(shape, Shape::Integer | Shape::Number) || has_several_types(shape)
             }),

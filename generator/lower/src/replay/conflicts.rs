@@ -1,6 +1,7 @@
 //! Finds the expressions and lists of a model that behave differently under 0.1.5 and 0.1.6.
 
 use crate::diagnostic::harmless;
+use crate::model::data::ExpressionKey;
 use crate::model::{BehavesAs, Expressions, Lookup, Provider, Resource, Validator};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -117,10 +118,9 @@ fn is_shared_with_resource(
 
 /// `size` for `attributes.size.to`. Any other key stands for itself.
 fn subject(key: &str) -> &str {
-    let address = key
-        .strip_prefix("attributes.")
-        .and_then(|rest| rest.rsplit_once('.'));
-    address.map_or(key, |(address, _)| address)
+    ExpressionKey::parse(key)
+        .and_then(ExpressionKey::attribute)
+        .unwrap_or(key)
 }
 
 fn of_conversion(key: &str, source: &str, all: &Expressions) -> Option<Cause> {

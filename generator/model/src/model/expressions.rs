@@ -2,20 +2,32 @@
 //!
 //! The keys are those of the SDK's `Extensions::expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
 
+use super::data::{Converts, Direction, Expression, ExpressionKey};
 use super::{Attribute, AttributeMap, DataSource, Fact, Provider, Reason, Resource};
 use std::collections::{BTreeMap, HashMap};
 
-/// Sources by their keys.
+/// Sources by their keys, which [`ExpressionKey::parse`] reads.
 #[doc(hidden)]
 pub type Expressions = BTreeMap<String, String>;
+
+impl Expression<'_> {
+    /// Adds it to `reasons`, in place of any with the same key.
+    pub fn replace_in(self, reasons: &mut Vec<Reason>) {
+        reasons.retain(|one| {
+            one.get()
+                .is_none_or(|other: Expression<'_>| other.key != self.key)
+        });
+        reasons.push(Reason::of(self));
+    }
+}
 
 #[doc(hidden)]
 impl Attribute {
     /// The source of its expression `from` or `to`.
-    pub fn expression(&self, direction: &str) -> Option<&str> {
-        let mut all = self.reasons.iter().filter_map(Reason::expression);
-        all.rfind(|(key, _)| *key == direction)
-            .map(|(_, source)| source)
+    pub fn expression(&self, direction: Direction) -> Option<&str> {
+        let key = Converts::Itself.key(direction);
+        let mut all = Reason::all::<Expression<'_>>(&self.reasons);
+        Some(all.rfind(|one| one.key == key)?.source)
     }
 }
 
@@ -72,7 +84,7 @@ impl Finder {
     /// A data source may share the attributes of a resource, but sends none of them.
     fn of_data_source(&mut self, source: &DataSource) -> Expressions {
         let mut all = self.of_type(&source.reasons, &source.attributes);
-        all.retain(|key, _| !key.starts_with("attributes.") || key.ends_with(".from"));
+        all.retain(|key, _| !ExpressionKey::parse(key).is_some_and(converts_argument));
         all
     }
 
@@ -96,7 +108,11 @@ impl Finder {
     }
 }
 
+fn converts_argument(key: ExpressionKey<'_>) -> bool {
+    key.attribute().is_some() && key.direction == Direction::ToRequest
+}
+
 fn stored(reasons: &[Reason], prefix: &str) -> impl Iterator<Item = (String, String)> {
-    let all = reasons.iter().filter_map(Reason::expression);
-    all.map(move |(key, source)| (format!("{prefix}{key}"), source.to_owned()))
+    let all = Reason::all(reasons);
+    all.map(move |Expression { key, source }| (format!("{prefix}{key}"), source.to_owned()))
 }

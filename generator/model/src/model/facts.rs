@@ -3,11 +3,16 @@
 //! `model.yaml` stores each as a [`Reason`], a rule name with an explanation. This is the only code that decodes one,
 //! so a model that is read back has the same facts as one that was just lowered. Elsewhere, the strings of a reason are
 //! only printed.
+//!
+//! Some facts carry `data`, which `text` spells and parses, and `queries` looks up. `effects` lists the facts that
+//! change what a provider does.
 
-mod data;
+pub mod data;
 mod effects;
+mod queries;
 #[cfg(test)]
 mod tests;
+mod text;
 
 use super::{Attribute, Doubt, NEEDED, Provider, Reason};
 
@@ -49,7 +54,7 @@ facts! {
     AnyValue = "kind.json" => "the schema allows any value",
     /// No body has the attribute; it exists to fill a path.
     PathParameter = "attribute.path_parameter",
-    /// The explanation is the pattern of the path parameter that the attribute fills.
+    /// It carries the pattern of the path parameter that the attribute fills.
     PathPattern = "example.path_pattern",
     FillsId = "identity.path_parameter",
     /// It fills a query parameter or a property that addresses the object.
@@ -83,9 +88,9 @@ facts! {
     Echoed = "sent.echoed",
     /// An update sends it, or the other properties of its references, as a read in the same apply has them.
     SentBack = "sent.back",
-    /// The explanation quotes the JSON pointers of the read-only properties that have no attribute.
+    /// It carries the JSON pointers of the read-only properties that have no attribute.
     ReadOnlyProperties = "update.read_only",
-    /// The explanation is a [`Poll`](super::Poll) as JSON.
+    /// It carries a [`Poll`](super::Poll).
     Polled = "wait.poll",
     /// It is a member of a list whose objects have requests of their own, and a change of it replaces only its element.
     ReplacesElement = "replace.element",
@@ -126,13 +131,13 @@ facts! {
     MappedSchema = "mapping.schema",
     /// The mapping sets `default: null`.
     MappedNull = "mapping.null",
-    /// The explanation quotes the name and the property of the object for whose id it stands.
+    /// It carries the name and the property of the object for whose id it stands.
     MappedReference = "mapping.reference",
-    /// The explanation is the [`WireForm`](super::WireForm) in responses.
+    /// It carries the [`WireForm`](super::WireForm) in responses.
     ReadAs = "mapping.read_as",
-    /// The explanation is the [`WireForm`](super::WireForm) in requests.
+    /// It carries the [`WireForm`](super::WireForm) in requests.
     SentAs = "mapping.sent_as",
-    /// The explanation has the key of a jq expression, and after a colon its source.
+    /// It carries a jq expression.
     Expression = "mapping.expression",
     /// A property cannot have an attribute.
     Dropped = "attribute.dropped",
@@ -158,7 +163,7 @@ facts! {
     UpdateBelow = "update.subpath",
     /// The update has a full body, and the document shows that the server keeps what that omits.
     KeepsOmitted = "update.keeps_omitted",
-    /// The explanation is the `maxProperties` of the update, in digits.
+    /// It carries the `maxProperties` of the update.
     MaxProperties = "update.max_properties",
     /// The operations have the create's noun and need what it yields; their paths follow no REST convention.
     Assembled = "create.evidence",
@@ -166,7 +171,7 @@ facts! {
     UpdateByEvidence = "update.evidence",
     DeleteByEvidence = "delete.evidence",
     ListByEvidence = "list.evidence",
-    /// The simulated search found the resource's operations. The explanation is the mapping entry that states them.
+    /// The simulated search found the resource's operations. It carries the mapping entry that states them.
     Paired = "operations.paired",
     /// No operation reads or lists the object.
     Unread = "create.unread",
@@ -180,27 +185,27 @@ facts! {
     ListedEverywhere = "data_source.everywhere",
     /// The lock has overruled inference.
     Kept = "lock.kept",
-    /// The explanation has a digest of each mapping line that shapes the type.
+    /// It carries a digest of each mapping line that shapes the type.
     EntryDigests = "lock.entry",
 
     /// The attribute holds a key, and has the description of the schema that the key refers to. A type has only the
     /// title of an operation as its description.
     BorrowedDescription = "page.borrowed",
-    /// The explanation quotes the document's words for the type's objects.
+    /// It carries the document's words for the type's objects.
     Noun = "page.noun",
-    /// The explanation quotes an attribute's address, and the resource type that it refers to.
+    /// It carries an attribute's address, and the resource type that it refers to.
     RefersTo = "page.reference",
-    /// The explanation is the document's example of the create request, as JSON with attribute names.
+    /// It carries the document's example of the create request.
     RequestExample = "page.example",
-    /// The explanation is an import ID of the document's example values.
+    /// It carries an import ID of the document's example values.
     ImportExample = "page.import",
-    /// The explanation quotes an attribute's name, and goes on with the description for its page.
+    /// It carries an attribute's description for its page.
     PageText = "page.text",
     /// Only the create sends it, and the mapping's `replace: false` lets a later change do nothing.
     CreateOption = "mapping.create_option",
     /// Its entry or a rule has `inferred: keep`.
     KeepsInferred = "mapping.inferred",
-    /// The explanation is the effect of a follow-up request, as JSON.
+    /// It carries the effect of a follow-up request.
     Switch = "mapping.sets",
     /// Its requests leave out what the plan does not change, and those around its delete must succeed.
     ExactWrites = "writes.exact",

@@ -90,14 +90,12 @@ impl fmt::Display for Switch {
 #[doc(hidden)]
 impl Resource {
     pub fn switches(&self) -> Vec<Switch> {
-        self.reasons.iter().filter_map(Reason::switch).collect()
+        Reason::all(&self.reasons).collect()
     }
 
     pub fn set_switches(&mut self, switches: impl IntoIterator<Item = Switch>) {
         self.reasons.retain(|reason| !reason.is(Fact::Switch));
-        let reasons = switches
-            .into_iter()
-            .map(|switch| Reason::of_switch(&switch));
+        let reasons = switches.into_iter().map(Reason::of);
         self.reasons.extend(reasons);
     }
 

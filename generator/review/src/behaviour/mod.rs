@@ -16,6 +16,7 @@ pub use fields::{Fields, is_digest};
 
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;
+use gen_model::model::data::Expression;
 use gen_model::model::{BehavesAs, Provider, Reason};
 use gen_model::naming;
 use serde_json::{Value as Json, json};
@@ -232,8 +233,8 @@ fn effective(mut stored: Json, reasons: &[Reason]) -> Json {
     }
     let mut facts = BTreeMap::<&str, Vec<Json>>::new();
     for reason in reasons {
-        if let Some((key, source)) = reason.expression() {
-            stored["jq"][key] = json!(expression::without_layout(source));
+        if let Some(Expression { key, source }) = reason.get() {
+            stored["jq"][key.to_string()] = json!(expression::without_layout(source));
         } else if let Some((rule, data)) = reason.effect() {
             facts.entry(rule).or_default().push(data);
         }

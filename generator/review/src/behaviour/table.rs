@@ -8,15 +8,17 @@ type Row = (Json, Json);
 
 /// A response is looked up by the API's values, and a request by Terraform's.
 pub fn sort_tables(attribute: &mut Attribute) {
-    let [read, sent] = attribute.wire_forms();
-    let read = read.and_then(|stored| sorted(stored, |row| &row.1));
-    let sent = sent.and_then(|stored| sorted(stored, |row| &row.0));
-    attribute.set_wire_forms([read, sent]);
+    let [read, sent] = attribute.encodings();
+    let read = read.and_then(|form| sorted(form, |row| &row.1));
+    let sent = sent.and_then(|form| sorted(form, |row| &row.0));
+    attribute.set_encodings([read, sent]);
 }
 
-/// `None` if `stored` is not a table, or if one value may match two rows.
-fn sorted(stored: &str, key: fn(&Row) -> &Json) -> Option<WireForm> {
-    let mut rows: Vec<Row> = serde_json::from_str(stored).ok()?;
+/// `None` if `form` is not a table, or if one value may match two rows.
+fn sorted(form: WireForm, key: fn(&Row) -> &Json) -> Option<WireForm> {
+    let WireForm::Values(mut rows) = form else {
+        return None;
+    };
     for (index, row) in rows.iter().enumerate() {
         let mut earlier = rows[..index].iter();
         if earlier.any(|other| may_match(key(row), key(other))) {

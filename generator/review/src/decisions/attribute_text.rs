@@ -5,9 +5,8 @@ use super::{Managed, removal, validators};
 use crate::spelling::{self, word, words};
 use gen_model::model::{
     Attribute, Change, Equality, Fact, Kind, Operation, Part, PlanRule, Presence, Returned, Sent,
-    Then, Validator, Whole,
+    Then, Validator, Whole, WireForm,
 };
-use serde_json::Value as Json;
 use tfsdk_conventions::{fold, placeholder};
 
 /// `list(string), required`
@@ -274,16 +273,18 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     } else if has_place && fold(&attribute.wire) != fold(name) {
         details.push(format!("API property {}", word(&attribute.wire)));
     }
-    let [read, sent] = attribute.wire_forms().map(|stored| stored.map(encoding));
+    let [read, sent] = attribute
+        .encodings()
+        .map(|form| form.as_ref().map(encoding));
     details.extend(sent.map(|encoding| format!("sent as {encoding}")));
     details.extend(read.map(|encoding| format!("read as {encoding}")));
     details
 }
 
 /// A table of values as the mapping writes it. The model stores a list of pairs.
-fn encoding(stored: &str) -> String {
-    let Ok(pairs) = serde_json::from_str::<Vec<(Json, Json)>>(stored) else {
-        return stored.to_owned();
+fn encoding(form: &WireForm) -> String {
+    let WireForm::Values(pairs) = form else {
+        return form.to_string();
     };
     let entries = pairs
         .iter()

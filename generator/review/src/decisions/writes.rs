@@ -1,8 +1,10 @@
 //! What a resource's writes do beyond their own operation: the reads before them, and the values that they add.
 
 use super::Managed;
+use gen_model::model::data::{Direction, Expression};
 use gen_model::model::{
-    Attribute, Body, Fact, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Sent, Then,
+    Attribute, Body, IfMatch, Method, OnConflict, OnDestroy, Operation, Presence, Reason, Sent,
+    Then,
 };
 
 const READS: &str = "reads the object first";
@@ -145,13 +147,11 @@ impl<'a> Managed<'a> {
 
     /// Whether an expression for a whole request names `property`.
     pub fn may_add(self, property: &str) -> bool {
-        if property.is_empty() || !Fact::Expression.is_among(&self.resource.reasons) {
-            return false;
-        }
-        self.resource.expressions().iter().any(|(key, source)| {
-            let is_of_request = key.rsplit('.').next() == Some("to");
-            is_of_request && !key.starts_with("attributes.") && source.contains(property)
-        })
+        let mut expressions = Reason::all::<Expression<'_>>(&self.resource.reasons);
+        !property.is_empty()
+            && expressions.any(|one| {
+                one.key.direction == Direction::ToRequest && one.source.contains(property)
+            })
     }
 }
 

@@ -4,6 +4,7 @@ use super::{Document, difference, examples};
 use crate::row::Row;
 use gen_input::openapi::{MediaType, Shape};
 use gen_model::diagnostic::harmless;
+use gen_model::model::data::{Converts, Direction, ExpressionKey};
 use gen_model::model::{
     AttributeMap, DataSource, Expressions, Kind, Literal, Lookup, Operation, Resource,
 };
@@ -144,25 +145,29 @@ impl Trial<'_> {
     }
 
     fn input(&self, key: &str) -> Option<Sample> {
-        let (owner, direction) = key.rsplit_once('.').unwrap_or(("", key));
-        match (owner.strip_prefix("attributes."), owner, direction) {
-            (Some(address), _, "from") => self.plausible_value(address),
-            (Some(address), ..) => self.configured_value(address),
-            (None, "", "from") => {
+        let key = ExpressionKey::parse(key)?;
+        match (key.converts, key.direction) {
+            (Converts::Attribute(address), Direction::FromResponse) => {
+                self.plausible_value(address)
+            }
+            (Converts::Attribute(address), Direction::ToRequest) => self.configured_value(address),
+            (Converts::Itself, Direction::FromResponse) => {
                 let read = self.operation("read")?;
                 let mut steps = steps(&read.unwraps);
                 steps.extend((self.reads_all || !read.among.is_empty()).then_some(Json::Null));
                 select(&self.output("read.from")?, steps)
             }
-            (None, "", _) if self.expressions.contains_key("from") => self.output("from"),
-            (None, "", _) => select(
+            (Converts::Itself, Direction::ToRequest) if self.expressions.contains_key("from") => {
+                self.output("from")
+            }
+            (Converts::Itself, Direction::ToRequest) => select(
                 &self.input("create.to")?,
                 steps(&self.operation("create")?.wraps),
             ),
-            (None, _, "from") => {
+            (Converts::Body(owner), Direction::FromResponse) => {
                 self.sample(self.document.operation(self.operation(owner)?)?.answer()?)
             }
-            (None, ..) => {
+            (Converts::Body(owner), Direction::ToRequest) => {
                 let documented = self.document.operation(self.operation(owner)?)?;
                 self.sample(documented.body().or(documented.commands())?)
             }
@@ -179,13 +184,14 @@ impl Trial<'_> {
         if returned.is_documented || self.attributes.find(address)?.kind != Kind::Integer {
             return Some(returned);
         }
-        let convert = |direction: &str| {
-            self.run(&format!("attributes.{address}.{direction}"), &returned)
-                .ok()
+        let convert = |direction| {
+            let key = Converts::Attribute(address).key(direction);
+            self.run(&key.to_string(), &returned).ok()
         };
-        let number = convert("from").and_then(|read| read.json.parse::<f64>().ok());
+        let number =
+            convert(Direction::FromResponse).and_then(|read| read.json.parse::<f64>().ok());
         if number.is_some_and(|number| number.fract() != 0.0)
-            && let Some(sent) = convert("to")
+            && let Some(sent) = convert(Direction::ToRequest)
         {
             return Some(sent);
         }

@@ -42,7 +42,7 @@ pub fn poll(text: &str) -> Reason {
     for arguments in [&mut poll.query, &mut poll.headers] {
         arguments.insert(text.to_owned(), Argument::Constant(text.to_owned()));
     }
-    Reason::of_poll(&poll)
+    Reason::of(poll)
 }
 
 pub(super) fn switch(text: &str) -> Reason {
@@ -50,5 +50,5 @@ pub(super) fn switch(text: &str) -> Reason {
     switch.sets.insert(text.to_owned(), Switched::Configured);
     let values = vec![Switched::Null, Switched::To(text.to_owned())];
     switch.requires.insert(text.to_owned(), values);
-    Reason::of_switch(&switch)
+    Reason::of(switch)
 }

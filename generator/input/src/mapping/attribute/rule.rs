@@ -6,6 +6,7 @@ use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::is_consistent;
 use crate::mapping::{AttributeMapping, keys};
 use crate::model::Reason;
+use crate::model::data::MappedByRule;
 use crate::source::{Position, Text, Tree, glob};
 
 /// One entry of `rules`.
@@ -55,7 +56,10 @@ impl Rule {
 
     /// The record that this rule set `keys`.
     pub fn reason(&self, keys: &[&str]) -> Reason {
-        Reason::of_rule(&self.selector, keys)
+        Reason::of(MappedByRule {
+            selector: &self.selector,
+            keys: keys.to_vec(),
+        })
     }
 }
 

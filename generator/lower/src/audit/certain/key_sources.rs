@@ -78,7 +78,8 @@ fn is_id_obtained(subject: &Subject<'_>, key: &Member<'_>) -> bool {
         || is_in_example
         || id_parameter(subject, key).is_some_and(|parameter| {
             let response = Body::response(subject.api, Some(create.documented), "");
-            allows_string_or_number(&response) || has_candidate(subject, &response, &fold(parameter), 0)
+            allows_string_or_number(&response)
+                || has_candidate(subject, &response, &fold(parameter), 0)
         })
 }
 

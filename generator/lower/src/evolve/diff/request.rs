@@ -256,8 +256,9 @@ pub(super) fn attribute(
     }
     for (key, (old, new)) in ["wire", "sent_at"]
         .into_iter()
-        .zip(old.wire_forms().into_iter().zip(new.wire_forms()))
+        .zip(old.encodings().into_iter().zip(new.encodings()))
     {
+        let [old, new] = [old, new].map(|form| form.map(|form| form.to_string()));
         found.extend(structure::compare(key, [&old, &new], &log.renames));
     }
     log.renames = renames;

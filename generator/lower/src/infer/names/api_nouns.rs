@@ -6,6 +6,7 @@ use crate::infer::searches::Search;
 use crate::infer::vocabulary::Evidence;
 use crate::infer::{Form, Proposal, fixed_segments, is_resource, parameters, without_format};
 use crate::lexicon::{self, nouns};
+use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::{Api, Location};
@@ -75,7 +76,11 @@ fn rename(proposals: &mut [Proposal], at: usize, name: String, why: &str) -> boo
     }
     let proposal = &mut proposals[at];
     Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-    (proposal.reasons).push(Reason::of_name("name.api_noun", &name, why));
+    (proposal.reasons).push(Reason::of(InferredName {
+        rule: "name.api_noun",
+        name: &name,
+        why,
+    }));
     proposal.name = name;
     true
 }

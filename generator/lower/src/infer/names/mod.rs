@@ -20,6 +20,7 @@ use super::version::is_version_segment;
 use super::vocabulary::{Evidence, Vocabulary};
 use super::{Form, Proposal, fixed_segments, key, parameters, path};
 use crate::lexicon::{nouns, scopes};
+use crate::model::data::InferredName;
 use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::Api;
@@ -102,7 +103,11 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
                     COLLISION,
                 ),
             };
-            proposal.reasons.push(Reason::of_name(rule, &name, because));
+            proposal.reasons.push(Reason::of(InferredName {
+                rule,
+                name: &name,
+                why: because,
+            }));
             proposal.noun = match uses_v2_rules {
                 true => noun_of(&conventional::simplified_path(&rest_path(api, proposal))),
                 false => noun(api, proposal),

@@ -5,6 +5,7 @@ use crate::infer::Proposal;
 use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary;
 use crate::lexicon::nouns;
+use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -41,9 +42,11 @@ pub fn drop_modules(api: &Api, proposals: &mut [Proposal]) {
         };
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         let because = format!("is clear without the name of its module, {module}");
-        proposal
-            .reasons
-            .push(Reason::of_name("name.module", rest, &because));
+        proposal.reasons.push(Reason::of(InferredName {
+            rule: "name.module",
+            name: rest,
+            why: &because,
+        }));
         proposal.name.clone_from(rest);
     }
     proposals.sort_by(|a, b| a.name.cmp(&b.name));

@@ -7,6 +7,7 @@ use crate::infer::evidence::rest_path;
 use crate::infer::vocabulary::Evidence;
 use crate::infer::{Form, Proposal};
 use crate::lexicon::{nouns, scopes};
+use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -62,7 +63,11 @@ pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
                 && taken.insert(name.clone())
             {
                 Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-                let reason = Reason::of_name("name.publishable", &name, because);
+                let reason = Reason::of(InferredName {
+                    rule: "name.publishable",
+                    name: &name,
+                    why: because,
+                });
                 proposal.reasons.push(reason);
                 proposal.name = name;
             }

@@ -7,6 +7,7 @@ use crate::infer::version::is_version_segment;
 use crate::infer::vocabulary::Evidence;
 use crate::infer::{Form, Proposal, is_resource, key, parameters};
 use crate::lexicon::{nouns, scopes};
+use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -87,7 +88,11 @@ fn rename(proposal: &mut Proposal, subject: &Subject<'_>, taken: &mut BTreeSet<S
         {
             let why = format!("{why}; `resources: {{{former}: {{}}}}` undoes that");
             Topic::retract(&[Topic::NAME], &mut proposal.reasons);
-            let reason = Reason::of_name("name.standalone", &name, &why);
+            let reason = Reason::of(InferredName {
+                rule: "name.standalone",
+                name: &name,
+                why: &why,
+            });
             proposal.reasons.push(reason);
             if subject.words.is_empty() {
                 proposal.noun.clone_from(&name);

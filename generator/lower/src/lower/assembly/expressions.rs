@@ -5,6 +5,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::context::Context;
 use crate::lower::reference::lookup;
 use crate::mapping::{OperationMapping, Placed, ResourceMapping};
+use crate::model::data::{Converts, Direction, Expression, ExpressionKey};
 use crate::model::{
     Attribute, AttributeMap, Body, DataSource, Fact, Lookup, Method, Operation, Presence, Provider,
     Reason, Resource, Sent, Then,
@@ -32,8 +33,7 @@ impl Earlier {
 /// One expression of an entry.
 struct Stated<'a> {
     source: &'a Placed<String>,
-    /// `from` or `to`.
-    direction: String,
+    direction: Direction,
     /// `create`, `read`, `update`, `delete`, `list`, `find`, `then`, or empty for the object.
     step: &'static str,
     operation: Option<&'a OperationMapping>,
@@ -111,7 +111,8 @@ fn stated<'a>(entry: &'a ResourceMapping, source: &'a Placed<String>) -> Stated<
     let operation = entry.calls().find(is_owner);
     Stated {
         source,
-        direction: source.position.pointer.last(),
+        direction: Direction::of_key(&source.position.pointer.last())
+            .unwrap_or(Direction::FromResponse),
         step: step.map_or(
             if operation.is_some() { "then" } else { "" },
             |(step, _)| step,
@@ -127,13 +128,17 @@ fn add_to_resource(
     stated: &Stated<'_>,
     resource: &mut Resource,
 ) -> Result<bool, &'static str> {
-    let (operations, is_request) = (&resource.operations, stated.direction == "to");
+    let (operations, is_request) = (
+        &resource.operations,
+        stated.direction == Direction::ToRequest,
+    );
     let reads = [
         ("read", operations.read.as_ref()),
         ("list", operations.list.as_ref()),
         ("find", resource.find.as_ref()),
     ];
-    let (owner, call) = match stated.step {
+    let follow_up_step;
+    let (converts, call) = match stated.step {
         "" => {
             let mut writes = operations.update.iter().chain([&operations.create]);
             if is_request && resource.element.is_none() && !writes.all(sends_object) {
@@ -141,14 +146,20 @@ fn add_to_resource(
                     "the create or the update sends no object; move it under that operation",
                 );
             }
-            (String::new(), None)
+            (Converts::Itself, None)
         }
         "then" => match follow_up(context, entry, stated, resource) {
-            Some(index) => (format!("then.{index}."), Some(&operations.then[index].call)),
+            Some(index) => {
+                follow_up_step = format!("then.{index}");
+                (
+                    Converts::Body(&follow_up_step),
+                    Some(&operations.then[index].call),
+                )
+            }
             None => return Ok(false),
         },
         // `gen import` may add the list later.
-        "list" => ("list.".to_owned(), operations.list.as_ref()),
+        "list" => (Converts::Body("list"), operations.list.as_ref()),
         step => {
             let writes = [
                 ("create", Some(&operations.create)),
@@ -156,22 +167,22 @@ fn add_to_resource(
                 ("delete", operations.delete.as_ref()),
             ];
             match writes.iter().chain(&reads).find(|(name, _)| *name == step) {
-                Some((_, Some(call))) => (format!("{step}."), Some(*call)),
+                Some((_, Some(call))) => (Converts::Body(step), Some(*call)),
                 _ => return Ok(false),
             }
         }
     };
     let is_read = matches!(stated.step, "read" | "list" | "find");
     check(stated, call, !is_read && operations.read.is_some())?;
-    let mut keys = vec![format!("{owner}{}", stated.direction)];
+    let mut converted = vec![converts];
     if let (true, Some(call)) = (is_read && !is_request, call) {
         let alike = reads.iter().filter(|(step, other)| {
             other.is_some_and(|other| other.call() == call.call()) && !has_own(entry, step)
         });
-        keys.extend(alike.map(|(step, _)| format!("{step}.from")));
+        converted.extend(alike.map(|(step, _)| Converts::Body(step)));
     }
-    for key in keys {
-        record(&mut resource.reasons, &key, stated);
+    for converts in converted {
+        record(&mut resource.reasons, converts, stated);
     }
     Ok(true)
 }
@@ -183,7 +194,7 @@ fn has_own(entry: &ResourceMapping, step: &str) -> bool {
         .expressions
         .iter()
         .map(|source| stated(entry, source));
-    all.any(|stated| stated.step == step && stated.direction == "from")
+    all.any(|stated| stated.step == step && stated.direction == Direction::FromResponse)
 }
 
 fn add_to_data_source(
@@ -193,16 +204,16 @@ fn add_to_data_source(
 ) -> Result<bool, &'static str> {
     let is_list = source.lookup != Lookup::One;
     let reads_list = stated.operation.is_some_and(|call| call.list.is_some());
-    let (owner, call) = match (stated.step, is_list) {
-        ("", _) if stated.direction == "from" => ("", None),
-        ("read", false) => ("read.", Some(&source.read)),
+    let (converts, call) = match (stated.step, is_list) {
+        ("", _) if stated.direction == Direction::FromResponse => (Converts::Itself, None),
+        ("read", false) => (Converts::Body("read"), Some(&source.read)),
         ("read", true) if entry.is_data_source || reads_list && !has_own(entry, "list") => {
-            ("list.", Some(&source.read))
+            (Converts::Body("list"), Some(&source.read))
         }
-        ("list", true) => ("list.", Some(&source.read)),
+        ("list", true) => (Converts::Body("list"), Some(&source.read)),
         ("list", false) => match &source.search {
-            Some(search) => ("list.", Some(&search.list)),
-            None if !source.read.among.is_empty() => ("read.", Some(&source.read)),
+            Some(search) => (Converts::Body("list"), Some(&search.list)),
+            None if !source.read.among.is_empty() => (Converts::Body("read"), Some(&source.read)),
             None => return Ok(false),
         },
         _ => return Ok(false),
@@ -210,17 +221,13 @@ fn add_to_data_source(
     if call.is_some() && entry.is_data_source {
         check(stated, call, false)?;
     }
-    record(
-        &mut source.reasons,
-        &format!("{owner}{}", stated.direction),
-        stated,
-    );
+    record(&mut source.reasons, converts, stated);
     Ok(true)
 }
 
-fn record(reasons: &mut Vec<Reason>, key: &str, stated: &Stated<'_>) {
-    reasons.retain(|reason| reason.expression().is_none_or(|(other, _)| other != key));
-    reasons.push(Reason::of_expression(key, &stated.source.value));
+fn record(reasons: &mut Vec<Reason>, converts: Converts<'_>, stated: &Stated<'_>) {
+    let (key, source) = (converts.key(stated.direction), &stated.source.value);
+    Expression { key, source }.replace_in(reasons);
 }
 
 fn check(
@@ -228,7 +235,7 @@ fn check(
     call: Option<&Operation>,
     can_read: bool,
 ) -> Result<(), &'static str> {
-    let is_request = stated.direction == "to";
+    let is_request = stated.direction == Direction::ToRequest;
     match call {
         Some(call) if is_request && call.method == Method::Get => Err("a `GET` has no body"),
         Some(call) if is_request && call.content.is_some() => Err("the body is not JSON"),
@@ -318,15 +325,18 @@ pub fn report(context: Context<'_>, provider: &Provider, sink: &mut Sink) {
             continue;
         };
         for (key, source) in resource.expressions() {
+            let Some(key) = ExpressionKey::parse(&key) else {
+                continue;
+            };
             let own = entry.and_then(|entry| {
-                let (address, direction) = key.strip_prefix("attributes.")?.rsplit_once('.')?;
-                Some(entry.attributes.get(address)?.position.child(direction))
+                let attribute = entry.attributes.get(key.attribute()?)?;
+                Some(attribute.position.child(key.direction.key()))
             });
             let at = own.as_ref().unwrap_or(at);
-            if let Some(why) = conflict(resource, &key, &source) {
+            if let Some(why) = conflict(resource, key, &source) {
                 sink.push(misfit(at, &why));
             }
-            let needs_state = key.ends_with("from")
+            let needs_state = key.direction == Direction::FromResponse
                 && ["$plan", "$prior"]
                     .iter()
                     .any(|variable| names(&source, variable));
@@ -343,8 +353,8 @@ pub fn report(context: Context<'_>, provider: &Provider, sink: &mut Sink) {
 }
 
 /// Why the expression at `key` cannot run, if it is an attribute's.
-fn conflict(resource: &Resource, key: &str, source: &str) -> Option<String> {
-    let (address, direction) = key.strip_prefix("attributes.")?.rsplit_once('.')?;
+fn conflict(resource: &Resource, key: ExpressionKey<'_>, source: &str) -> Option<String> {
+    let (address, direction) = (key.attribute()?, key.direction);
     if resource.operations.read.is_none() && names(source, "$current") {
         return Some("`$current` needs a read of the object".to_owned());
     }
@@ -366,22 +376,24 @@ fn conflict(resource: &Resource, key: &str, source: &str) -> Option<String> {
         *other != name && property(sibling, direction).is_some_and(overlaps)
     })?;
     Some(format!(
-        "`{other}` has the same property as `{address}`; set both in the resource's `{direction}`, and declare them `undocumented`"
+        "`{other}` has the same property as `{address}`; set both in the resource's `{}`, and declare them `undocumented`",
+        direction.key()
     ))
 }
 
-/// The path of the attribute's property in responses (`from`) or requests (`to`), if those have it.
-fn property(attribute: &Attribute, direction: &str) -> Option<Vec<String>> {
+/// The path of the attribute's property in responses or requests, if those have it.
+fn property(attribute: &Attribute, direction: Direction) -> Option<Vec<String>> {
     match direction {
         _ if attribute.inline => None,
-        "from" => attribute.is_readable().then(|| {
+        Direction::FromResponse => attribute.is_readable().then(|| {
             let read = Attribute {
                 wire: attribute.wire.clone(),
                 ..Attribute::default()
             };
             read.request_path()
         }),
-        _ => (attribute.sent != Sent::Never && attribute.presence != Presence::Computed)
+        Direction::ToRequest => (attribute.sent != Sent::Never
+            && attribute.presence != Presence::Computed)
             .then(|| attribute.request_path()),
     }
 }

@@ -13,6 +13,7 @@ use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
 use crate::lower::union::naming::{self, Naming};
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
+use crate::model::data::SplitVariant;
 use crate::model::{Presence, Provider, Reason, Resource};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,7 +60,10 @@ pub fn lower(
     for variant in &variants {
         let name = names.get(variant).cloned();
         let mut reasons = proposal.reasons.clone();
-        reasons.push(Reason::of_split(variant, &proposal.name));
+        reasons.push(Reason::of(SplitVariant {
+            variant,
+            entry: &proposal.name,
+        }));
         let proposal = Proposal {
             reasons,
             name: name.unwrap_or_else(|| format!("{}_{variant}", proposal.name)),

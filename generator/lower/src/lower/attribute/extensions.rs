@@ -8,6 +8,7 @@ use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
+use crate::model::data::VendorExtension;
 use crate::model::{
     Attribute, AttributeMap, Equality, Kind, PlanRule, Presence, Reason, Returned, Validator,
 };
@@ -200,7 +201,7 @@ pub fn apply(api: &Api, field: &Field, attribute: &mut Attribute) {
     }
     attribute
         .reasons
-        .extend(names.into_iter().map(Reason::of_extension));
+        .extend(names.into_iter().map(VendorExtension).map(Reason::of));
 }
 
 /// Applies the extensions that decide presence, and returns their names.

@@ -2,6 +2,7 @@
 
 use crate::lower::operation::parameter;
 use crate::lower::schema::{formats, suggested};
+use crate::model::data::PathPattern;
 use crate::model::{Attribute, Form, Kind, Literal, Presence, Reason, Validator};
 use crate::openapi::{Api, Location, Operation};
 
@@ -62,7 +63,7 @@ pub fn fit_example(api: &Api, operation: &Operation, name: &str, attribute: &mut
     // Examples and tests generate a value from the pattern.
     for validator in &wanted.validators {
         if let Validator::Pattern(pattern) = validator {
-            let reason = Reason::of_path_pattern(pattern);
+            let reason = Reason::of(PathPattern(pattern));
             attribute.example = None;
             if !attribute.reasons.contains(&reason) {
                 attribute.reasons.push(reason);

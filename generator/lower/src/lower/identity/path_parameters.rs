@@ -14,6 +14,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::stated_path;
 use crate::mapping::version::Rule;
+use crate::model::data::VendorExtension;
 use crate::model::{Attribute, AttributeMap, Clear, Fact, PlanRule, Presence, Reason, Sent, Topic};
 use crate::naming;
 use crate::openapi::{Method, Operation};
@@ -93,7 +94,7 @@ impl Paths<'_> {
                 self.constrain(&slot, &name, attribute);
                 attribute
                     .reasons
-                    .extend(extension.map(Reason::of_extension));
+                    .extend(extension.map(VendorExtension).map(Reason::of));
             }
             bound.insert(parameter.clone(), name);
         }

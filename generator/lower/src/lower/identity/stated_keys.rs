@@ -126,8 +126,8 @@ pub fn add(
     for key in keys {
         let address = renaming::original(entry, attributes, key).to_owned();
         let is_new = !identity.bound.values().any(|bound| *bound == address);
-        let found = address::find_mut(attributes, &address)
-            .filter(|one| is_new && one.kind.is_scalar());
+        let found =
+            address::find_mut(attributes, &address).filter(|one| is_new && one.kind.is_scalar());
         let Some(attribute) =
             found.filter(|one| Some(key) == last || one.presence != Presence::Computed)
         else {

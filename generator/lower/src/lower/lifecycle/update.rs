@@ -9,7 +9,10 @@ use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
-use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
+use crate::model::data::MaxProperties;
+use crate::model::{
+    self, AttributeMap, Body, Fact, Mask, Operations, Presence, Reason, Sent, Style,
+};
 use crate::openapi::{Api, Location, Operation, Schema, Shape};
 
 /// Sets the update's body format, field mask and parameters.
@@ -88,7 +91,7 @@ pub fn limit_properties(shapes: &Shapes, resource: &mut model::Resource) {
         if call.sends_full_object() {
             call.body = Body::Changed;
         }
-        resource.set_max_properties(limit);
+        resource.reasons.push(Reason::of(MaxProperties(limit)));
     }
 }
 

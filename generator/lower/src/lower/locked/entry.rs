@@ -10,6 +10,7 @@ use crate::lower::context::Context;
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::ParameterPlace;
 use crate::mapping::{Collections, Mapping, ResourceMapping, ServerDefaults};
+use crate::model::data::EntryDigests;
 use crate::model::{self, Fact, Provider, Reason, Resource};
 use crate::openapi::Method;
 use crate::source::{Position, Tree};
@@ -255,7 +256,8 @@ impl Digests {
     }
 
     pub fn recorded(reasons: &[Reason]) -> Self {
-        Self(reasons.iter().find_map(Reason::digests).unwrap_or_default())
+        let digests = Reason::find(reasons).map(|EntryDigests(digests)| digests);
+        Self(digests.unwrap_or_default())
     }
 
     pub fn has(&self, key: &str) -> bool {
@@ -289,7 +291,7 @@ impl Digests {
     fn write(&self, reasons: &mut Vec<Reason>) {
         reasons.retain(|one| !one.is(Fact::EntryDigests));
         if !self.0.is_empty() {
-            reasons.push(Reason::of_digests(&self.0));
+            reasons.push(Reason::of(EntryDigests(self.0.clone())));
         }
     }
 }

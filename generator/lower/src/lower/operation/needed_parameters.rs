@@ -79,7 +79,7 @@ pub fn add_polls(context: Context<'_>, provider: &mut Provider) {
 
 fn record(polls: &[Poll], reasons: &mut Vec<Reason>) {
     reasons.retain(|reason| !reason.is(Fact::Polled));
-    reasons.extend(polls.iter().map(Reason::of_poll));
+    reasons.extend(polls.iter().cloned().map(Reason::of));
 }
 
 fn has(poll: &Poll, argument: &Argument) -> bool {

@@ -2,11 +2,13 @@
 
 use super::constraints;
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Presence, Reason, Reset, Returned, Sent};
+use crate::model::data::{Converts, Direction, Expression};
+use crate::model::{Attribute, Presence, Reset, Returned, Sent};
 
 /// Drops what the document says of the API's values, which are not the configured ones. Precedes the entry's own keys.
 pub fn forget_documented_values(attribute: &mut Attribute, entry: &AttributeMapping) {
-    if entry.expression("to").is_none() || attribute.presence == Presence::Constant {
+    if entry.expression(Direction::ToRequest).is_none() || attribute.presence == Presence::Constant
+    {
         return;
     }
     (attribute.default, attribute.example) = (None, None);
@@ -23,20 +25,18 @@ pub fn apply(
     attribute: &mut Attribute,
     entry: &AttributeMapping,
 ) -> Result<(), (&'static str, &'static str)> {
-    for direction in ["from", "to"] {
+    for direction in Direction::BOTH {
         let Some(source) = entry.expression(direction) else {
             continue;
         };
         if let Some(why) = misfit(attribute, entry, direction) {
-            return Err((direction, why));
+            return Err((direction.key(), why));
         }
-        if direction == "from" {
+        if direction == Direction::FromResponse {
             attribute.returned = Returned::Always;
         }
-        let is_former =
-            |reason: &Reason| reason.expression().is_some_and(|(key, _)| key == direction);
-        attribute.reasons.retain(|reason| !is_former(reason));
-        (attribute.reasons).push(Reason::of_expression(direction, source));
+        let key = Converts::Itself.key(direction);
+        Expression { key, source }.replace_in(&mut attribute.reasons);
     }
     Ok(())
 }
@@ -45,16 +45,22 @@ pub fn apply(
 pub fn misfit(
     attribute: &Attribute,
     entry: &AttributeMapping,
-    direction: &str,
+    direction: Direction,
 ) -> Option<&'static str> {
     let is_parameter = attribute.sent == Sent::Never && attribute.presence == Presence::Required;
     match direction {
         _ if attribute.inline => {
             Some("it has no property of its own; give the expression to the object around it")
         }
-        "from" if attribute.write_only || entry.returned == Some(false) => Some("it is never read"),
-        "to" if attribute.presence == Presence::Computed => Some("no request has it"),
-        "to" if is_parameter => Some("an expression converts only the values in a body"),
+        Direction::FromResponse if attribute.write_only || entry.returned == Some(false) => {
+            Some("it is never read")
+        }
+        Direction::ToRequest if attribute.presence == Presence::Computed => {
+            Some("no request has it")
+        }
+        Direction::ToRequest if is_parameter => {
+            Some("an expression converts only the values in a body")
+        }
         _ => None,
     }
 }

@@ -40,7 +40,7 @@ pub fn convert(attribute: &mut Attribute, entry: &AttributeMapping) -> bool {
         }
         _ => return false,
     };
-    attribute.set_wire_forms(forms);
+    attribute.set_encodings(forms);
     (attribute.kind, attribute.example) = (to, None);
     attribute.equality = crate::model::Equality::Exact;
     attribute
@@ -88,7 +88,7 @@ pub fn apply(
         respell(attribute, form, entry);
     }
     let read = read.or_else(|| omitted_default(attribute, entry));
-    attribute.set_wire_forms([read, sent]);
+    attribute.set_encodings([read, sent]);
     Ok(())
 }
 

@@ -3,6 +3,7 @@
 use crate::lower::decided::{self, Aspect};
 use crate::lower::locked::{Index, Place};
 use crate::lower::schema::description;
+use crate::model::data::PageText;
 use crate::model::{Attribute, Fact, Kind, Operation, Provider, Reason};
 use crate::naming::fold;
 use crate::openapi::Api;
@@ -80,7 +81,10 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
                 false => with_remarks(own, attribute, &place.of(attribute, true)),
             };
             if !text.is_empty() && text != own {
-                resource.reasons.push(Reason::of_page_text(name, &text));
+                resource.reasons.push(Reason::of(PageText {
+                    attribute: name,
+                    text: &text,
+                }));
             }
         }
     }

@@ -2,7 +2,8 @@
 
 use crate::lower::locked::{Index, Place};
 use crate::mapping::version::{Rule, Version};
-use crate::model::{Provider, Resource};
+use crate::model::data::ImportExample;
+use crate::model::{Provider, Reason, Resource};
 use crate::openapi::Api;
 use crate::source::Tree;
 use serde_json::Value as Json;
@@ -13,7 +14,7 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
     }
     for resource in provider.resources.values_mut() {
         if let Some(id) = import_id(api, index, resource) {
-            resource.set_import_example(&id);
+            resource.reasons.push(Reason::of(ImportExample(&id)));
         }
     }
 }

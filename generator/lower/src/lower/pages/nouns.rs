@@ -3,6 +3,7 @@
 
 use crate::lexicon::operations;
 use crate::lower::locked::Index;
+use crate::model::data::Noun;
 use crate::model::{Fact, Operation, Provider, Reason};
 use crate::naming::{self, Verb};
 use crate::openapi::{self, Api};
@@ -108,7 +109,7 @@ fn separated(name: &str, operation: &openapi::Operation) -> Option<String> {
 }
 
 fn reason(name: &str, noun: &str) -> Option<Reason> {
-    (noun != name.replace('_', " ")).then(|| Reason::of_noun(noun))
+    (noun != name.replace('_', " ")).then(|| Reason::of(Noun(noun)))
 }
 
 fn stems(text: &str) -> Vec<String> {

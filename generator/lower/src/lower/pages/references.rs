@@ -3,6 +3,7 @@
 
 use crate::lexicon::references;
 use crate::lower::locked::{Body, Index};
+use crate::model::data::RefersTo;
 use crate::model::{Attribute, Fact, Provider, Reason, Resource};
 use crate::naming;
 use crate::openapi::{Api, Schema};
@@ -47,7 +48,10 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider, only: Option<&str>
             let [target] = owners.get(&entity)?[..] else {
                 return None;
             };
-            Some(Reason::of_target(&address, target))
+            Some(Reason::of(RefersTo {
+                address: &address,
+                target,
+            }))
         });
         let found = Vec::from_iter(found.filter(|one| !resource.reasons.contains(one)));
         resource.reasons.extend(found);

@@ -6,7 +6,8 @@ use crate::infer::json_pointer;
 use crate::lower::locked::{Body, Index, is_sent, request_location};
 use crate::lower::schema::values;
 use crate::mapping::version::{Rule, Version};
-use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Provider, Resource};
+use crate::model::data::RequestExample;
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Provider, Reason, Resource};
 use crate::openapi::Api;
 use crate::source::Tree;
 use serde_json::{Map, Value as Json};
@@ -26,7 +27,9 @@ pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
             drop_other_variants(&resource.attributes, arguments);
         }
         if let Some(arguments) = arguments.filter(|all| !all.is_empty()) {
-            resource.set_request_example(&arguments.into());
+            resource
+                .reasons
+                .push(Reason::of(RequestExample(arguments.into())));
         }
     }
 }

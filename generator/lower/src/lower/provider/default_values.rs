@@ -102,7 +102,9 @@ impl<'a> Entry<'a> {
         let all = self.provider.resources.iter();
         all.filter_map(|(type_name, resource)| {
             let own = resource.attributes.find(&self.address.value)?;
-            own.presence.is_argument().then_some((type_name, resource, own))
+            own.presence
+                .is_argument()
+                .then_some((type_name, resource, own))
         })
     }
 

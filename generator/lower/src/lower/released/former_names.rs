@@ -4,6 +4,7 @@
 use crate::infer::{self, Conventions, Proposal};
 use crate::mapping::Mapping;
 use crate::mapping::version::{Rule, Version};
+use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -125,7 +126,11 @@ fn keep_mentioned(
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         let number = version as u8;
         let why = format!("is its name in version {number}, which the mapping uses");
-        let reason = Reason::of_name("name.former", &former.name, &why);
+        let reason = Reason::of(InferredName {
+            rule: "name.former",
+            name: &former.name,
+            why: &why,
+        });
         proposal.reasons.push(reason);
         proposal.name.clone_from(&former.name);
     }

@@ -170,7 +170,12 @@ pub fn add(
     entry: Option<&ResourceMapping>,
     resource: &mut Resource,
 ) {
-    let plain = |name: &String| resource.attributes.find(name).is_some_and(is_visible_scalar);
+    let plain = |name: &String| {
+        resource
+            .attributes
+            .find(name)
+            .is_some_and(is_visible_scalar)
+    };
     let is_wanted = is_at_root(resource) || super::refresh::is_wanted(context.mapping, entry);
     if resource.import.is_empty() || !resource.import.iter().all(plain) || !is_wanted {
         return;

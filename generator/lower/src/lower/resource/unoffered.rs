@@ -9,6 +9,7 @@ use crate::lexicon::values;
 use crate::lower::context::Context;
 use crate::lower::field::conventions::only_describes;
 use crate::mapping::version::Rule;
+use crate::model::data::ReadOnlyProperties;
 use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Reason, Resource};
 use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
@@ -82,9 +83,9 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
         && resource.element.is_none()
     {
         search.read_only.dedup();
-        resource
-            .reasons
-            .push(Reason::of_read_only(&search.read_only));
+        resource.reasons.push(Reason::of(ReadOnlyProperties(
+            search.read_only.iter().map(String::as_str).collect(),
+        )));
     }
     for address in search.references {
         mark(&mut resource.attributes, &address);

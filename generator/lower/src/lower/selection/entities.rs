@@ -6,6 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
+use crate::model::data::VendorExtension;
 use crate::model::{Reason, Topic};
 use crate::naming;
 use crate::openapi::Api;
@@ -270,7 +271,7 @@ fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
     }
     let proposal = &mut proposals[index];
     name.clone_into(&mut proposal.name);
-    proposal.reasons.push(Reason::of_extension(because));
+    proposal.reasons.push(Reason::of(VendorExtension(because)));
 }
 
 /// Removes the operations of entities from all other proposals.

@@ -11,11 +11,12 @@ pub mod singleton;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
+use crate::model::data::InferredName;
 
 use crate::lower::reference::{lookup, methods};
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
-use crate::model::{Fact, Topic};
+use crate::model::{Fact, Reason, Topic};
 use crate::openapi::{self, Api};
 use crate::source::glob;
 use std::collections::BTreeMap;
@@ -186,10 +187,8 @@ fn claim(
 fn rename(proposal: &mut Proposal, name: &String, resource: &ResourceMapping) {
     // The lock may have renamed the proposal; its reason still has the inferred name.
 
-    let is_inferred = proposal
-        .reasons
-        .iter()
-        .any(|one| one.inferred_name() == Some(name));
+    let is_inferred =
+        Reason::all::<InferredName<'_>>(&proposal.reasons).any(|one| one.name == name);
     if resource.at.is_some() && !is_inferred {
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         proposal

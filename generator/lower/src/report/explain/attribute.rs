@@ -5,6 +5,7 @@
 
 use super::{Decision, Explanation, Location, key_at, origin, resource};
 use crate::mapping::AttributeMapping;
+use crate::model::data::MappedByRule;
 use crate::model::{Attribute, Equality, Fact, Kind, PlanRule, Presence, Reason, Sent, Topic};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member, Mode};
@@ -161,7 +162,7 @@ fn topic(rule: &str) -> &str {
 
 fn decision(analysis: &Analysis, reason: &Reason, config: Option<&AttributeMapping>) -> Decision {
     let mut decision = Decision::new(&reason.rule, &reason.because);
-    if let Some(selector) = reason.rule_selector() {
+    if let Some(MappedByRule { selector, .. }) = reason.get() {
         let mut rules = analysis.mapping.rules.iter();
         let rule = rules.rfind(|rule| rule.selector == selector);
         decision.mapping = rule.map(|rule| Location::at(&rule.position, ""));

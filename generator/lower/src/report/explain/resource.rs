@@ -155,7 +155,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         ))
     };
     let decide = |reason: &Reason| {
-        if let Some((switch, resource)) = reason.switch().zip(entry.resource) {
+        if let Some((switch, resource)) = reason.get::<Switch>().zip(entry.resource) {
             return Decision {
                 mapping: entry
                     .position

@@ -1,270 +1,183 @@
-//! The reasons whose explanation holds data, each with its one writer and reader.
+//! The data that some facts carry, with one type for each.
 //!
-//! The model's released structs cannot grow, so these sentences are a stored format. Do not reword them.
+//! The model's released structs cannot grow, so such data is stored in a [`Reason`]. Code writes it with [`Reason::of`]
+//! and reads it with [`Reason::get`]; only `text` knows how it is spelled.
+//!
+//! For example, `Reason::of(MaxProperties(3))` is stored as `update.max_properties: 3`, and
+//! `Reason::find::<MaxProperties>(&resource.reasons)` reads it back.
+//!
+//! [`Poll`](crate::model::Poll) and [`Switch`](crate::model::Switch) are stored in the same way.
 
-use super::{Fact, Topic};
-use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, Switch, WireForm};
+#[cfg(doc)]
+use crate::model::Reason;
+use crate::model::WireForm;
+use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-fn find(fact: Fact, reasons: &[Reason]) -> Option<&Reason> {
-    reasons.iter().find(|one| one.is(fact))
+// What the mapping states.
+
+/// The keys that the mapping's entry for an attribute sets.
+#[derive(Debug, PartialEq)]
+pub struct MappedEntry<'a>(pub Vec<&'a str>);
+
+/// The keys that one of the mapping's `rules` sets for an attribute.
+#[derive(Debug, PartialEq)]
+pub struct MappedByRule<'a> {
+    pub selector: &'a str,
+    pub keys: Vec<&'a str>,
 }
 
-impl Reason {
-    /// The names that the explanation quotes, which the format stores nowhere else.
-    pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.because.split('`').skip(1).step_by(2)
-    }
-
-    /// The name of the split mapping entry, if this reason marks its resource as a variant.
-    pub fn split_entry(&self) -> Option<&str> {
-        self.is(Fact::SplitVariant).then(|| self.names().last())?
-    }
-
-    fn pair(&self, fact: Fact) -> Option<(&str, &str)> {
-        let mut names = self.is(fact).then(|| self.names())?;
-        names.next().zip(names.next())
-    }
+/// The object for whose id an attribute stands.
+#[derive(Debug, PartialEq)]
+pub struct MappedReference<'a> {
+    /// The name that the object's attribute would have.
+    pub object: &'a str,
+    /// Where responses have the object.
+    pub wire: &'a str,
 }
 
-#[doc(hidden)]
-impl Reason {
-    pub fn of_split(variant: &str, entry: &str) -> Self {
-        Fact::SplitVariant.because(format!("it is the variant `{variant}` of `{entry}`"))
-    }
-
-    pub fn of_entry(mut keys: Vec<&str>) -> Self {
-        keys.sort_unstable();
-        Fact::MappedEntry.because(match keys.is_empty() {
-            true => "the mapping has an entry for it".to_owned(),
-            false => format!("the mapping sets `{}`", keys.join("`, `")),
-        })
-    }
-
-    pub fn of_rule(selector: &str, keys: &[&str]) -> Self {
-        let keys = keys.join("`, `");
-        Fact::MappedByRule.because(format!("the rule `{selector}` sets `{keys}`"))
-    }
-
-    pub fn rule_selector(&self) -> Option<&str> {
-        self.is(Fact::MappedByRule).then(|| self.names().next())?
-    }
-
-    pub fn of_reference(object: &str, wire: &str) -> Self {
-        Fact::MappedReference.because(format!(
-            "the mapping makes a reference of `{object}`, which responses have at `{wire}`"
-        ))
-    }
-
-    /// `rule` is about [`Topic::NAME`].
-    pub fn of_name(rule: &str, name: &str, why: &str) -> Self {
-        let (rule, because) = (rule.to_owned(), format!("`{name}` {why}"));
-        Self { rule, because }
-    }
-
-    pub fn inferred_name(&self) -> Option<&str> {
-        self.is_about(Topic::NAME).then(|| self.names().next())?
-    }
-
-    pub fn of_extension(name: &str) -> Self {
-        let (rule, because) = ("extension".to_owned(), format!("`{name}` specifies it"));
-        Self { rule, because }
-    }
-
-    /// The vendor extension that made the decision.
-    pub fn extension(&self) -> Option<&str> {
-        let name = self.names().next()?;
-        (*self == Self::of_extension(name)).then_some(name)
-    }
-
-    pub fn of_digests(digests: &BTreeMap<String, String>) -> Self {
-        let line = |(key, digest)| format!("`{key}` is `{digest}`");
-        Fact::EntryDigests.because(Vec::from_iter(digests.iter().map(line)).join(", "))
-    }
-
-    pub fn digests(&self) -> Option<BTreeMap<String, String>> {
-        let names = self.is(Fact::EntryDigests).then(|| self.names())?;
-        let mut names = names.map(str::to_owned);
-        Some(std::iter::from_fn(|| names.next().zip(names.next())).collect())
-    }
-
-    pub fn of_pairing(entry: &serde_json::Value) -> Self {
-        Fact::Paired.because(entry.to_string())
-    }
-
-    /// The mapping entry that the search found, as JSON.
-    pub fn paired_entry(&self) -> Option<&str> {
-        self.is(Fact::Paired).then_some(&self.because)
-    }
-
-    pub fn of_poll(poll: &Poll) -> Self {
-        Fact::Polled.because(serde_json::to_string(poll).unwrap_or_default())
-    }
-
-    pub fn poll(&self) -> Option<Poll> {
-        self.is(Fact::Polled)
-            .then(|| serde_json::from_str(&self.because).ok())?
-    }
-
-    pub fn of_switch(switch: &Switch) -> Self {
-        Fact::Switch.because(serde_json::to_string(switch).unwrap_or_default())
-    }
-
-    pub fn switch(&self) -> Option<Switch> {
-        self.is(Fact::Switch)
-            .then(|| serde_json::from_str(&self.because).ok())?
-    }
-
-    pub fn of_read_only(pointers: &[String]) -> Self {
-        let pointers = pointers.join("`, `");
-        Fact::ReadOnlyProperties.because(format!(
-            "updates do not send back the read-only `{pointers}`"
-        ))
-    }
-
-    pub fn of_path_pattern(pattern: &str) -> Self {
-        Fact::PathPattern.because(pattern)
-    }
-
-    pub fn path_pattern(&self) -> Option<&str> {
-        self.is(Fact::PathPattern).then_some(&self.because)
-    }
-
-    /// An attribute's reason has the key `from` or `to`.
-    pub fn of_expression(key: &str, source: &str) -> Self {
-        Fact::Expression.because(format!("{key}: {source}"))
-    }
-
-    /// The key and the source.
-    pub fn expression(&self) -> Option<(&str, &str)> {
-        self.is(Fact::Expression)
-            .then(|| self.because.split_once(": "))?
-    }
-
-    pub fn of_noun(noun: &str) -> Self {
-        Fact::Noun.because(format!("the document calls it `{noun}`"))
-    }
-
-    pub fn of_page_text(attribute: &str, text: &str) -> Self {
-        Fact::PageText.because(format!("`{attribute}`: {text}"))
-    }
-
-    pub fn of_target(address: &str, target: &str) -> Self {
-        Fact::RefersTo.because(format!("`{address}` has the schema of `{target}`"))
-    }
+/// The variant of a split mapping entry that a resource manages.
+#[derive(Debug, PartialEq)]
+pub struct SplitVariant<'a> {
+    pub variant: &'a str,
+    pub entry: &'a str,
 }
 
-impl Attribute {
-    /// The keys that its mapping entry and the rules set.
-    #[doc(hidden)]
-    pub fn mapped_keys(&self) -> impl Iterator<Item = &str> {
-        self.reasons
-            .iter()
-            .filter(|one| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule))
-            .flat_map(|one| one.names().skip(usize::from(one.is(Fact::MappedByRule))))
-    }
+/// The encoding of an attribute's scalars in responses.
+#[derive(Debug, PartialEq)]
+pub struct ReadAs(pub WireForm);
 
-    /// The name and the response path of the object that this reference replaces.
-    #[doc(hidden)]
-    pub fn replaced_object(&self) -> Option<(&str, &str)> {
-        let mut reasons = self.reasons.iter();
-        reasons.find_map(|one| one.pair(Fact::MappedReference))
-    }
+/// The encoding of an attribute's scalars in requests.
+#[derive(Debug, PartialEq)]
+pub struct SentAs(pub WireForm);
 
-    /// The encodings in responses and in requests.
-    pub fn wire_forms(&self) -> [Option<&str>; 2] {
-        [Fact::ReadAs, Fact::SentAs].map(|fact| {
-            let reason = self.reasons.iter().rfind(|one| one.is(fact))?;
-            Some(reason.because.as_str())
-        })
-    }
+/// A jq expression of an attribute, a type or one of its operations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Expression<'a> {
+    pub key: ExpressionKey<'a>,
+    pub source: &'a str,
+}
 
-    /// `None` keeps the encoding that it has.
-    #[doc(hidden)]
-    pub fn set_wire_forms(&mut self, forms: [Option<WireForm>; 2]) {
-        for (fact, form) in [Fact::ReadAs, Fact::SentAs].into_iter().zip(forms) {
-            if let Some(form) = form {
-                self.reasons.retain(|one| !one.is(fact));
-                self.reasons.push(fact.because(form.to_string()));
-            }
+/// Where an expression runs. Declarations and sheets spell it as `from`, `update.to` or `attributes.size.from`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ExpressionKey<'a> {
+    pub converts: Converts<'a>,
+    pub direction: Direction,
+}
+
+impl<'a> ExpressionKey<'a> {
+    /// The address of the attribute that it converts.
+    pub fn attribute(self) -> Option<&'a str> {
+        match self.converts {
+            Converts::Attribute(address) => Some(address),
+            Converts::Itself | Converts::Body(_) => None,
         }
     }
 }
 
-#[doc(hidden)]
-impl Resource {
-    /// The most properties that one request of an update may have.
-    pub fn max_properties(&self) -> Option<usize> {
-        let reason = find(Fact::MaxProperties, &self.reasons)?;
-        reason.because.parse().ok()
-    }
+/// The value that an expression converts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Converts<'a> {
+    /// The attribute or the object whose reason it is.
+    Itself,
+    /// The whole body of an operation, such as `update` or `then.0`.
+    Body(&'a str),
+    /// The attribute at this address, seen from its type.
+    Attribute(&'a str),
+}
 
-    pub fn set_max_properties(&mut self, limit: u64) {
-        self.reasons
-            .push(Fact::MaxProperties.because(limit.to_string()));
-    }
-
-    /// The arguments that the document's example of the create request sets; null if it has none.
-    pub fn request_example(&self) -> serde_json::Value {
-        let text = find(Fact::RequestExample, &self.reasons).map_or("null", |one| &one.because);
-        serde_json::from_str(text).unwrap_or_default()
-    }
-
-    pub fn set_request_example(&mut self, arguments: &serde_json::Value) {
-        self.reasons
-            .push(Fact::RequestExample.because(arguments.to_string()));
-    }
-
-    /// An import ID with the document's example values.
-    pub fn import_example(&self) -> Option<&str> {
-        Some(&find(Fact::ImportExample, &self.reasons)?.because)
-    }
-
-    pub fn set_import_example(&mut self, id: &str) {
-        self.reasons.push(Fact::ImportExample.because(id));
-    }
-
-    /// The description of a top-level attribute for the page, if the document says more than the schema does.
-    pub fn page_text(&self, attribute: &str) -> Option<&str> {
-        let mut reasons = self.reasons.iter().filter(|one| one.is(Fact::PageText));
-        reasons.find_map(|one| one.because.strip_prefix(&format!("`{attribute}`: ")))
-    }
-
-    /// The resource type whose schema the document gives for the attribute at `address`.
-    pub fn referenced_by(&self, address: &str) -> Option<&str> {
-        let reasons = self.reasons.iter();
-        let mut pairs = reasons.filter_map(|one| one.pair(Fact::RefersTo));
-        pairs.find_map(|(own, target)| (own == address).then_some(target))
+impl<'a> Converts<'a> {
+    pub fn key(self, direction: Direction) -> ExpressionKey<'a> {
+        ExpressionKey {
+            converts: self,
+            direction,
+        }
     }
 }
 
-#[doc(hidden)]
-impl Provider {
-    /// The JSON pointers of the properties that updates do not send back, by resource type.
-    pub fn read_only_properties(&self) -> impl Iterator<Item = (&str, Vec<&str>)> {
-        self.resources.iter().filter_map(|(name, resource)| {
-            let reason = find(Fact::ReadOnlyProperties, &resource.reasons)?;
-            Some((name.as_str(), reason.names().collect()))
-        })
+/// Whether a conversion applies to responses or to requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Direction {
+    FromResponse,
+    ToRequest,
+}
+
+impl Direction {
+    pub const BOTH: [Self; 2] = [Self::FromResponse, Self::ToRequest];
+
+    /// Its key in the mapping.
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::FromResponse => "from",
+            Self::ToRequest => "to",
+        }
     }
 
-    /// The documented reads of tasks, by resource type or `action.TYPE`.
-    pub fn polls(&self) -> impl Iterator<Item = (String, Vec<Poll>)> {
-        let resources = self.resources.iter();
-        let resources = resources.map(|(name, resource)| (name.clone(), &resource.reasons));
-        let actions = self.actions.iter();
-        let actions = actions.map(|(name, action)| (format!("action.{name}"), &action.reasons));
-        resources.chain(actions).filter_map(|(address, reasons)| {
-            let polls = Vec::from_iter(reasons.iter().filter_map(Reason::poll));
-            (!polls.is_empty()).then_some((address, polls))
-        })
+    pub fn of_key(key: &str) -> Option<Self> {
+        Self::BOTH.into_iter().find(|one| one.key() == key)
     }
 }
 
-#[doc(hidden)]
-impl Page {
-    /// The document's own words for the objects of a type with these `reasons`.
-    pub fn noun(reasons: &[Reason]) -> Option<&str> {
-        find(Fact::Noun, reasons)?.names().next()
-    }
+/// A digest of each mapping line that shapes a type, by the line's key.
+#[derive(Debug, PartialEq)]
+pub struct EntryDigests(pub BTreeMap<String, String>);
+
+// What the document states, or inference has found.
+
+/// The name that a rule has given a type.
+#[derive(Debug, PartialEq)]
+pub struct InferredName<'a> {
+    /// An id that starts with `name.`
+    pub rule: &'a str,
+    pub name: &'a str,
+    /// The rest of a sentence that starts with the name.
+    pub why: &'a str,
 }
+
+/// The vendor extension that made a decision, such as `x-terraform-name`.
+#[derive(Debug, PartialEq)]
+pub struct VendorExtension<'a>(pub &'a str);
+
+/// The mapping entry that states the operations which the simulated search has found.
+#[derive(Debug, PartialEq)]
+pub struct Paired(pub Json);
+
+/// The JSON pointers of the read-only properties that have no attribute, and that updates do not send back.
+#[derive(Debug, PartialEq)]
+pub struct ReadOnlyProperties<'a>(pub Vec<&'a str>);
+
+/// The most properties that one request of an update may have.
+#[derive(Debug, PartialEq)]
+pub struct MaxProperties(pub u64);
+
+// What registry pages and examples need of the document.
+
+/// The pattern of the path parameter that an attribute fills.
+#[derive(Debug, PartialEq)]
+pub struct PathPattern<'a>(pub &'a str);
+
+/// The document's own words for the objects of a type, such as `DNS zone`.
+#[derive(Debug, PartialEq)]
+pub struct Noun<'a>(pub &'a str);
+
+/// The resource type whose schema the document gives for an attribute.
+#[derive(Debug, PartialEq)]
+pub struct RefersTo<'a> {
+    pub address: &'a str,
+    pub target: &'a str,
+}
+
+/// The description of a top-level attribute for its page.
+#[derive(Debug, PartialEq)]
+pub struct PageText<'a> {
+    pub attribute: &'a str,
+    pub text: &'a str,
+}
+
+/// The document's example of the create request, with the names of attributes.
+#[derive(Debug, PartialEq)]
+pub struct RequestExample(pub Json);
+
+/// An import ID with the document's example values.
+#[derive(Debug, PartialEq)]
+pub struct ImportExample<'a>(pub &'a str);

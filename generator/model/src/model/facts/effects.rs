@@ -116,10 +116,6 @@ impl Reason {
         if FLAGS.contains(fact) {
             return Some((fact.rule(), Json::Bool(true)));
         }
-        let object = self.because.parse::<Json>().ok().filter(Json::is_object);
-        Some((
-            fact.rule(),
-            object.unwrap_or_else(|| Json::from(self.because.as_str())),
-        ))
+        Some((fact.rule(), self.recorded_data()))
     }
 }

@@ -1,12 +1,27 @@
 //! Pins the texts in which released models store data.
 
-use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, WireForm};
+use super::data::{
+    Converts, Direction, EntryDigests, Expression, ExpressionKey, ImportExample, InferredName,
+    MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText, Paired, PathPattern,
+    ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant, VendorExtension,
+};
+use crate::model::{Argument, Attribute, Page, Poll, Reason, Resource, Switch, Switched, WireForm};
+use serde_json::json;
 use std::collections::BTreeMap;
 
-#[track_caller]
-fn stored(reason: Reason, text: &str) -> Reason {
-    assert_eq!(format!("{}: {}", reason.rule, reason.because), text);
-    reason
+/// Checks that `$data` is stored as `$text`, and read back from it, but not from the same text under another rule.
+macro_rules! pin {
+    ($data:expr, $text:literal) => {{
+        let reason = Reason::of($data);
+        assert_eq!(format!("{}: {}", reason.rule, reason.because), $text);
+        assert_eq!(reason.get(), Some($data));
+        let other = Reason {
+            rule: "other".to_owned(),
+            ..reason.clone()
+        };
+        assert_ne!(other.get(), Some($data));
+        reason
+    }};
 }
 
 fn attribute(reasons: Vec<Reason>) -> Attribute {
@@ -18,96 +33,145 @@ fn attribute(reasons: Vec<Reason>) -> Attribute {
 
 #[test]
 fn mapped_keys_and_references() {
-    let rule = stored(
-        Reason::of_rule("*: a", &["read", "equal"]),
-        "mapping.rule: the rule `*: a` sets `read`, `equal`",
-    );
-    assert_eq!(rule.rule_selector(), Some("*: a"));
     let one = attribute(vec![
-        stored(
-            Reason::of_entry(Vec::new()),
-            "mapping.attribute: the mapping has an entry for it",
+        pin!(
+            MappedEntry(Vec::new()),
+            "mapping.attribute: the mapping has an entry for it"
         ),
-        stored(
-            Reason::of_entry(vec!["to", "from"]),
-            "mapping.attribute: the mapping sets `from`, `to`",
+        pin!(
+            MappedEntry(vec!["from", "to"]),
+            "mapping.attribute: the mapping sets `from`, `to`"
         ),
-        rule,
-        stored(
-            Reason::of_reference("site", "/a/site"),
-            "mapping.reference: the mapping makes a reference of `site`, which responses have at `/a/site`",
+        pin!(
+            MappedByRule {
+                selector: "*: a",
+                keys: vec!["read", "equal"]
+            },
+            "mapping.rule: the rule `*: a` sets `read`, `equal`"
+        ),
+        pin!(
+            MappedReference {
+                object: "site",
+                wire: "/a/site"
+            },
+            "mapping.reference: the mapping makes a reference of `site`, which responses have at `/a/site`"
         ),
     ]);
+    assert_eq!(Reason::of(MappedEntry(vec!["to", "from"])), one.reasons[1]);
     assert_eq!(
         Vec::from_iter(one.mapped_keys()),
         ["from", "to", "read", "equal"]
     );
-    assert_eq!(one.replaced_object(), Some(("site", "/a/site")));
+    assert_eq!(one.replaced_object().unwrap().wire, "/a/site");
 }
 
 #[test]
-fn polls_and_read_only_properties() {
+fn polls_switches_and_read_only_properties() {
     let poll = Poll {
         path: "/tasks/{id}".to_owned(),
         query: BTreeMap::from([("teamId".into(), Argument::Attribute("team_id".into()))]),
         headers: BTreeMap::new(),
     };
-    let text = r#"wait.poll: {"path":"/tasks/{id}","query":{"teamId":{"attribute":"team_id"}}}"#;
-    assert_eq!(stored(Reason::of_poll(&poll), text).poll(), Some(poll));
-    stored(
-        Reason::of_read_only(&["/_links".to_owned(), "/rules/*/href".to_owned()]),
-        "update.read_only: updates do not send back the read-only `/_links`, `/rules/*/href`",
+    pin!(
+        poll.clone(),
+        r#"wait.poll: {"path":"/tasks/{id}","query":{"teamId":{"attribute":"team_id"}}}"#
+    );
+    let mut switch = Switch::default();
+    switch
+        .sets
+        .insert("state".to_owned(), Switched::To("up".to_owned()));
+    switch
+        .requires
+        .insert("host".to_owned(), vec![Switched::Null]);
+    pin!(
+        switch.clone(),
+        r#"mapping.sets: {"then":0,"sets":{"state":{"to":"up"}},"requires":{"host":["null"]}}"#
+    );
+    pin!(
+        ReadOnlyProperties(vec!["/_links", "/rules/*/href"]),
+        "update.read_only: updates do not send back the read-only `/_links`, `/rules/*/href`"
     );
 }
 
 #[test]
 fn wire_forms() {
+    let table = WireForm::Values(vec![(true.into(), 1.into())]);
+    pin!(SentAs(WireForm::Number), "mapping.sent_as: number");
+    pin!(SentAs(WireForm::Uppercase), "mapping.sent_as: uppercase");
+    pin!(SentAs(WireForm::Lowercase), "mapping.sent_as: lowercase");
+    let stored = [
+        pin!(ReadAs(WireForm::String), "mapping.read_as: string"),
+        pin!(SentAs(table.clone()), "mapping.sent_as: [[true,1]]"),
+    ];
     let mut one = attribute(Vec::new());
-    one.set_wire_forms([Some(WireForm::String), Some(WireForm::Number)]);
-    one.set_wire_forms([None, Some(WireForm::Values(vec![(true.into(), 1.into())]))]);
-    stored(one.reasons[0].clone(), "mapping.read_as: string");
-    stored(one.reasons[1].clone(), "mapping.sent_as: [[true,1]]");
+    one.set_encodings([Some(WireForm::String), Some(WireForm::Number)]);
+    one.set_encodings([None, Some(table.clone())]);
+    assert_eq!(*one.reasons, stored);
+    assert_eq!(one.encodings(), [Some(WireForm::String), Some(table)]);
     assert_eq!(one.wire_forms(), [Some("string"), Some("[[true,1]]")]);
+}
+
+#[test]
+fn expressions() {
+    let (key, source) = (Converts::Itself.key(Direction::FromResponse), "{a: .b}");
+    pin!(
+        Expression { key, source },
+        "mapping.expression: from: {a: .b}"
+    );
+    let key = Converts::Body("then.0").key(Direction::ToRequest);
+    pin!(
+        Expression { key, source },
+        "mapping.expression: then.0.to: {a: .b}"
+    );
+    let key = Converts::Attribute("disk.to").key(Direction::FromResponse);
+    assert_eq!(key.to_string(), "attributes.disk.to.from");
+    assert_eq!(ExpressionKey::parse("attributes.disk.to.from"), Some(key));
+    assert_eq!(ExpressionKey::parse("update"), None);
 }
 
 #[test]
 fn each_reader_takes_only_its_own_reason() {
     let digests = BTreeMap::from([("at".into(), "0a".into()), ("id".into(), "1b".into())]);
     let all = [
-        stored(
-            Reason::of_split("cat", "pet"),
-            "variants.mapping: it is the variant `cat` of `pet`",
+        pin!(
+            SplitVariant {
+                variant: "cat",
+                entry: "pet"
+            },
+            "variants.mapping: it is the variant `cat` of `pet`"
         ),
-        stored(
-            Reason::of_name("name.noun", "lamp", "is a noun"),
-            "name.noun: `lamp` is a noun",
+        pin!(
+            InferredName {
+                rule: "name.noun",
+                name: "lamp",
+                why: "is a noun"
+            },
+            "name.noun: `lamp` is a noun"
         ),
-        stored(Reason::of_extension("x-a"), "extension: `x-a` specifies it"),
-        stored(
-            Reason::of_digests(&digests),
-            "lock.entry: `at` is `0a`, `id` is `1b`",
+        pin!(VendorExtension("x-a"), "extension: `x-a` specifies it"),
+        pin!(
+            EntryDigests(digests.clone()),
+            "lock.entry: `at` is `0a`, `id` is `1b`"
         ),
-        stored(
-            Reason::of_pairing(&serde_json::json!({"id": "a"})),
-            r#"operations.paired: {"id":"a"}"#,
+        pin!(
+            Paired(json!({"id": "a"})),
+            r#"operations.paired: {"id":"a"}"#
         ),
-        stored(
-            Reason::of_path_pattern("^a+$"),
-            "example.path_pattern: ^a+$",
-        ),
-        stored(
-            Reason::of_noun("DNS zone"),
-            "page.noun: the document calls it `DNS zone`",
+        pin!(PathPattern("^a+$"), "example.path_pattern: ^a+$"),
+        pin!(
+            Noun("DNS zone"),
+            "page.noun: the document calls it `DNS zone`"
         ),
     ];
-    let read = |reader: fn(&Reason) -> Option<&str>| Vec::from_iter(all.iter().filter_map(reader));
-    assert_eq!(read(Reason::split_entry), ["pet"]);
-    assert_eq!(read(Reason::inferred_name), ["lamp"]);
-    assert_eq!(read(Reason::extension), ["x-a"]);
-    assert_eq!(read(Reason::paired_entry), [r#"{"id":"a"}"#]);
-    assert_eq!(read(Reason::path_pattern), ["^a+$"]);
-    assert!(read(Reason::rule_selector).is_empty());
-    assert_eq!(all.iter().find_map(Reason::digests), Some(digests));
+    assert_eq!(
+        Vec::from_iter(all.iter().filter_map(Reason::split_entry)),
+        ["pet"]
+    );
+    assert_eq!(Reason::all::<InferredName<'_>>(&all).count(), 1);
+    assert_eq!(Reason::all::<VendorExtension<'_>>(&all).count(), 1);
+    assert_eq!(Reason::all::<Paired>(&all).count(), 1);
+    assert_eq!(Reason::all::<PathPattern<'_>>(&all).count(), 1);
+    assert_eq!(Reason::find::<MappedByRule<'_>>(&all), None);
     assert_eq!(Page::noun(&all), Some("DNS zone"));
 }
 
@@ -117,36 +181,32 @@ fn limits_and_targets_of_a_resource() {
         "{attributes: {}, import: [], operations: {create: {method: POST, path: /a}}}",
     )
     .unwrap();
-    let mut switch = crate::model::Switch::default();
-    switch.sets.insert(
-        "state".to_owned(),
-        crate::model::Switched::To("up".to_owned()),
-    );
-    switch
-        .requires
-        .insert("host".to_owned(), vec![crate::model::Switched::Null]);
-    let text =
-        r#"mapping.sets: {"then":0,"sets":{"state":{"to":"up"}},"requires":{"host":["null"]}}"#;
-    stored(Reason::of_switch(&switch), text);
-    assert_eq!(Reason::of_switch(&switch).switch(), Some(switch));
-    one.set_max_properties(3);
-    stored(one.reasons[0].clone(), "update.max_properties: 3");
+    one.reasons.extend([
+        pin!(MaxProperties(3), "update.max_properties: 3"),
+        pin!(
+            RefersTo {
+                address: "site.id",
+                target: "acme_site"
+            },
+            "page.reference: `site.id` has the schema of `acme_site`"
+        ),
+        pin!(
+            RequestExample(json!({"size": 2})),
+            r#"page.example: {"size":2}"#
+        ),
+        pin!(
+            PageText {
+                attribute: "size",
+                text: "In `GB`."
+            },
+            "page.text: `size`: In `GB`."
+        ),
+        pin!(ImportExample("7/a"), "page.import: 7/a"),
+    ]);
     assert_eq!(one.max_properties(), Some(3));
-    one.reasons.push(stored(
-        Reason::of_target("site.id", "acme_site"),
-        "page.reference: `site.id` has the schema of `acme_site`",
-    ));
     assert_eq!(one.referenced_by("site.id"), Some("acme_site"));
     assert_eq!(one.referenced_by("site"), None);
-    one.set_request_example(&serde_json::json!({"size": 2}));
-    stored(one.reasons[2].clone(), r#"page.example: {"size":2}"#);
     assert_eq!(one.request_example()["size"], 2);
-    one.reasons.push(stored(
-        Reason::of_page_text("size", "In `GB`."),
-        "page.text: `size`: In `GB`.",
-    ));
     assert_eq!(one.page_text("size"), Some("In `GB`."));
-    one.set_import_example("7/a");
-    stored(one.reasons[4].clone(), "page.import: 7/a");
     assert_eq!(one.import_example(), Some("7/a"));
 }

@@ -1,14 +1,13 @@
 //! Generates sample strings that pass an attribute's validators.
 
 use super::pattern;
-use crate::model::{Attribute, BYTES, Equality, Form, Literal, Validator};
+use crate::model::data::PathPattern;
+use crate::model::{Attribute, BYTES, Equality, Form, Literal, Reason, Validator};
 
 /// The valid string with the index `which`, wrapping around if there are fewer.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
-    let in_path = attribute.reasons.iter();
-    let in_path = in_path.filter_map(|reason| reason.path_pattern());
-    let in_path: Vec<_> = in_path
-        .map(|pattern| Validator::Pattern(pattern.to_owned()))
+    let in_path: Vec<_> = Reason::all(&attribute.reasons)
+        .map(|PathPattern(pattern)| Validator::Pattern(pattern.to_owned()))
         .collect();
     let validators: Vec<&Validator> = attribute.validators.iter().chain(&in_path).collect();
     let form = match attribute.equality {

@@ -5,6 +5,7 @@ use crate::lower::context::Context;
 use crate::lower::reference::lookup;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Reason;
+use crate::model::data::Paired;
 use crate::source::Sources;
 
 /// The user's entry, completed with the keys that the search found. `None` if the search found none.
@@ -54,11 +55,11 @@ pub fn with_paired(
     Some(entry)
 }
 
-/// Parses the entry that the search stored as JSON in the proposal's `Fact::Paired` reason.
+/// Reads the entry that the search has found as if the mapping had it.
 fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
-    let json = proposal.reasons.iter().find_map(Reason::paired_entry)?;
+    let Paired(entry) = Reason::find(&proposal.reasons)?;
     let (sources, mut mapping) = (Sources::default(), Mapping::default());
-    let file = sources.add("entry.json".as_ref(), json.to_owned()).ok()?;
+    let file = sources.add("entry.json".as_ref(), entry.to_string()).ok()?;
     let name = format!("paired_{}", proposal.create?);
     mapping.version = context.mapping.version;
     mapping

@@ -19,6 +19,7 @@ use crate::lower::context::trial::{self, Isolation};
 use crate::lower::resource;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
+use crate::model::data::Paired;
 use crate::model::{Confidence, Doubt, Fact, Reason, Resource, Topic};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Envelope};
@@ -253,7 +254,7 @@ fn proposal(api: &Api, found: &SearchResult, known: Option<&Proposal>) -> Propos
         .doubts
         .retain(|one| Topic::CREATE.has_rule(&one.rule) && !one.is(Fact::Unread));
     proposal.reasons.retain(|one| !one.is(Fact::Unread));
-    proposal.reasons.push(Reason::of_pairing(&found.entry()));
+    proposal.reasons.push(Reason::of(Paired(found.entry())));
     let call = structure.create.call.operation.call();
     if known.is_none() {
         proposal.name.clone_from(&found.noun);

@@ -3,6 +3,7 @@
 
 use crate::infer::evidence::collection;
 use crate::infer::{self, Form, Proposal, json_pointer, wording};
+use crate::model::data::Paired;
 use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
@@ -54,7 +55,7 @@ pub fn in_list_of_one(api: &Api, known: &Proposal) -> Option<Proposal> {
     let entry = json!({"create": step(setter), "read": step(getter), "update": step(setter)});
     let mut proposal = known.clone();
     proposal.doubts.retain(|one| !one.is(Fact::Command));
-    proposal.reasons.push(Reason::of_pairing(&entry));
+    proposal.reasons.push(Reason::of(Paired(entry)));
     Some(proposal)
 }
 
@@ -97,7 +98,7 @@ fn propose(api: &Api, write: usize, read: usize) -> Option<Proposal> {
         read: Some(read),
         update: Some(write),
         form: Form::Singleton,
-        reasons: vec![Fact::Assembled.because(because), Reason::of_pairing(&entry)],
+        reasons: vec![Fact::Assembled.because(because), Reason::of(Paired(entry))],
         ..Proposal::default()
     })
 }

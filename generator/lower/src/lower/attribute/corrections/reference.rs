@@ -5,6 +5,7 @@ use crate::infer::{self, json_pointer};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::projection::{self, EACH};
 use crate::lower::field::{Field, Occurrence, conventions};
+use crate::model::data::MappedReference;
 use crate::model::{Fact, Reason};
 use crate::naming;
 use crate::openapi::{Api, Schema, Shape};
@@ -135,9 +136,10 @@ impl Reference {
             reasons: whole.reasons.clone(),
         };
         field.reasons.retain(|one| !one.is(Fact::Noise));
-        field
-            .reasons
-            .push(Reason::of_reference(object, &whole.wire));
+        field.reasons.push(Reason::of(MappedReference {
+            object,
+            wire: &whole.wire,
+        }));
         Some(field)
     }
 

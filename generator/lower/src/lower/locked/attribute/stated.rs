@@ -3,6 +3,7 @@
 
 use crate::lower::overrides::renaming;
 use crate::mapping::{Mapping, ResourceMapping};
+use crate::model::data::VendorExtension;
 use crate::model::{Attribute, AttributeMap, Fact, Presence};
 use std::collections::BTreeSet;
 
@@ -59,8 +60,13 @@ impl Stated {
         let mut changed = then.symmetric_difference(&now).map(|key| Self::of_key(key));
         stated.presence |= changed.any(|one| one.kind || one.replacement || one.secrecy);
         // A vendor extension that was added or removed is a change of the API.
-        let [then, now] = [locked, inferred]
-            .map(|one| Vec::from_iter(one.reasons.iter().filter(|one| one.extension().is_some())));
+        let [then, now] = [locked, inferred].map(|one| {
+            Vec::from_iter(
+                one.reasons
+                    .iter()
+                    .filter(|one| one.get::<VendorExtension<'_>>().is_some()),
+            )
+        });
         let is_corrected = [locked, inferred]
             .iter()
             .any(|one| one.is(Fact::MappedSchema) || one.is(Fact::MappedReference));

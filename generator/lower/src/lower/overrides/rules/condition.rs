@@ -31,7 +31,7 @@ pub fn objects(api: &Api, schemas: &[Rc<Schema>]) -> Vec<Rc<Schema>> {
 pub fn places(api: &Api, objects: &[Rc<Schema>], attribute: &Attribute) -> Vec<Position> {
     let wire = attribute
         .replaced_object()
-        .map_or(attribute.wire.as_str(), |(_, wire)| wire);
+        .map_or(attribute.wire.as_str(), |replaced| replaced.wire);
     let place = |object: &Rc<Schema>| match object.property(wire) {
         Some(property) => Some(property.schema.clone()),
         None => Some(json_pointer::property(api, object, &json_pointer::steps(wire))?.schema),

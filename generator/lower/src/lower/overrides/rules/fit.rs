@@ -9,6 +9,7 @@ use crate::lower::overrides::expression;
 use crate::lower::overrides::retype::{self, Around};
 use crate::lower::overrides::wire_form;
 use crate::mapping::{AttributeMapping, Container, Order, Rule, Typed};
+use crate::model::data::Direction;
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
 
 /// The context of the attribute.
@@ -60,15 +61,8 @@ pub fn keys<'r>(
         "from" | "to" if has_form && !wire_form::fits(attribute) => false,
         "to" if has_form && !is_input => false,
         "from" | "to" | "type" if rule.has_expression() && owner == Owner::Call => false,
-        "to" if rule.expression("to").is_some() && !is_input => false,
-        "from" | "to"
-            if rule
-                .expression(key)
-                .and(expression::misfit(attribute, rule, key))
-                .is_some() =>
-        {
-            false
-        }
+        "to" if rule.expression(Direction::ToRequest).is_some() && !is_input => false,
+        "from" | "to" if has_unfit_expression(attribute, rule, key) => false,
         "from" | "rename_from" | "to" => relocated::unresolved_key(rule, Some(attribute)).is_none(),
         "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
         "extra" => false,
@@ -190,4 +184,11 @@ fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> b
             (_, kind) => *kind == Kind::String,
         },
     }
+}
+
+fn has_unfit_expression(attribute: &Attribute, rule: &AttributeMapping, key: &str) -> bool {
+    Direction::of_key(key).is_some_and(|direction| {
+        rule.expression(direction).is_some()
+            && expression::misfit(attribute, rule, direction).is_some()
+    })
 }

@@ -405,7 +405,7 @@ impl Settings<'_> {
         let prefix = &address[..address.rfind('.').map_or(0, |dot| dot + 1)];
         let former = attribute
             .replaced_object()
-            .map(|(name, _)| format!("{prefix}{name}"));
+            .map(|replaced| format!("{prefix}{}", replaced.object));
         let names = || former.as_deref().into_iter().chain([address]);
         let candidates = self.index.candidates(names()).into_iter();
         let matching = candidates.map(|at| &self.rules[at]).filter(|one| {

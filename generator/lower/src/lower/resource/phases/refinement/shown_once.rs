@@ -200,7 +200,8 @@ fn search(
             search(api, (&schema, shown.as_deref()), &path, all);
         } else if shown.is_none() && !schema.write_only && schema.values.is_empty() {
             let is_secret = is_secret(api, &property.name, &schema, above.is_empty());
-            let is_string_or_number = matches!(schema.shape, Shape::String | Shape::Integer | Shape::Number);
+            let is_string_or_number =
+                matches!(schema.shape, Shape::String | Shape::Integer | Shape::Number);
             if is_secret || is_string_or_number && above.is_empty() {
                 let schema = property.schema.clone();
                 all.push(Found {

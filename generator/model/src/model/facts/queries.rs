@@ -1,0 +1,114 @@
+//! The questions that several passes ask of the `data` among the reasons of an attribute or a type.
+
+use super::Fact;
+use super::data::{
+    ImportExample, MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText,
+    ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant,
+};
+use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, WireForm};
+
+impl Reason {
+    /// The name of the split mapping entry, if this reason marks its resource as a variant.
+    pub fn split_entry(&self) -> Option<&str> {
+        self.get().map(|split: SplitVariant<'_>| split.entry)
+    }
+}
+
+#[doc(hidden)]
+impl Attribute {
+    /// The keys that its mapping entry and the rules set.
+    pub fn mapped_keys(&self) -> impl Iterator<Item = &str> {
+        let keys = self.reasons.iter().filter_map(|reason| match reason.get() {
+            Some(MappedEntry(keys)) => Some(keys),
+            None => reason.get().map(|rule: MappedByRule<'_>| rule.keys),
+        });
+        keys.flatten()
+    }
+
+    /// The object that this reference replaces.
+    pub fn replaced_object(&self) -> Option<MappedReference<'_>> {
+        Reason::find(&self.reasons)
+    }
+
+    /// The encodings in responses and in requests.
+    pub fn encodings(&self) -> [Option<WireForm>; 2] {
+        let read = Reason::all(&self.reasons).next_back();
+        let sent = Reason::all(&self.reasons).next_back();
+        [read.map(|ReadAs(form)| form), sent.map(|SentAs(form)| form)]
+    }
+
+    /// `None` keeps the encoding that it has.
+    pub fn set_encodings(&mut self, [read, sent]: [Option<WireForm>; 2]) {
+        if let Some(form) = read {
+            self.reasons.retain(|one| !one.is(Fact::ReadAs));
+            self.reasons.push(Reason::of(ReadAs(form)));
+        }
+        if let Some(form) = sent {
+            self.reasons.retain(|one| !one.is(Fact::SentAs));
+            self.reasons.push(Reason::of(SentAs(form)));
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Resource {
+    /// The most properties that one request of an update may have.
+    pub fn max_properties(&self) -> Option<usize> {
+        let MaxProperties(limit) = Reason::find(&self.reasons)?;
+        limit.try_into().ok()
+    }
+
+    /// The arguments that the document's example of the create request sets; null if it has none.
+    pub fn request_example(&self) -> serde_json::Value {
+        let example = Reason::find(&self.reasons).map(|RequestExample(arguments)| arguments);
+        example.unwrap_or_default()
+    }
+
+    /// An import ID with the document's example values.
+    pub fn import_example(&self) -> Option<&str> {
+        Reason::find(&self.reasons).map(|ImportExample(id)| id)
+    }
+
+    /// The description of a top-level attribute for the page, if the document says more than the schema does.
+    pub fn page_text(&self, attribute: &str) -> Option<&str> {
+        let mut all = Reason::all::<PageText<'_>>(&self.reasons);
+        Some(all.find(|one| one.attribute == attribute)?.text)
+    }
+
+    /// The resource type whose schema the document gives for the attribute at `address`.
+    pub fn referenced_by(&self, address: &str) -> Option<&str> {
+        let mut all = Reason::all::<RefersTo<'_>>(&self.reasons);
+        Some(all.find(|one| one.address == address)?.target)
+    }
+}
+
+#[doc(hidden)]
+impl Provider {
+    /// The JSON pointers of the properties that updates do not send back, by resource type.
+    pub fn read_only_properties(&self) -> impl Iterator<Item = (&str, Vec<&str>)> {
+        self.resources.iter().filter_map(|(name, resource)| {
+            let ReadOnlyProperties(pointers) = Reason::find(&resource.reasons)?;
+            Some((name.as_str(), pointers))
+        })
+    }
+
+    /// The documented reads of tasks, by resource type or `action.TYPE`.
+    pub fn polls(&self) -> impl Iterator<Item = (String, Vec<Poll>)> {
+        let resources = self.resources.iter();
+        let resources = resources.map(|(name, resource)| (name.clone(), &resource.reasons));
+        let actions = self.actions.iter();
+        let actions = actions.map(|(name, action)| (format!("action.{name}"), &action.reasons));
+        resources.chain(actions).filter_map(|(address, reasons)| {
+            let polls = Vec::from_iter(Reason::all::<Poll>(reasons));
+            (!polls.is_empty()).then_some((address, polls))
+        })
+    }
+}
+
+#[doc(hidden)]
+impl Page {
+    /// The document's own words for the objects of a type with these `reasons`.
+    pub fn noun(reasons: &[Reason]) -> Option<&str> {
+        Reason::find(reasons).map(|Noun(noun)| noun)
+    }
+}
