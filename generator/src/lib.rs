@@ -2,6 +2,17 @@
 //!
 //! The stages are crates of their own, re-exported here: `gen-model` ▸ `gen-input` ▸ `gen-lower` ▸ `gen-emit`.
 //! This crate adds the commands.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which commands are there? | `cli` |
+//! | How does `gen init` draft a mapping? | `draft` |
+//! | How does `gen import` write configuration for existing objects? | `adopt` |
+//! | What does `gen test` run? | `lifecycle`, `examples` |
+//! | What does the mock learn from the model? | `mock_steps`, `mock_resources`, `mock_moves`, `mock_waivers` |
+//! | How is another provider's schema compared with ours? | `provider_schema` |
+//! | How is a document fetched by its URL? | `remote` |
+//! | How does a crate get its copy of the SDK? | `vendor` |
 
 pub mod adopt;
 pub mod cli;

@@ -3,6 +3,14 @@
 //!
 //! The runtime takes `&'static` data, so the helpers here (`leak`, `slice`, `text`) leak it until the program ends.
 //! `tests/declared/` compares the result with the compiled declaration of each crate in `generated/`.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is the provider block declared? | `settings`, `extensions` |
+//! | How is a type declared, with its attributes? | `types`, `attribute` |
+//! | How is a resource bound to its requests? | `binding`, `operation`, `paging`, `waiting` |
+//! | How is an older state upgraded? | `state` |
+//! | How does a hook reach the crate's code? | `hooks` |
 
 /// Converts an enum of the model to the declaration's enum with the same variants.
 macro_rules! same_variant {

@@ -1,5 +1,14 @@
 //! Fills the Handlebars templates with the views of the model, and passes each file of the crate to a `Destination`.
 //! The templates are compiled into the binary, so `gen` works anywhere.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How are the code and the page of each type rendered? | `types`, `workers` |
+//! | Which tests does a crate get? | `lifecycle`, `hook_tests` |
+//! | What does a crate need to be published? | `publishing`, `page_size` |
+//! | Which hand-written files does it include? | `handwritten`, `shared_modules` |
+//! | Which files of a crate without a record are generated? | `unrecorded` |
+//! | How is the coverage report printed? | `coverage` |
 
 mod coverage;
 mod handwritten;

@@ -4,9 +4,17 @@
 //! [`lower`] combines the proposals with the mapping and the *lock* (the previous run's `model.yaml`); [`evolve`] adds
 //! state upgrades; and [`check`] validates the result. Nothing after this crate decides by OpenAPI.
 //!
-//! [`replay`] reads a stored model, and [`report`] serves `gen explain` and `gen coverage`. `audit` finds where a
-//! finished resource contradicts the document, with `fit`; lowering calls it to hold back what cannot work. `warned`
-//! drops the diagnostics that the mapping dismisses, and `for_review` has what `gen-review` needs.
+//! | Question | Modules |
+//! | --- | --- |
+//! | What are the inputs of a run? | `inputs` |
+//! | Which resources does the document suggest? | `infer`, `lexicon` |
+//! | How do they become the model? | `lower`, `old_types` |
+//! | Does the model agree with the document? | `audit`, `fit` |
+//! | Is the model valid? | `check` |
+//! | What has changed since the previous model? | `evolve`, `compare` |
+//! | How is a stored model read? | `replay` |
+//! | What do `gen explain`, `gen coverage` and `gen review` get? | `report`, `for_review` |
+//! | Which diagnostics has the mapping dismissed? | `warned` |
 
 mod audit;
 pub mod check;

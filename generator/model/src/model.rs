@@ -4,6 +4,22 @@
 //! it into Rust. It knows neither OpenAPI's schemas nor Rust's identifiers.
 //!
 //! It holds no source positions, which would change `model.yaml` with every edit of the document.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What is in the provider block? | `setting`, `server`, `authentication`, `connection`, `path_parameter`, `extensions` |
+//! | Which types are there beside plain resources? | `data_source`, `search`, `action`, `element`, `custom`, `beside` |
+//! | How are an object's attributes stored? | `attributes`, `attribute_map`, `share` |
+//! | Which type and values does an attribute have? | `kind`, `validator`, `refused` |
+//! | What does changing or removing it do? | `change`, `reset` |
+//! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
+//! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
+//! | How is an object created, updated and destroyed? | `identity`, `update`, `switch`, `precondition`, `exact_writes`, `destroy` |
+//! | How is it waited for and refreshed? | `waiting`, `refresh` |
+//! | How do Terraform and its registry see a type? | `layout`, `state`, `page` |
+//! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
+//! | Which other operations may concern an object? | `unused_updates`, `parents` |
+//! | Which format does `model.yaml` have? | `format` |
 
 mod action;
 mod attribute_map;
@@ -23,6 +39,7 @@ mod extensions;
 mod facts;
 mod format;
 mod identity;
+mod kind;
 mod layout;
 mod method;
 mod operation;
@@ -77,6 +94,7 @@ pub use facts::data;
 pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
+pub use kind::{Kind, Scalar};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
 pub use method::Method;
 pub use operation::{Operation, Operations};
@@ -312,103 +330,6 @@ fn is_true(value: &bool) -> bool {
 
 fn is_false(value: &bool) -> bool {
     !value
-}
-
-/// The type of an attribute or element.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Kind {
-    #[default]
-    String,
-    Integer,
-    Number,
-    Boolean,
-    /// A string that is sent as a number or a boolean if it parses as one.
-    Scalar(Scalar),
-    /// Any JSON value, written as JSON text.
-    Json,
-    /// Any JSON value, as a dynamic Terraform value.
-    Dynamic,
-    List(Box<Kind>),
-    Set(Box<Kind>),
-    Map(Box<Kind>),
-    Object(Attributes),
-}
-
-/// The scalar types that the API accepts for one value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Scalar {
-    TextOrNumber,
-    TextOrBoolean,
-    NumberOrBoolean,
-    Any,
-}
-
-impl Kind {
-    /// Whether Terraform sees a string, including strings that stand for other scalars or for JSON.
-    pub fn is_text(&self) -> bool {
-        matches!(self, Kind::String | Kind::Scalar(_) | Kind::Json)
-    }
-
-    /// Whether it is a string, a number, a boolean, or a choice of these. JSON text is not.
-    #[doc(hidden)]
-    pub fn is_scalar(&self) -> bool {
-        self.is_string_or_number() || *self == Kind::Boolean
-    }
-
-    /// Whether it is a scalar of one type, unlike [`Kind::Scalar`], for which the API accepts several.
-    #[doc(hidden)]
-    pub fn is_primitive(&self) -> bool {
-        self.is_scalar() && !matches!(self, Kind::Scalar(_))
-    }
-
-    /// Whether it is a scalar other than a boolean, as an id is.
-    #[doc(hidden)]
-    pub fn is_string_or_number(&self) -> bool {
-        matches!(
-            self,
-            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
-        )
-    }
-
-    /// The kind of the values inside collections.
-    pub fn innermost(&self) -> &Kind {
-        match self {
-            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.innermost(),
-            kind => kind,
-        }
-    }
-
-    /// The attributes of the object, or of the objects in a list, set or map.
-    pub fn object(&self) -> Option<&Attributes> {
-        match self {
-            Kind::Object(attributes) => Some(attributes),
-            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.object(),
-            _ => None,
-        }
-    }
-
-    pub fn object_mut(&mut self) -> Option<&mut Attributes> {
-        match self {
-            Kind::Object(attributes) => Some(attributes),
-            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.object_mut(),
-            _ => None,
-        }
-    }
-
-    /// The attributes of [`Self::object`], if there is one.
-    #[doc(hidden)]
-    pub fn members(&self) -> impl Iterator<Item = &Attribute> {
-        self.object().into_iter().flat_map(|all| all.values())
-    }
-
-    /// Whether a member at any depth passes `test`.
-    #[doc(hidden)]
-    pub fn contains(&self, test: fn(&Attribute) -> bool) -> bool {
-        self.members()
-            .any(|one| test(one) || one.kind.contains(test))
-    }
 }
 
 /// Who sets an attribute.

@@ -1,13 +1,16 @@
 //! The sheets of `gen review`: what a provider will do, beside what its document says. This crate decides nothing.
 //!
-//! `findings` lists what may be wrong with a finished model, as questions with their repairs.
+//! A sheet is a list of rows. Only `gen` uses this crate, so its items are no stable API.
 //!
-//! A sheet is a list of rows. `decisions` writes them from the model alone, and `evidence` adds the document's text and
-//! the operations nearby. `record` stores the rows that a reviewer has accepted with the parts of the model that
-//! `behaviour` gives, and compares later ones with them.
-//! `review` chooses the sheets of a run and gives each its state, and `print` lays them out.
-//!
-//! Only `gen` uses this crate, so its items are no stable API.
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which sheets does a run have, and in which state? | `review`, `sheet`, `tally` |
+//! | What will the provider do, by the model alone? | `decisions` |
+//! | What does the document say beside that, and which operations are nearby? | `evidence` |
+//! | What may be wrong, and which mapping line repairs it? | `findings` |
+//! | Which rows has a reviewer accepted, and have they changed? | `record` |
+//! | Which parts of the model does an acceptance cover? | `behaviour`, `digest` |
+//! | How is a sheet worded and laid out? | `row`, `spelling`, `prose`, `print` |
 #![doc(hidden)]
 
 mod behaviour;

@@ -1,5 +1,20 @@
 //! Parses the command line of `gen`, and runs the command. Each command has a module of its name, and returns an exit
-//! code. `project` finds the files of all of them, `input` runs the pipeline, and `report` prints.
+//! code.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which commands and options are there? | `commands`, `arguments`, `help` |
+//! | Where are a command's files, and how do they become a model? | `project`, `input` |
+//! | Which commands draft and explain a provider? | `init`, `review`, `explain`, `coverage`, `diff`, `print` |
+//! | Which write, install or serve it? | `provider`, `install`, `preview` |
+//! | Which use an API, or a mock of it? | `test`, `mock`, `import` |
+//! | Which print the manual? | `guide`, `manual`, `skill` |
+//! | Which previous model does a run continue? | `crate_lock`, `regenerate`, `unused_lock` |
+//! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
+//! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
+//! | How are results printed? | `report`, `overview`, `findings`, `progress` |
+//! | Which resources have changed since their live test? | `proofs` |
+//! | How are a user's other files read and written? | `yaml_file`, `whole_file` |
 
 mod arguments;
 mod beside;

@@ -4,6 +4,17 @@
 //! to a `route`, decoded by [`codec`], checked by `validate`, applied to the `store` by `read` or
 //! `write`, and shaped by `respond`. `stated` serves the resources that a mapping corrects.
 //! `docs/reference/mock.md` describes the behaviour.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How does a test start and disturb the server? | `server`, `faults`, `foreign` |
+//! | Which routes and schemas does the document have? | `document`, `routes`, `route`, `schema` |
+//! | Which route does a request match, and is it valid? | `request`, `codec`, `validate`, `waivers` |
+//! | What does it do to the stored objects? | `read`, `write`, `keyed`, `patch`, `store` |
+//! | Which values does the server add? | `complete`, `unsent`, `sample`, `etag` |
+//! | Where does a body have the object? | `envelope`, `locate`, `words` |
+//! | What else does a response have? | `respond`, `page`, `receipt`, `task`, `login`, `moves` |
+//! | How is a resource served that the mapping corrects? | `description`, `statement`, `stated`, `pointer`, `select` |
 
 pub mod codec;
 mod complete;

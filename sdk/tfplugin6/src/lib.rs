@@ -3,6 +3,16 @@
 //!
 //! A provider implements [`proto::provider_server::Provider`] and its `main` returns the result of [`serve`]. Tests
 //! call the same services without a process through [`in_process`].
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How does a provider start and stop? | `serve`, `options`, `error` |
+//! | How does Terraform find it? | `environment`, `handshake`, `listener`, `reattach` |
+//! | How is the connection secured? | `tls`, `crypto` |
+//! | How does a request reach a service? | `connection`, `router`, `services`, `handler` |
+//! | Which messages are there? | `proto` |
+//! | How are logs and panics printed? | `log`, `panic_hook` |
+//! | How does other code connect to a plugin, or fuzz its handshake? | `client`, `fuzzing` |
 #![deny(missing_docs)]
 
 #[cfg(feature = "client")]

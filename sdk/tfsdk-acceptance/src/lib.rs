@@ -3,6 +3,16 @@
 //! A [`Case`] describes the test of one resource as data. [`run`] takes it through every [`Step`]
 //! against a mock of the OpenAPI document. A [`Test`] adds the [`Checks`], and can use a
 //! real server. Generated crates call it through [`Suite`], and hand-written tests use a [`Sandbox`].
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Where do generated and hand-written tests begin? | `suite`, `sandbox` |
+//! | How is a test set up, and what plays Terraform? | `test`, `driver` |
+//! | Which steps does it take? | `lifecycle` |
+//! | What differs on the mock? | `placeholders`, `expressions` |
+//! | What differs on a real server, and what cleans up there? | `live`, `sweep` |
+//! | How does `gen test` run a crate's hooks? | `hook_process` |
+//! | What is the result? | `outcome`, `report` |
 #![deny(missing_docs)]
 
 mod driver;

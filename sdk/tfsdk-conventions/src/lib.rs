@@ -4,6 +4,15 @@
 //!
 //! Similar lists have separate names where the schemas of released providers depend on their differences. Before
 //! changing an entry that the generator uses, put the change behind a mapping version.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which names mean an id, a secret, a timestamp or an envelope? | `id`, `secret`, `stamp`, `envelope` |
+//! | What does a status value or an error's text mean? | `status`, `absence` |
+//! | Which arguments does a provider block have? | `control`, `default_values` |
+//! | How are property paths and templates written? | `property_path`, `pointer`, `placeholder`, `template` |
+//! | How is a suggested mapping line printed? | `suggestion` |
+//! | Which encodings and sizes may a user's file have? | `text` |
 
 #[doc(hidden)]
 pub mod absence;

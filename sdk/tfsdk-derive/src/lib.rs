@@ -1,6 +1,13 @@
 //! The derive macro behind `tfsdk::Model`.
 //!
 //! Use it through `tfsdk` with the feature `derive`; the generated code refers to that crate.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is the struct parsed? | `container`, `field`, `field_type`, `options`, `description` |
+//! | Which options are compile errors? | `rules` |
+//! | Which schema and conversions are generated? | `schema`, `conversions`, `bounds` |
+//! | Which plan and draft structs are generated? | `views` |
 #![deny(missing_docs)]
 
 mod bounds;

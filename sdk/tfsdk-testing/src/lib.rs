@@ -3,6 +3,15 @@
 //! [`Core`] takes configurations through validate, plan, apply, refresh, import and destroy in
 //! Terraform's order, and fails with the name of the rule that a provider breaks. It needs no
 //! Terraform. [`terraform`] drives the real binary where there is one.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is a test written as steps? | `scenario` |
+//! | What plays Terraform: a simulation, or the binary? | `core`, `terraform` |
+//! | How is a provider built, started and reached? | `cargo`, `process`, `channel` |
+//! | How does Terraform see schemas and values? | `schema`, `value` |
+//! | What does it propose, and what does a plan change? | `proposed`, `changes` |
+//! | Which rules must a response keep? | `rules` |
 #![deny(missing_docs)]
 
 pub mod cargo;

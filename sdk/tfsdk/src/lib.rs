@@ -3,6 +3,17 @@
 //! Implement [`provider::Provider`], a [`resource::ResourceType`] and [`resource::Resource`] for
 //! each resource type, and a [`data_source::DataSourceType`] for each data source, then call
 //! `serve`. The engine enforces Terraform's rules for plans and states.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Where does a provider begin? | `provider`, `serve` |
+//! | Which kinds of types can it have? | `resource`, `data_source`, `ephemeral_resource`, `list_resource`, `action`, `function`, `state_store` |
+//! | How are their attributes declared? | `schema`, `custom`, `timeouts` |
+//! | How are values represented and addressed? | `value`, `model`, `path`, `address` |
+//! | What identifies an object, and what else is stored with it? | `identity`, `import_id`, `private_state` |
+//! | What can an operation use and report? | `context`, `wait`, `deferral`, `diagnostics`, `log` |
+//! | How does an RPC reach a trait method? | `proto6`, `engine` |
+//! | How are maps built with little machine code? | `collect` |
 #![deny(missing_docs)]
 
 pub mod action;

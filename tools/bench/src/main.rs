@@ -2,6 +2,14 @@
 //!
 //! Each part measures its baseline in the same run. For `generation` and `lifecycle` that is another commit, whose programs
 //! are in the folder `BASELINE`; for `build`, it is the checkout `BASELINE_SOURCES`.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How does generation do on real and on growing documents? | `corpus`, `growth` |
+//! | How long does the live test take? | `live` |
+//! | What does a provider cost under Terraform? | `workspace`, `share`, `takeover` |
+//! | Which server responds to it? | `api` |
+//! | Which programs are compared, and how is one measured? | `build`, `baseline`, `process` |
 
 mod api;
 mod baseline;

@@ -2,6 +2,15 @@
 //! ([`Comparison`]), or keeps them in memory ([`FileSet`]).
 //!
 //! A file is overwritten only if it has the [`MARKER`], and deleted only if the last run also recorded it.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does the output folder hold already? | `disk`, `record`, `handwritten` |
+//! | May this path be written? | `paths` |
+//! | Is a file created, replaced, merged, kept or deleted? | `plan`, `merge` |
+//! | How do the files reach the disk? | `write`, `writer`, `staging_folder` |
+//! | How is a user's own file first created? | `create` |
+//! | What does `--check` print? | `compare` |
 
 mod compare;
 mod create;

@@ -1,8 +1,16 @@
 //! Parses `mapping.yaml`, in which the user corrects what the generator infers from the OpenAPI document.
 //!
 //! An unknown key is an error that suggests the nearest valid one. Every entry keeps its source position, so that later
-//! stages can report one that matches nothing. `keys` is the table of all keys, `read` has the parser, and `version` is
-//! the one table of the rules that depend on the mapping's version.
+//! stages can report one that matches nothing.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which keys are there? | `keys` |
+//! | How does YAML become a `Mapping`? | `read` |
+//! | How is one section parsed? | `provider`, `resource`, `operation`, `attribute`, `expression` |
+//! | Which operations does a mapping describe? | `calls` |
+//! | Which rules depend on the mapping's version? | `version` |
+//! | How are the keys documented? | `help`, `schema` |
 
 mod attribute;
 mod calls;

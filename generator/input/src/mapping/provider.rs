@@ -1,4 +1,13 @@
 //! Parses the mapping's `provider` section. The submodules parse its keys and the other provider-wide sections.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which documents describe the API? | `specs` |
+//! | How does the provider reach the API? | `server`, `auth`, `connection` |
+//! | Which values does the provider block supply? | `parameters`, `default_values` |
+//! | What is generated, and with which defaults? | `generate`, `defaults` |
+//! | Which other code runs in or beside the provider? | `hooks`, `custom`, `beside` |
+//! | Which reports are raised or dismissed? | `lint`, `declined` |
 
 pub(super) mod auth;
 pub(super) mod beside;

@@ -1,5 +1,14 @@
 //! Validates a finished model before any code is generated. A violation would otherwise fail later, in Rust or in
 //! Terraform, with a message that cannot point at the document or the mapping.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Do the settings of each attribute agree? | `attribute`, `change`, `layout` |
+//! | Can each request be built from the attributes? | `operation`, `placeholder_path`, `overlap` |
+//! | Could a request damage existing objects? | `harm` |
+//! | Are imports, identities and state upgrades valid? | `state` |
+//! | Are actions and ephemeral resources valid? | `action` |
+//! | How is a violation reported, and where? | `findings`, `located` |
 
 mod action;
 mod attribute;

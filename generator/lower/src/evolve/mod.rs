@@ -1,10 +1,17 @@
 //! Handles regeneration: compares the new model with the previous one.
 //!
-//! `lock` finds and reads the previous `model.yaml`. `history` and `derive` give resources their schema versions and
-//! state upgrades, and `moves` finds the steps to suggest. `diff` lists the changes that users would notice, which
-//! `entries` groups for `gen diff` and the `changelog`. `offers` reports those that the lock holds back.
-//! `conversions` finds the values that no derived step may convert, and `hook_points` keeps hooks where they ran.
-//! `releases` asks which release a mapping was written for, where two of them conflict.
+//! | Question | Modules |
+//! | --- | --- |
+//! | Where is the previous `model.yaml`? | `lock` |
+//! | Which old type or attribute is which new one? | `pairs` |
+//! | Which changes would users notice? | `diff` |
+//! | How do `gen diff` and the changelog list them? | `entries`, `changelog` |
+//! | Which changes does the lock hold back? | `offers` |
+//! | Which schema version and state upgrades does a resource get? | `history`, `derive`, `merged`, `simulate` |
+//! | Which values may no derived upgrade convert? | `conversions` |
+//! | What is suggested if no upgrade can be derived? | `advice`, `moves` |
+//! | Where do the provider's hooks run? | `hook_points` |
+//! | Which release does the provider behave as, where two conflict? | `releases` |
 
 mod advice;
 pub mod changelog;

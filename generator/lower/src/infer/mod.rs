@@ -10,6 +10,24 @@
 //! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources (version 4).
 //!
 //! Then `candidates` holds back unlikely resources, `names` names the types, and `safety` removes harmful operations.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which operations belong to one REST path? | `paths`, `path_template`, `version`, `slashes` |
+//! | Which of them creates, reads, updates, deletes and lists? | `create`, `operations`, `score`, `wording`, `request_fields` |
+//! | Which operations at other paths belong to it? | `evidence`, `split_items`, `top_level`, `collection_lists`, `real_create` |
+//! | Is it an association, a whole set of links, or an action? | `roles`, `whole_set`, `actions` |
+//! | Is it only looked up? | `catalogues`, `lookups`, `searches` |
+//! | Is it unlikely to be a resource? | `candidates`, `settings`, `links`, `second_paths` |
+//! | Could an operation harm existing objects? | `safety`, `bulk` |
+//! | What is the type called? | `names`, `vocabulary` |
+//! | Where in a body is the object? | `envelope`, `places`, `responses`, `parent_response` |
+//! | Is a body a union or a JSON Patch? | `unions`, `json_patch` |
+//! | Which property is the id, and which does the server set? | `id_names`, `server_fields`, `server_words` |
+//! | What does a schema or its description specify? | `keywords`, `prose`, `json_pointer` |
+//! | How is a list paginated? | `pagination` |
+//! | Which task does a write start? | `long_running`, `receipt` |
+//! | How does the provider authenticate? | `credentials`, `login` |
 
 mod actions;
 pub(crate) mod bulk;

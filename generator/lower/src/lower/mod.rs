@@ -8,29 +8,31 @@
 //! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource::phases` has the
 //! order in which they run, and `generator/lower/rules.md` leads from a line of `gen review` to its rule.
 //!
-//! - `decided`: whether the mapping has decided something, so that a rule stands back
-//! - `previous`: the names and shapes that the previous model pins, which the other folders read as `Pinned`
-//! - `schema`: validators, formats and values of one schema
-//! - `reference`: operations and response properties that the mapping names
-//! - `field`: each field's location and shape in every body
-//! - `union`: the variants of `oneOf` and `anyOf`
-//! - `attribute`: type, presence and comparison of attributes
-//! - `overrides`: the mapping's `attributes` and `rules`
-//! - `body`: media types, envelopes and lists
-//! - `provider`: the provider block
-//! - `context`: the inputs of all passes, and trial lowerings
-//! - `released`: keeps the names and schemas of earlier mapping versions
-//! - `selection`: which proposals are generated
-//! - `operation`: requests, parameters and pagination
-//! - `identity`: the id and the parents
-//! - `lifecycle`: update, wait and delete
-//! - `lint`: reasons, doubts and unused operations
-//! - `resource`: resources, associations and elements
-//! - `data_source`: singular and plural data sources
-//! - `invocation`: actions and ephemeral resources
-//! - `locked`: keeps the decisions of the previous model (the lock) where inference now differs
-//! - `pages`: what only the registry pages need
-//! - `assembly`: the provider as a whole
+//! | Question | Modules |
+//! | --- | --- |
+//! | Has the mapping decided this, so that a rule stands back? | `decided` |
+//! | Which names and shapes does the previous model pin (`Pinned`)? | `previous` |
+//! | Which validators, formats and values does one schema have? | `schema` |
+//! | Which operation or response property does the mapping name? | `reference` |
+//! | Where is a field in each body, and in which shape? | `field` |
+//! | Which variants does a `oneOf` or `anyOf` have? | `union` |
+//! | Which type, presence and comparison does an attribute have? | `attribute` |
+//! | What do the mapping's `attributes` and `rules` change? | `overrides` |
+//! | Which media type, envelope or list does a body have? | `body` |
+//! | What is in the provider block? | `provider` |
+//! | Which inputs do all passes share, and how is a lowering tried? | `context` |
+//! | Which names and schemas do earlier mapping versions keep? | `released` |
+//! | Which proposals are generated? | `selection` |
+//! | Which parameters and pagination does a request have? | `operation` |
+//! | Which attributes are the id and the parents? | `identity` |
+//! | How is an object updated, waited for and deleted? | `lifecycle` |
+//! | Which reasons, doubts and unused operations are reported? | `lint` |
+//! | How is a resource, an association or an element built? | `resource` |
+//! | How is a singular or plural data source built? | `data_source` |
+//! | How is an action or an ephemeral resource built? | `invocation` |
+//! | What does the lock keep where inference now differs? | `locked` |
+//! | What do only the registry pages need? | `pages` |
+//! | How do these make up the provider? | `assembly` |
 
 mod assembly;
 mod attribute;

@@ -60,7 +60,12 @@ fn folders_of_lower_use_only_those_listed_before_them() {
     let listed = fs::read_to_string(&index).expect("readable");
     let order: Vec<&str> = listed
         .lines()
-        .filter_map(|line| line.strip_prefix("//! - `")?.split('`').next())
+        .filter_map(|line| {
+            line.strip_prefix("//! |")?
+                .strip_suffix("` |")?
+                .rsplit('`')
+                .next()
+        })
         .collect();
     for file in files(source("lower")).iter().filter(|file| **file != index) {
         let module = file

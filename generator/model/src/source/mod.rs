@@ -1,5 +1,14 @@
 //! Reads input files (YAML or JSON) into trees with exact numbers, and maps each node back to its line and column for
 //! diagnostics. It also writes YAML.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How does a file become a tree? | `read`, `parse`, `tree` |
+//! | Which files and URLs are refused? | `limits`, `file_type`, `remote` |
+//! | How is a node addressed? | `pointer`, `property_path`, `glob` |
+//! | Where is it in the text? | `locate` |
+//! | How is a file that `gen` wrote read quickly? | `canonical`, `peek` |
+//! | How is YAML written? | `yaml`, `quote`, `visible` |
 
 pub mod canonical;
 mod file_type;

@@ -1,12 +1,16 @@
 //! The rows that state what a provider will do. They come from the model alone.
 //!
-//! `lifecycle` has a resource's steps and their consequences, `request` the details of one request, `attributes` a row
-//! for each attribute, and `provider` the servers, credentials and scopes. `unmanaged` lists the types that are no
-//! resources, and `unmanaged_rows` has their rows.
+//! `writes`, `follow_ups`, `removal`, `validators`, `gone` and `summaries` word what the runtime makes of the model.
+//! The test `sweep::claims` compares the two. `generator/lower/rules.md` leads from each row to the rule that decided it.
 //!
-//! `writes`, `follow_ups`, `removal`, `validators`, `gone` and `summaries` word what the runtime makes of the model. The test `sweep::claims` compares the two.
-//!
-//! `generator/lower/rules.md` leads from each row to the rule that decided it.
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which steps does a resource have, and what do they send? | `lifecycle`, `request`, `writes`, `follow_ups` |
+//! | When is its object gone? | `gone` |
+//! | What holds for each attribute? | `attributes`, `attribute_text`, `validators`, `removal` |
+//! | Which attributes replace the object, or are never read? | `summaries` |
+//! | Which servers, credentials and scopes does the provider have? | `provider` |
+//! | What do the types do that are no resources? | `unmanaged`, `unmanaged_rows` |
 
 mod attribute_text;
 mod attributes;

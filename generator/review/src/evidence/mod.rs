@@ -1,9 +1,15 @@
 //! Puts the document's text beside each decision, and adds the rows that only the document gives.
 //!
-//! `operation` quotes a request's operation, `attribute` a property in each body, and `examples` what examples have beyond
-//! their schemas. `expression` runs the mapping's expressions on them. `nearby` finds the unused operations of a resource, `raw` prints operations that no resource uses, and
-//! `provider` quotes the security schemes. `envelope` has the properties around an object, `data_sources` those of a resource,
-//! and `unmanaged` serves the types that are no resources.
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does the document say of a request, and which inputs are not sent? | `operation`, `sent` |
+//! | What does it say of an attribute in each body? | `attribute`, `bodies` |
+//! | Which properties are around the object? | `envelope` |
+//! | What do examples have beyond their schemas? | `examples` |
+//! | What do the mapping's expressions make of the examples? | `expression`, `difference` |
+//! | Which operations are unused, near a resource or elsewhere? | `nearby`, `raw` |
+//! | What does it say of security schemes and common parameters? | `provider` |
+//! | What does it say of the types that are no resources? | `data_sources`, `unmanaged` |
 
 mod attribute;
 mod bodies;

@@ -1,9 +1,17 @@
 //! The one list of what may be wrong with a provider. It is computed in each run and never stored.
 //!
-//! A `question` comes from a finding of `crate::audit` or `checks`, from the model's `doubts` and candidates, or from a
-//! diagnostic (`diagnostics`); reports of one fault are merged. The mapping answers some, `repairs` keeps the repairs that
-//! work, `lines` spells those, and `entry` joins the questions that resources share. `key_material` asks about further
-//! secrets, with `free_values`, `tasks` about the API's tasks, and `provider` about the credentials, for the provider's sheet.
+//! Reports of one fault are merged into one question, and the mapping answers some.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What is a question, and which resources share it? | `question`, `entry` |
+//! | Which come from the document, beside those of `crate::audit`? | `checks` |
+//! | Which come from the model's doubts and candidates, or from diagnostics? | `doubts`, `diagnostics` |
+//! | Which further values may be secrets? | `key_material`, `free_values` |
+//! | Which tasks does nothing poll? | `tasks` |
+//! | What may be wrong with the provider's credentials? | `provider`, `prefix` |
+//! | Which repairs work, and how are they spelled? | `repairs`, `lines` |
+//! | Which questions are open, for a command that generates? | `open` |
 
 mod checks;
 mod diagnostics;

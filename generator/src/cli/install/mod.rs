@@ -3,6 +3,16 @@
 //! The `package` is a copy of this executable with the model beside it. Started under a provider's name, `gen` serves
 //! that model (`serve`), so there is no second binary to distribute. A `lock_file` in the user's project records the
 //! last installed model, and `history` derives the next version from it.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Where is the provider installed? | `address`, `mirror`, `home` |
+//! | Which files are installed, and how do they serve Terraform? | `package`, `serve` |
+//! | Which version does it get? | `history`, `version` |
+//! | What changes in the user's project? | `edits`, `lock_file`, `required_providers` |
+//! | How do other commands find the installed model? | `project_locks` |
+//! | What is printed? | `announcement` |
+//! | How is it removed? | `uninstall` |
 
 mod address;
 mod announcement;

@@ -1,6 +1,16 @@
 //! A simulated Terraform core: sends a provider the RPCs of validate, plan, apply, refresh, import and destroy, keeps
 //! the state, and checks each response against the `rules`. Each submodule adds the methods of one operation to
 //! [`Core`].
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is a resource validated and planned? | `validate`, `plan`, `replace`, `lifecycle` |
+//! | How is it applied, refreshed and stored? | `apply`, `read`, `state`, `identity` |
+//! | How is an existing object found and adopted? | `import`, `move_state`, `list`, `generate` |
+//! | How do the other kinds of types run? | `data_source`, `ephemeral`, `action`, `function`, `state_store` |
+//! | How does an RPC reach its type, and may it be deferred? | `client`, `target`, `deferral` |
+//! | How does a response become a result? | `verdict`, `failure` |
+//! | Which ready-made tests and faults are there? | `cycle`, `probe`, `probe_store`, `fault` |
 
 mod action;
 mod apply;

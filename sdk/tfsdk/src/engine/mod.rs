@@ -1,13 +1,24 @@
 //! Runs the provider developer's trait methods and enforces Terraform's rules on their responses. `proto6` decodes each
 //! RPC and calls the module of that operation (`plan`, `create`, `read`...); nothing here knows protobuf.
 //!
-//! - `registry` finds the type that an RPC names; `guard` and `supervisor` handle panics and timeouts.
-//! - `plan` runs `defaults`, `propose`, `replace`, the provider's `modify_plan`, then `merge`, `dependencies` and
-//!   `refinements` if that changed the plan, and last `check_plan`.
-//! - A new state passes through `stored`, `spelling` (semantic equality) and `check_result`.
-//! - `pairing` and `canonical` match the elements of lists and sets.
+//! `plan` runs `defaults`, `propose`, `replace`, the provider's `modify_plan`, then `merge`, `dependencies` and
+//! `refinements` if that changed the plan, and last `check_plan`.
 //!
 //! A member is an attribute or a nested block. A fault is a response that breaks Terraform's rules.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which type does an RPC name, and is the provider configured? | `registry`, `unknown_config` |
+//! | What happens after a panic or a timeout? | `guard`, `supervisor` |
+//! | Is a configuration valid? | `validate` |
+//! | What is planned? | `plan`, `defaults`, `propose`, `replace`, `merge`, `dependencies`, `refinements` |
+//! | How is an object created, read, updated and deleted? | `create`, `read`, `update`, `delete` |
+//! | How is an older or a foreign state adopted? | `upgrade`, `refit`, `move_state`, `import`, `generate_config` |
+//! | How do the other kinds of types run? | `read_data_source`, `ephemeral`, `list`, `act`, `call_function`, `state_stores`, `chunks` |
+//! | What does a new state pass through, such as semantic equality? | `stored`, `spelling`, `check_result` |
+//! | Which other faults are found, and how are they reported? | `check_plan`, `echo`, `identity`, `deferral`, `faults` |
+//! | Which elements of two lists or sets correspond? | `pairing`, `canonical` |
+//! | How is a value walked, and masked for the data dump? | `tree`, `rebuild`, `trail`, `redact` |
 
 pub(crate) mod act;
 pub(crate) mod call_function;

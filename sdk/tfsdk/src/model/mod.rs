@@ -13,6 +13,14 @@
 //! A state is written as the struct itself, so the compiler sees to it that every attribute gets
 //! a value. A plan is read as `DrinkPlan`. A prior state is best read as `DrinkDraft`: after an
 //! import, or when an older version of the provider stored it, attributes may be missing.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What must the type of a field implement? | `attribute_type`, `block_type`, `element` |
+//! | Which Rust types do? | `plain`, `numbers`, `array`, `set`, `map`, `maybe` |
+//! | How is an object read, and how is an error reported? | `members`, `outcome` |
+//! | What differs between a state and a plan? | `changes` |
+//! | Why does a recursive model not compile? | `depth` |
 
 mod array;
 mod attribute_type;

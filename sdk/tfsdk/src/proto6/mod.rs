@@ -1,6 +1,16 @@
 //! Implements the gRPC service of plugin protocol 6: decodes each request, calls the `engine`, and encodes its
 //! response. Start at `service`, which dispatches to the `*_calls` modules. Terraform's rules are in the engine; only
 //! this module names `tfplugin6`.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which module handles an RPC? | `service` |
+//! | Which handle those of the provider and of managed resources? | `provider_calls`, `resource_calls`, `import_calls`, `identity_calls` |
+//! | Which handle those of the other kinds of types? | `data_source_calls`, `ephemeral_calls`, `list_calls`, `action_calls`, `function_calls`, `state_store_calls` |
+//! | What do these share? | `subject`, `streams`, `additions` |
+//! | How are messages decoded and encoded? | `from_proto`, `to_proto`, `schema` |
+//! | How are an RPC's values written for debugging? | `data_dump` |
+//! | Do the engine's checks agree with those of `tfsdk-testing`? | `differential` |
 
 mod action_calls;
 mod additions;

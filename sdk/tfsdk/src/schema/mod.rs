@@ -1,4 +1,13 @@
 //! Schemas: the attributes and nested blocks of a block, and their rules.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How are attributes and blocks declared? | `attribute`, `attribute_builder`, `block` |
+//! | How is a value planned? | `default`, `plan_rule`, `rule_builder` |
+//! | Which values are valid? | `validator`, `validators` |
+//! | Which values mean the same? | `equality`, `equalities` |
+//! | Does Terraform accept the schema? | `check` |
+//! | Which type, members and attributes does it have? | `implied_type`, `members`, `lookup` |
 
 mod attribute;
 mod attribute_builder;

@@ -1,6 +1,13 @@
 //! Checks of configured values that many attributes need.
 //!
 //! Their messages never show the value, which may be sensitive.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Is a string or a number valid? | `length`, `pattern`, `range`, `one_of` |
+//! | Is a collection valid? | `size`, `unique`, `elements` |
+//! | Do several attributes agree? | `presence`, `sum` |
+//! | How are validators combined? | `combine` |
 
 mod combine;
 mod elements;

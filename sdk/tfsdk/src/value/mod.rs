@@ -1,4 +1,13 @@
 //! Terraform's values: what a configuration, a plan or a state is made of.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which types are there, and does a value have one? | `types`, `conforms` |
+//! | How are numbers and unknown values represented? | `number`, `refinement` |
+//! | How is a value built, read and changed? | `construct`, `access`, `place`, `walk` |
+//! | Which elements of two collections correspond? | `correlate` |
+//! | How are values and types encoded? | `msgpack`, `json`, `type_json` |
+//! | How does a value appear in errors and logs? | `error`, `describe`, `shape` |
 
 mod access;
 mod conforms;

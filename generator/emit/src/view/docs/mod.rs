@@ -2,6 +2,17 @@
 //!
 //! Anything else that pages need of the OpenAPI document was recorded in the model by `gen-lower`'s `lower/pages/`. A
 //! description reaches a page only through `markdown`, which parses it and prints it again with all text escaped.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which pages are there? | `index`, `page`, `listed`, `custom_page`, `guide` |
+//! | How does a type's page begin, and what does it note? | `lead`, `wait_note`, `destroy_note` |
+//! | How are its attributes listed? | `schema`, `attribute`, `timeouts` |
+//! | How are the provider's arguments listed? | `provider_arguments`, `provider_block` |
+//! | Which examples does it show? | `example_files`, `import` |
+//! | How is hand-written text added? | `addition` |
+//! | How does the document's text become safe Markdown? | `markdown`, `prose`, `fence` |
+//! | Which pages should their author check? | `review` |
 
 pub mod addition;
 mod attribute;

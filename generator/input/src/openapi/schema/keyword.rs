@@ -1,4 +1,13 @@
 //! JSON Schema keywords that describe a single schema.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which values may a scalar have? | `bounds`, `enumeration` |
+//! | Which members does an object or an array have? | `properties`, `members` |
+//! | Which properties are required, alone or together? | `required`, `relation` |
+//! | What do the keywords beside a `$ref` change? | `ref_siblings` |
+//! | Can any value satisfy the schema? | `unsatisfiable` |
+//! | What about the keywords that are not interpreted? | `raw`, `unchecked` |
 
 pub(crate) mod bounds;
 pub(crate) mod enumeration;

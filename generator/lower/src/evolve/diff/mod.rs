@@ -1,5 +1,13 @@
 //! Compares two models of a provider, and lists the changes that its users would notice, each marked as breaking or
 //! compatible. `gen diff` and the changelog print them.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What has changed in the provider block? | `block`, `credentials`, `beside` |
+//! | What has changed in a type's schema? | `resource`, `attribute`, `validation` |
+//! | What has changed in its requests? | `request`, `unsent` |
+//! | How is every other difference found and spelled? | `structure`, `keys` |
+//! | What may it cost to follow the advice? | `consequences` |
 
 mod attribute;
 mod beside;

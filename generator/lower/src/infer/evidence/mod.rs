@@ -3,6 +3,16 @@
 //! Each unused operation gets a verb and a noun (`meaning`). A read, update or delete joins a create of the same noun
 //! (`family`) if the create takes or returns the values that it needs (`address`), as in RESTler's producer and
 //! consumer analysis. `fill` completes existing resources, and `assemble` builds new ones.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which verb and noun does an operation have? | `meaning`, `verb` |
+//! | Which unused operations are related to a create? | `family` |
+//! | Does the create take or return the values that they need? | `address`, `fields` |
+//! | Which of them read, list and delete the object? | `steps`, `choice`, `lists` |
+//! | Which updates it, and where are the values? | `update`, `values`, `complete_update` |
+//! | How is a resource completed, or built? | `fill`, `assemble` |
+//! | Why did a create not become a resource? | `miss` |
 
 pub mod address;
 mod assemble;

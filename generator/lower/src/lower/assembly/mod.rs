@@ -3,6 +3,16 @@
 //! The order is: infer proposals (groups of operations), complete them by `pairing`, screen them with `infer::safety`,
 //! restore the operations of the previous model, apply the mapping's selection, lower each proposal, and report the
 //! mapping keys without effect and the unused operations.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How are incomplete proposals completed? | `pairing` |
+//! | Which types does a proposal become? | `proposals`, `split` |
+//! | Is a resource certain not to work? | `unworkable` |
+//! | Does a resource keep the lock's operations against inference? | `overruled` |
+//! | What is added to the finished types? | `expressions`, `import_lists`, `custom` |
+//! | Does a mapping key have no effect? | `ineffective_keys`, `other_values` |
+//! | Does a mapping line change more than it names? | `side_effects` |
 
 pub mod custom;
 mod expressions;

@@ -3,6 +3,22 @@
 //! `tree` is the entry point; `object`, `from_field` and `kind` recurse. The table `PRESENCE` in `presence` decides
 //! whether an attribute is required, optional or computed. `corrections` applies the mapping's corrections to a field
 //! before it is lowered, so every rule sees a correct schema, and `placement` its `from`, `to` and `undocumented`.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is the tree of attributes walked? | `tree`, `object`, `from_field`, `scope`, `cache`, `budget` |
+//! | What does the mapping change before an attribute exists? | `corrections`, `placement`, `relocated`, `tree_overrides`, `max_depth` |
+//! | Which schemas are corrected by a rule? | `required_tags`, `spelled_boolean`, `delimited_patterns` |
+//! | Which type does an attribute have? | `kind`, `variants`, `additional_properties` |
+//! | Is it required, optional or computed, and what does removing it do? | `presence`, `settings`, `labelled_enum`, `required_in_tests` |
+//! | When are two values equal? | `equality`, `unordered` |
+//! | Is it a secret? | `listed_secrets`, `likely_secrets` |
+//! | What becomes of a property with one value? | `visible_constants`, `update_constant` |
+//! | What do vendor extensions change? | `extensions` |
+//! | Which properties get no attribute? | `noise`, `contradiction`, `undescribed` |
+//! | Which example and description does it have? | `examples`, `server_default` |
+//! | Which faults of the document are reported? | `collision`, `schema_warnings` |
+//! | How do other passes find an attribute, or add one without a property? | `address`, `construct` |
 
 pub mod additional_properties;
 pub mod address;

@@ -3,6 +3,17 @@
 //! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source` decides where
 //! its value comes from after a create. A key in the query or the body counts as a further path parameter (see
 //! `operation::keys`), so the pass is the same for every API style.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which attribute is the id? | `id_attribute`, `id_evidence`, `own_id`, `mapped_id` |
+//! | Does the server assign it? | `assigned_id` |
+//! | Which attribute fills each path parameter? | `path_parameters`, `same_value`, `aliases`, `read_id`, `unbound` |
+//! | What is an attribute that only a path has called, and what is its example? | `parent_name`, `standalone_name`, `path_example` |
+//! | Which keys are outside the object's path? | `stated_keys`, `parent_in_response` |
+//! | Where does the id of a new object come from? | `id_source`, `untracked`, `missing_id` |
+//! | How is the object recognised in a list? | `find`, `list_match` |
+//! | Does a follow-up request change a key? | `key_changes` |
 
 pub mod aliases;
 pub mod assigned_id;

@@ -1,4 +1,14 @@
-//! The lifecycle pass: how a resource is imported, updated, waited for and destroyed.
+//! The lifecycle pass: how a resource is updated, waited for and destroyed.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is an update sent? | `update`, `stated_update`, `rename`, `version_field` |
+//! | Which arguments stay out of it? | `create_options` |
+//! | Which requests follow a write? | `then`, `members`, `subpaths`, `switches`, `stated_parameters` |
+//! | When is the object ready? | `wait`, `status`, `polling`, `task_waits` |
+//! | How is it destroyed, and when is it gone? | `destroy`, `element_delete`, `soft_delete` |
+//! | Which writes run one at a time? | `lock` |
+//! | Where does hand-written code run? | `hooks` |
 
 mod create_options;
 pub mod destroy;

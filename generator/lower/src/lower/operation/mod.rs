@@ -1,4 +1,15 @@
 //! Turns an OpenAPI operation into a request of the model: parameters, headers and pagination.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which requests does a resource have? | `crud`, `further_reads`, `request` |
+//! | Where is the object in each body? | `bodies`, `named_envelopes`, `list_bodies`, `repeated_object` |
+//! | Where are its id and its values, if not in the path and the body? | `keys`, `placed_values`, `query_values` |
+//! | Which parameters become attributes, and under which names? | `arguments`, `filters`, `stated_arguments`, `parameter`, `parameter_names` |
+//! | Which other parameters does a request get? | `needed_parameters`, `shared_parameters`, `conditional_headers` |
+//! | How is a list paginated? | `pagination` |
+//! | Which tasks does a write start? | `tasks` |
+//! | What must the import ID have? | `import_id` |
 
 pub mod arguments;
 pub mod bodies;

@@ -1,5 +1,15 @@
-//! The overrides pass: applies the mapping's `attributes`, `rules` and `relations` to finished attributes. `rules`
-//! turns patterns into entries for single attributes, and `entry` applies those.
+//! The overrides pass: applies the mapping's `attributes`, `rules` and `relations` to finished attributes.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which entry applies to an attribute, directly or by a pattern? | `entry`, `rules` |
+//! | What is it called, and which type does it have? | `renaming`, `retype`, `layout` |
+//! | Who sets it, and how is it planned and validated? | `settings`, `constraints`, `ownership` |
+//! | How is its value converted for the API? | `wire_form`, `expression` |
+//! | How do secrets stay hidden, and when are they sent again? | `secrets`, `write_only_version` |
+//! | What does its page show? | `documentation`, `example` |
+//! | Which attribute does a `wait` or an `etag` name? | `attribute_paths` |
+//! | Which keys do not apply to this kind of type? | `inapplicable` |
 
 pub mod attribute_paths;
 mod constraints;

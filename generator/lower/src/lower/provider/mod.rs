@@ -1,4 +1,12 @@
 //! The provider block: endpoint, authentication, connection and shared path parameters.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How is the block built and checked? | `block`, `extensions` |
+//! | What is the provider called, and after what? | `name`, `name_origin` |
+//! | Where do requests go, and with which HTTP settings? | `server`, `server_choice`, `connection` |
+//! | Which credentials do they have? | `authentication`, `credential_parameters` |
+//! | Which values does the block supply to resources? | `path_defaults`, `optional_scopes`, `default_values` |
 
 pub mod authentication;
 pub mod block;

@@ -1,13 +1,19 @@
 //! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm, and lets `lint`
 //! add its doubts.
 //!
-//! - `phases`: an object with a create and a read, which most resources are
-//! - `unread`: an object that nothing reads, by the same phases
-//! - `association`: a link between two objects, without a body
-//! - `element`: one element of a list or map in a parent object
+//! After the lock, `assembly` runs `unoffered`, `list_resource` and `refresh` on the result, in this order.
 //!
-//! `link` and `secrets` serve several phases or forms, and `missing_create` explains a failure. After the lock,
-//! `assembly` runs `unoffered`, `list_resource` and `refresh` on the result, in this order.
+//! | Question | Modules |
+//! | --- | --- |
+//! | Is it an object with a create and a read, as most resources are? | `phases` |
+//! | Is it an object that nothing reads, lowered by the same phases? | `unread` |
+//! | Is it a link between two objects, without a body? | `association` |
+//! | Is it one element of a list or map in a parent object? | `element` |
+//! | Why does it have no usable create? | `missing_create` |
+//! | Does its create link an existing object? | `link` |
+//! | Which attributes are secrets by their context? | `secrets` |
+//! | What do writes do with properties that have no attribute, or no change? | `unoffered`, `exact_writes` |
+//! | How are all its objects listed, and refreshed from that list? | `list_resource`, `refresh` |
 
 mod association;
 mod element;

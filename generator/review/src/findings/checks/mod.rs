@@ -1,8 +1,22 @@
 //! The checks of the audit that only report on a finished model. No schema depends on them, so they may change freely.
 //! Like `crate::audit`, they read only the model and the document, and use no rule of inference or lowering.
 //!
-//! Each file asks one question about a [`Subject`], and describes each fault as a [`Finding`] with the repairs that
-//! might end it. `words`, `setters` and `element_requests` serve the others.
+//! Each check asks one question about a [`Subject`], and describes each fault as a [`Finding`] with the repairs that
+//! might end it. CONTRIBUTING.md has the steps to add one.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Does each request address its own object, and leave others alone? | `keys`, `shared_lists` |
+//! | Is every required input, scope and credential sent? | `inputs`, `scopes`, `credentials` |
+//! | Can every argument be set, to each valid value? | `arguments`, `constraints` |
+//! | Is a default only a sample? | `samples` |
+//! | Is each argument read back as it was sent? | `reads`, `envelopes` |
+//! | Can the update change what it is sent for, and does it send too much? | `updates`, `exact_writes` |
+//! | Is an object replaced although the API can update it? | `replacements`, `setters`, `element_requests` |
+//! | When is the object ready, and when is it gone? | `waits`, `states` |
+//! | Is a secret shown? | `secrets` |
+//! | Do the document's own examples fit? | `examples` |
+//! | What do names and descriptions mean to these checks? | `words` |
 
 mod arguments;
 mod constraints;

@@ -1,6 +1,15 @@
 //! Turns the document's security schemes and the mapping's `auth` into attributes of the provider block, and decides
 //! which credentials each request sends. A [`Way`] is one authentication method, such as a bearer token or an OAuth
 //! flow.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which methods do the document and the mapping offer? | `scheme`, `mapped`, `mechanism` |
+//! | Which attributes do they get? | `keys`, `oidc` |
+//! | Which credentials does a request send? | `requirements`, `everywhere` |
+//! | Which OAuth scopes are requested? | `scopes` |
+//! | Which requirements can the provider not meet? | `unmet` |
+//! | What do the pages show? | `example`, `token_format` |
 
 mod everywhere;
 mod example;

@@ -14,7 +14,12 @@
 //! | 9 | `pruning` | Which computed attributes only the data source has | The attributes |
 //! | 10 | `documentation` | The description | |
 //!
-//! `addressing` and `required_inputs` each have steps before the overrides, and others in `completion`.
+//! Two modules have steps before the overrides, and others in `completion`:
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | How are keys sent that the path lacks? | `addressing` |
+//! | How do the update and the delete send what the document requires? | `required_inputs` |
 
 mod addressing;
 mod binding;
