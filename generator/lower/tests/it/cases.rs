@@ -7,6 +7,7 @@ use gen_model::diagnostic::{Sink, Style, render};
 use gen_model::source::{Sources, to_yaml};
 use similar::TextDiff;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
 const FIX: &str = "if the change is wanted: UPDATE=1 cargo test --workspace --test lowering";
@@ -167,15 +168,20 @@ fn faults(case: &Path) -> Vec<String> {
     faults
 }
 
-#[test]
-fn small_documents_become_the_expected_models() {
+/// The faults of all cases. Under `UPDATE`, finding them writes the expected outputs.
+pub static FAULTS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let mut all = Vec::new();
     for case in cases() {
         let name = case.file_name().expect("a name").display();
         let faults = faults(&case).into_iter();
         all.extend(faults.map(|fault| format!("tests/cases/{name}/{fault}")));
     }
-    assert!(all.is_empty(), "{}\n{FIX}", all.join("\n"));
+    all
+});
+
+#[test]
+fn small_documents_become_the_expected_models() {
+    assert!(FAULTS.is_empty(), "{}\n{FIX}", FAULTS.join("\n"));
 }
 
 #[test]

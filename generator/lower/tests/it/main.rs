@@ -7,6 +7,7 @@ mod guesses;
 mod harm;
 mod layers;
 mod local_lines;
+mod rules;
 mod surface;
 mod versions;
 
