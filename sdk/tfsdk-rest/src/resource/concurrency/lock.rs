@@ -1,5 +1,7 @@
-//! Locks that serialise the writes of resources that share a parent. They hold within this process, across
-//! provider blocks.
+//! Named locks that make writes run one at a time. They hold within this process, across provider blocks.
+//!
+//! With `lock: stand/{stand}` in the mapping, all drinks with `stand = "north"` take the lock `stand/north`. An update that
+//! moves a drink to `south` takes both locks.
 
 use crate::client::why;
 use crate::declaration::Resource;
@@ -12,44 +14,12 @@ use tfsdk::{Context, Value};
 use tfsdk_conventions::Template;
 use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 
-static ALL: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap::new());
+/// The mutexes by name. One lives while a write holds it or waits for it.
+static MUTEXES: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap::new());
 
 pub(crate) type Lock = OwnedMutexGuard<()>;
 
-fn mutex(name: &str) -> Arc<AsyncMutex<()>> {
-    let mut all = ALL.lock().unwrap_or_else(PoisonError::into_inner);
-    all.retain(|_, mutex| mutex.strong_count() > 0);
-    let known = all.get(name).and_then(Weak::upgrade);
-    known.unwrap_or_else(|| {
-        let mutex = Arc::<AsyncMutex<()>>::default();
-        all.insert(name.to_owned(), Arc::downgrade(&mutex));
-        mutex
-    })
-}
-
-/// The lock `name`, if it is free.
-pub(super) fn try_acquire(name: &str) -> Option<Lock> {
-    mutex(name).try_lock_owned().ok()
-}
-
-/// Waits for the lock `name`.
-///
-/// # Errors
-/// The RPC is cancelled or times out first.
-pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
-    let mutex = mutex(name);
-    tokio::select! {
-        biased;
-        () = context.cancelled() => Err(Failure::new(format!(
-            "Nothing was changed because {} while the provider was waiting for another change to \
-             the same object or its parent. Apply again.",
-            why(context)
-        ))),
-        mutex = mutex.lock_owned() => Ok(mutex),
-    }
-}
-
-/// Takes the binding's lock for each of `objects`, in sorted order to avoid deadlocks.
+/// Takes the declared lock for each of `objects`, in sorted order to avoid deadlocks.
 pub(crate) async fn lock(
     declaration: &'static Resource,
     context: &Context,
@@ -79,6 +49,39 @@ fn key(template: &str, object: &Value) -> String {
         rest = after;
     }
     key + rest
+}
+
+/// The lock `name`, if it is free.
+pub(super) fn try_acquire(name: &str) -> Option<Lock> {
+    mutex(name).try_lock_owned().ok()
+}
+
+/// Waits for the lock `name`.
+///
+/// # Errors
+/// The RPC is cancelled or times out first.
+pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
+    let mutex = mutex(name);
+    tokio::select! {
+        biased;
+        () = context.cancelled() => Err(Failure::new(format!(
+            "Nothing was changed because {} while the provider was waiting for another change to \
+             the same object or its parent. Apply again.",
+            why(context)
+        ))),
+        mutex = mutex.lock_owned() => Ok(mutex),
+    }
+}
+
+fn mutex(name: &str) -> Arc<AsyncMutex<()>> {
+    let mut mutexes = MUTEXES.lock().unwrap_or_else(PoisonError::into_inner);
+    mutexes.retain(|_, mutex| mutex.strong_count() > 0);
+    if let Some(mutex) = mutexes.get(name).and_then(Weak::upgrade) {
+        return mutex;
+    }
+    let mutex = Arc::<AsyncMutex<()>>::default();
+    mutexes.insert(name.to_owned(), Arc::downgrade(&mutex));
+    mutex
 }
 
 #[cfg(test)]

@@ -1,4 +1,13 @@
-//! What is known of an object just before the writes of one RPC. All conclusions about who has changed a value rest on it.
+//! What is known of an object just before the writes of one RPC, from the reads before them. All conclusions about who has
+//! changed a value rest on it.
+//!
+//! | Argument | Prior state | Read | In `read` | In `intact` |
+//! | --- | --- | --- | --- | --- |
+//! | `size` | 1 | 1 | Yes | Yes |
+//! | `note` | `"a"` | `"b"` | Yes | No: it has drifted |
+//! | `owner`, of a further read that was not sent | `"ann"` | | No | No: nothing is known |
+//!
+//! A read with an earlier `updated_at` or `revision` than the prior state has lagged, and *predates* it.
 
 use crate::declaration::{Attribute, Equality, Resource};
 use crate::exchange::{Exchange, Retries, further_reads};
@@ -19,7 +28,7 @@ pub(crate) struct Before {
     pub state: Value,
     /// The top-level arguments that a read has shown. The objects above say nothing of any other.
     pub read: BTreeSet<&'static str>,
-    /// The top-level arguments that were as in the prior state, by that read or by the condition of the update.
+    /// The top-level arguments that were as in the prior state, by that read or by the `If-Match` of the update.
     pub intact: BTreeSet<&'static str>,
 }
 
@@ -34,72 +43,59 @@ pub(crate) fn before_writes(resource: &RestResource, exchange: &Exchange<'_>) ->
     let declaration = resource.declaration;
     let prior = exchange.concurrent_changes().prior().clone();
     let is_guarded = exchange.concurrent_changes().is_guarded();
-    let (stored, read) = merged_reads(declaration, exchange, &prior);
-    let state = settle::refreshed(resource, &prior, stored.clone());
-    let is_intact = |argument: &&Attribute| match read.contains(argument.name) {
-        true => has_same_content(argument, [&state, &prior]),
-        false => is_guarded && !is_from_further_read(declaration, argument),
-    };
-    let intact = readable_arguments(declaration).filter(is_intact);
+    let MergedReads {
+        object,
+        arguments: read,
+    } = merged_reads(declaration, exchange, &prior);
+    let state = settle::refreshed(resource, &prior, object.clone());
+    let intact = readable_arguments(declaration).filter(|argument| {
+        if read.contains(argument.name) {
+            has_same_content(argument, &state, &prior)
+        } else {
+            // The version covers only what the main read returns.
+            is_guarded && !is_from_further_read(declaration, argument)
+        }
+    });
     Before {
         intact: intact.map(|argument| argument.name).collect(),
-        stored: settle::managed_part(declaration, &prior, stored),
+        stored: settle::managed_part(declaration, &prior, object),
         state,
         read,
     }
 }
 
-/// Whether the timestamp or revision of `read` shows that it is older than the state that was planned with.
-pub(super) fn predates_state(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    read: &Value,
-) -> bool {
-    let prior = exchange.concurrent_changes().prior().clone();
-    has_earlier_stamp(declaration.attributes, [read, &prior])
+/// Another order alone does not show a change of others, since some servers shuffle a list in each response.
+fn has_same_content(argument: &Attribute, state: &Value, prior: &Value) -> bool {
+    let (new, old) = (member(state, argument.name), member(prior, argument.name));
+    !changed(argument, new, old) || !value_changed(&argument.kind, Equality::Unordered, new, old)
 }
 
-/// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again.
-pub(crate) async fn awaits_newer_read(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    read: &Value,
-    retries: &mut Retries<'_>,
-) -> bool {
-    if !predates_state(declaration, exchange, read) {
-        return false;
-    }
-    let has_paused = retries.pause().await;
-    if !has_paused {
-        exchange.concurrent_changes().mark_outdated();
-    }
-    has_paused
+/// The baseline, with the collections that were read only just before their own requests.
+pub(crate) struct MergedReads {
+    /// It starts from the prior state if there is no baseline.
+    pub object: Value,
+    /// The top-level arguments that these reads had.
+    pub arguments: BTreeSet<&'static str>,
 }
 
-/// The object from the reads before the writes, and the arguments that they had.
 pub(crate) fn merged_reads(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     prior: &Value,
-) -> (Value, BTreeSet<&'static str>) {
-    let (mut stored, mut names) = (prior.clone(), BTreeSet::new());
+) -> MergedReads {
+    let (mut object, mut arguments) = (prior.clone(), BTreeSet::new());
     if let Some(baseline) = exchange.pre_read().baseline() {
-        let is_read = |argument: &&Attribute| {
-            baseline.has_parts || !is_from_further_read(declaration, argument)
-        };
-        names.extend(
-            readable_arguments(declaration)
-                .filter(is_read)
-                .map(|argument| argument.name),
-        );
-        stored.clone_from(&baseline.value);
+        let read = readable_arguments(declaration)
+            .filter(|argument| baseline.has_parts || !is_from_further_read(declaration, argument));
+        arguments.extend(read.map(|argument| argument.name));
+        object.clone_from(&baseline.value);
     }
     for (name, value) in exchange.concurrent_changes().late_reads() {
-        if names.insert(*name) {
-            put(&mut stored, name, value.clone());
+        if arguments.insert(*name) {
+            put(&mut object, name, value.clone());
         }
     }
-    (stored, names)
+    MergedReads { object, arguments }
 }
 
 /// The top-level arguments that reads return, apart from the identity.
@@ -120,32 +116,56 @@ pub(crate) fn is_from_further_read(declaration: &'static Resource, attribute: &A
         .any(|read| further_reads::supplied(read).contains(&attribute.name))
 }
 
-/// Another order alone does not show a change of others, since some servers shuffle a list in each response.
-fn has_same_content(argument: &Attribute, objects: [&Value; 2]) -> bool {
-    let [left, right] = objects.map(|object| member(object, argument.name));
-    !changed(argument, left, right)
-        || !value_changed(&argument.kind, Equality::Unordered, left, right)
+/// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again.
+pub(crate) async fn awaits_newer_read(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    read: &Value,
+    retries: &mut Retries<'_>,
+) -> bool {
+    if !predates_state(declaration, exchange, read) {
+        return false;
+    }
+    let has_paused = retries.pause().await;
+    if !has_paused {
+        exchange.concurrent_changes().mark_outdated();
+    }
+    has_paused
 }
 
-fn has_earlier_stamp(attributes: &[Attribute], objects: [&Value; 2]) -> bool {
+pub(super) fn predates_state(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    read: &Value,
+) -> bool {
+    let prior = exchange.concurrent_changes().prior().clone();
+    has_earlier_stamp(declaration.attributes, read, &prior)
+}
+
+fn has_earlier_stamp(attributes: &[Attribute], read: &Value, prior: &Value) -> bool {
     attributes.iter().any(|attribute| {
-        let values = objects.map(|object| member(object, attribute.name));
+        let (read, prior) = (member(read, attribute.name), member(prior, attribute.name));
         // Any other nested object may describe another thing than before.
         if matches!(attribute.name, "meta" | "metadata") {
-            return has_earlier_stamp(attribute.kind.members(), values);
+            return has_earlier_stamp(attribute.kind.members(), read, prior);
         }
-        !attribute.is_argument() && stamp::changes_with_writes(attribute.name) && is_earlier(values)
+        !attribute.is_argument()
+            && stamp::changes_with_writes(attribute.name)
+            && is_earlier(read, prior)
     })
 }
 
-fn is_earlier(stamps: [&Value; 2]) -> bool {
-    let times = stamps.map(|value| value.as_str().and_then(time::loose_moment));
-    match (stamps, times) {
-        ([Value::Number(read), Value::Number(known)], _) => read < known,
-        // Some responses lack the fractions of a second.
-        (_, [Some(read), Some(known)]) => known
-            .duration_since(read)
-            .is_ok_and(|age| age >= Duration::from_secs(1)),
-        _ => false,
+/// Compares two revisions, or two timestamps.
+fn is_earlier(read: &Value, prior: &Value) -> bool {
+    if let (Value::Number(read), Value::Number(prior)) = (read, prior) {
+        return read < prior;
     }
+    let moment = |stamp: &Value| stamp.as_str().and_then(time::loose_moment);
+    let (Some(read), Some(prior)) = (moment(read), moment(prior)) else {
+        return false;
+    };
+    // Some responses lack the fractions of a second.
+    prior
+        .duration_since(read)
+        .is_ok_and(|age| age >= Duration::from_secs(1))
 }

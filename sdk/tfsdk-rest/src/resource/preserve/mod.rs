@@ -1,15 +1,28 @@
 //! Keeps a write from changing what its plan does not change: reads the object first, and sends values back or omits them.
+//! It decides from the kind of the body, from that read, and from what the private state knows of the server.
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | Unmanaged | A property for which the resource has no argument, such as an undocumented `"owner"` |
+//! | Kept, withheld | The unmanaged properties that requests send back, and those that they cannot. The exchange's `PreRead` lists both |
+//! | Baseline | The object as it was read before the first write of the RPC |
+//! | Further read | A request for attributes that the main read lacks, such as `GET /pets/1/owner`. The exchange calls its result a *part* |
+//! | `blanks_omitted` | An earlier update has shown that the server resets what a partial body omits |
 //!
 //! | Question | Module |
 //! | --- | --- |
 //! | Must the object be read before the write, and what have others changed in it? | `read_first` |
+//! | How is it read with its JSON, and until it is fresh? | `reads` |
 //! | What is known of the object just before the writes? | `before` |
-//! | Which properties that Terraform does not manage must a `PUT` send back? | `unmanaged` |
+//! | Which unmanaged properties must a `PUT` send back? | `unmanaged` |
 //! | Which other settings must a request send that replaces a sub-object? | `sub_objects` |
+//! | Which unchanged arguments must a partial body repeat? | `repeat` |
 //! | Which unchanged values can the request leave out? | `unchanged` |
 
 pub(crate) mod before;
 pub(crate) mod read_first;
+pub(crate) mod reads;
+pub(crate) mod repeat;
 pub(crate) mod sub_objects;
 pub(crate) mod unchanged;
 pub(crate) mod unmanaged;

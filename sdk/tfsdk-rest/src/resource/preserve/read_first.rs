@@ -1,8 +1,15 @@
-//! Reads the object before an update: to send back the properties that the update would erase, and to distinguish the
-//! changes that someone else has made since the plan from those that the server makes in the update.
+//! Reads the object before an update, and records what someone else has changed since the plan. Without that read, their
+//! change would look like one that the server has made in the update.
+//!
+//! | Attribute | Prior state | Read | Recorded as |
+//! | --- | --- | --- | --- |
+//! | `owner`, not configured | `"ann"` | `"bob"` | *Unconfigured*: the requests keep `"bob"` |
+//! | `color`, which the plan removes | `"red"` | `"blue"` | *Contested*: `"blue"` is not learned as the server's default |
+//!
+//! A partial update with `If-Match` is *guarded*: it fails after any such change, and so needs no read.
 
-use super::before;
-use super::unmanaged::{self, Awaited};
+use super::reads::{self, Awaited};
+use super::{before, unmanaged};
 use crate::convergence::Theirs;
 use crate::declaration::{Attribute, Body, IfMatch, Kind};
 use crate::exchange::{Exchange, further_reads};
@@ -18,20 +25,19 @@ use tfsdk::Value;
 /// Reads the object once before `write`, the first request of an update. A failed read stops only a write whose body
 /// is built from it.
 pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
+    let exchange = write.exchange;
     if is_guarded(write) {
-        write.exchange.concurrent_changes().mark_guarded();
+        exchange.concurrent_changes().mark_guarded();
     }
     unmanaged::read_before_write(write).await?;
-    let is_converted = write
-        .exchange
-        .may_lose_hidden_parts(write.operation, write.decision);
-    if is_converted || !is_guarded(write) {
-        read_baseline(write).await;
-        let was_tried = write.exchange.pre_read().was_tried();
-        let has_failed = was_tried && write.exchange.pre_read().baseline().is_none();
-        if has_failed && replaces_collection(write) {
-            write.exchange.concurrent_changes().mark_unread();
-        }
+    if !needs_hidden_parts(write) && is_guarded(write) {
+        return Ok(());
+    }
+    read_baseline(write).await;
+    let was_tried = exchange.pre_read().was_tried();
+    let has_failed = was_tried && exchange.pre_read().baseline().is_none();
+    if has_failed && replaces_collection(write) {
+        exchange.concurrent_changes().mark_unread();
     }
     Ok(())
 }
@@ -44,23 +50,29 @@ pub(crate) async fn read_new_object(write: Write<'_>) -> Option<Value> {
     Some(read.value.clone())
 }
 
-/// Reads the object as evidence and for what a `from` hides, unless that has been tried or `write` will do it.
+/// Reads the object, unless that has been tried or `write` will do it. Ignores a failure.
 pub(crate) async fn read_baseline(write: Write<'_>) {
     let was_tried = write.exchange.pre_read().was_tried();
     if was_tried || reads_with_each_attempt(write) {
         return;
     }
-    let feeds_body = write
-        .exchange
-        .may_lose_hidden_parts(write.operation, write.decision);
-    let found = match feeds_body {
-        true => Box::pin(unmanaged::read_fresh(write, Awaited::Revision)).await,
-        false => unmanaged::read_caught_up(write).await,
+    // Only a read that goes into the body is worth waiting for.
+    let found = if needs_hidden_parts(write) {
+        Box::pin(reads::read_fresh(write, Awaited::Revision)).await
+    } else {
+        reads::read_caught_up(write).await
     };
-    if let Ok(Some((current, _))) = found {
-        write.exchange.mask_secrets_of(&current);
-        note_changes_of_others(write, &current);
+    if let Ok(Some(read)) = found {
+        write.exchange.mask_secrets_of(&read.value);
+        note_changes_of_others(write, &read.value);
     }
+}
+
+/// Whether the body must send back a part of a value that the mapping's `from` expression hides from the state.
+fn needs_hidden_parts(write: Write<'_>) -> bool {
+    write
+        .exchange
+        .may_lose_hidden_parts(write.operation, write.decision)
 }
 
 fn reads_with_each_attempt(write: Write<'_>) -> bool {
@@ -70,7 +82,6 @@ fn reads_with_each_attempt(write: Write<'_>) -> bool {
         || !shared_collections::shared_in(declaration, write.operation, write.decision).is_empty()
 }
 
-/// Whether `write` is partial, and fails unless the object is still as the plan found it.
 fn is_guarded(write: Write<'_>) -> bool {
     let has_version = match write.operation.if_match {
         None => false,
@@ -78,73 +89,6 @@ fn is_guarded(write: Write<'_>) -> bool {
         Some(_) => write.resource.private.etag().is_some(),
     };
     has_version && View::of(write.operation) != View::Whole
-}
-
-/// Records the unconfigured values that someone else has changed since the plan. `current` was read for `write`.
-pub(crate) fn note_changes_of_others(write: Write<'_>, current: &Value) {
-    let declaration = write.resource.declaration;
-    let (exchange, decision) = (write.exchange, write.decision);
-    let Some(prior) = exchange.concurrent_changes().take_unchecked_prior() else {
-        return;
-    };
-    // After a write, the server itself may have changed them.
-    if exchange.ledger().has_written() {
-        return;
-    }
-    exchange.mask_secrets_of(current);
-    if before::predates_state(declaration, exchange, current) {
-        return;
-    }
-    let mut current = settle::refreshed(write.resource, &prior, current.clone());
-    // The read may lack these without anyone having cleared them.
-    for name in further_reads::of(declaration).flat_map(further_reads::supplied) {
-        if member(&current, name).is_null() {
-            put(&mut current, name, member(&prior, name).clone());
-        }
-    }
-    // Their values must not be learned as the server's defaults.
-    let sides = [decision.content().plan, decision.content().prior];
-    let attributes = declaration.attributes.iter();
-    let open = attributes.filter(|attribute| leaves_to_server(attribute, sides, true));
-    record_contested(exchange, open, &prior, current.clone());
-    let objects = [decision.content().config, &prior];
-    let is_ignored = |address: &str| decision.is_ignored(address);
-    if let Some(theirs) = Theirs::find(declaration.attributes, objects, current, is_ignored) {
-        exchange.concurrent_changes().record_unconfigured(theirs);
-    }
-}
-
-/// The decision of `write` with those values in place of the planned ones.
-pub(crate) fn keeping_changes_of_others(write: Write<'_>) -> Decision {
-    let mut decision = write.decision.clone();
-    if let Some(theirs) = write.exchange.concurrent_changes().unconfigured() {
-        decision.keep_theirs(theirs);
-    }
-    decision
-}
-
-/// Records which of `attributes` someone else has changed since the plan. `current` was read before their
-/// own requests.
-pub(crate) fn mark_contested(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    attributes: impl IntoIterator<Item = &'static Attribute>,
-    prior: &Value,
-    current: Value,
-) {
-    let attributes = Vec::from_iter(attributes);
-    for attribute in &attributes {
-        let value = member(&current, attribute.name).clone();
-        exchange
-            .concurrent_changes()
-            .record_late_read(attribute.name, value);
-    }
-    record_contested(
-        exchange,
-        attributes,
-        prior,
-        settle::refreshed(resource, prior, current),
-    );
 }
 
 /// Whether `write` would remove the elements that someone has added to a collection since the plan.
@@ -155,34 +99,105 @@ fn replaces_collection(write: Write<'_>) -> bool {
         .any(|attribute| attribute.kind.element().is_some())
 }
 
-/// `current` is the state that a refresh would give now.
+/// Compares `stored`, which was read for `write`, with the prior state. Only the first read of an RPC is compared.
+pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
+    let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
+    let (attributes, content) = (resource.declaration.attributes, decision.content());
+    let Some(prior) = exchange.concurrent_changes().take_unchecked_prior() else {
+        return;
+    };
+    // After a write, the server itself may have made the changes.
+    if exchange.ledger().has_written() {
+        return;
+    }
+    exchange.mask_secrets_of(stored);
+    if before::predates_state(resource.declaration, exchange, stored) {
+        return;
+    }
+    let mut refreshed = settle::refreshed(resource, &prior, stored.clone());
+    // The main read lacks these without anyone having cleared them.
+    for name in further_reads::of(resource.declaration).flat_map(further_reads::supplied) {
+        if member(&refreshed, name).is_null() {
+            put(&mut refreshed, name, member(&prior, name).clone());
+        }
+    }
+    let left_to_server = attributes
+        .iter()
+        .filter(|attribute| is_left_to_server(attribute, content.plan, Some(content.prior)));
+    record_contested(exchange, left_to_server, &prior, refreshed.clone());
+    let is_ignored = |address: &str| decision.is_ignored(address);
+    if let Some(changes) = Theirs::find(attributes, [content.config, &prior], refreshed, is_ignored)
+    {
+        exchange.concurrent_changes().record_unconfigured(changes);
+    }
+}
+
+/// The decision of `write`, with the unconfigured values of others in place of the planned ones.
+pub(crate) fn keeping_changes_of_others(write: Write<'_>) -> Decision {
+    let mut decision = write.decision.clone();
+    if let Some(changes) = write.exchange.concurrent_changes().unconfigured() {
+        decision.keep_theirs(changes);
+    }
+    decision
+}
+
+/// The same comparison for `attributes` that have requests of their own. `stored` was read just before those.
+pub(crate) fn mark_contested(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    attributes: impl IntoIterator<Item = &'static Attribute>,
+    prior: &Value,
+    stored: Value,
+) {
+    let attributes = Vec::from_iter(attributes);
+    for attribute in &attributes {
+        let value = member(&stored, attribute.name).clone();
+        exchange
+            .concurrent_changes()
+            .record_late_read(attribute.name, value);
+    }
+    let refreshed = settle::refreshed(resource, prior, stored);
+    record_contested(exchange, attributes, prior, refreshed);
+}
+
+/// Records the `attributes` that have another value in `refreshed`, the state that a refresh would give now.
 fn record_contested(
     exchange: &Exchange<'_>,
     attributes: impl IntoIterator<Item = &'static Attribute>,
     prior: &Value,
-    current: Value,
+    refreshed: Value,
 ) {
     let contested = attributes.into_iter().filter(|attribute| {
-        let [current, prior] = [&current, prior].map(|object| member(object, attribute.name));
-        !is_empty_for(attribute, current) && changed(attribute, current, prior)
+        let current = member(&refreshed, attribute.name);
+        !is_empty_for(attribute, current)
+            && changed(attribute, current, member(prior, attribute.name))
     });
     let names = contested.map(|attribute| attribute.name).collect();
     exchange
         .concurrent_changes()
-        .record_contested(names, current);
+        .record_contested(names, refreshed);
 }
 
-/// Whether the plan removes the value of `attribute` or of a member, or sets an object without all its members.
-fn leaves_to_server(attribute: &Attribute, objects: [&Value; 2], has_existed: bool) -> bool {
-    let [plan, prior] = objects.map(|object| member(object, attribute.name));
-    attribute.is_argument()
-        && attribute.returned
-        && match (attribute.kind, plan) {
-            (Kind::Object(members), Value::Object(_)) => members
-                .iter()
-                .any(|one| leaves_to_server(one, [plan, prior], !prior.is_null())),
-            _ if attribute.is_form() => false,
-            _ if !has_existed => plan.is_null() || plan.is_unknown(),
-            _ => plan.is_null() && !prior.is_null(),
-        }
+/// Whether the server will choose the value of `attribute` or of a member: the plan removes it, or lacks it in a new
+/// object. `plan` and `prior` are the object around the attribute, and `prior` is `None` if that is new.
+fn is_left_to_server(attribute: &Attribute, plan: &Value, prior: Option<&Value>) -> bool {
+    if !attribute.is_argument() || !attribute.returned {
+        return false;
+    }
+    let planned = member(plan, attribute.name);
+    let old = prior.map(|prior| member(prior, attribute.name));
+    if let (Kind::Object(members), Value::Object(_)) = (attribute.kind, planned) {
+        let old = old.filter(|old| !old.is_null());
+        return members
+            .iter()
+            .any(|member| is_left_to_server(member, planned, old));
+    }
+    // A variant that is not chosen has no value.
+    if attribute.is_form() {
+        return false;
+    }
+    match old {
+        Some(old) => planned.is_null() && !old.is_null(),
+        None => planned.is_null() || planned.is_unknown(),
+    }
 }

@@ -1,12 +1,16 @@
-//! Keeps the other settings of a sub-object that a follow-up request replaces. `PUT /repos/{id}/protection` with
-//! `reviews` alone would reset `require_signed`, which the further read at the same path shows.
+//! Keeps the other settings of a sub-object that a follow-up replaces. They come from the further read at the same path.
+//!
+//! ```text
+//! GET /repos/1/protection  {"reviews": 1, "require_signed": true}    only `reviews` is an attribute
+//! PUT /repos/1/protection  {"reviews": 2, "require_signed": true}
+//! ```
 
 use super::before;
-use super::unmanaged::{is_erased, unread};
-use crate::declaration::Resource;
-use crate::declaration::{Method, Operation};
+use super::reads::unread;
+use crate::declaration::{Method, Operation, Resource};
 use crate::exchange::{Exchange, PreRead, further_reads};
 use crate::failure::Failure;
+use crate::resource::side_effects::erased::is_erased;
 use crate::resource::switches;
 use crate::resource::write::{self, Write};
 use crate::value::{member, pointer};
@@ -15,49 +19,104 @@ use crate::wire::request::{Decision, View, is_json_object};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{PropertyPath, Template};
 
-/// Has the read before the update include the further reads, if `then` would send an unconfigured value of theirs.
-pub(crate) fn require_parts_for(
+/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute.
+pub(crate) async fn read_other_settings(write: Write<'_>) -> Result<PreRead, Failure> {
+    let declaration = write.resource.declaration;
+    let mut settings = PreRead::default();
+    let Some(read) = read_operation(write) else {
+        return Ok(settings);
+    };
+    let object = read_sub_object(write, read).await.map_err(unread)?;
+    write.exchange.mask_undeclared_secrets(&object);
+    let mut managed = Vec::new();
+    for attribute in write::in_body(declaration, write.operation) {
+        managed.extend([
+            pointer::of_attribute(attribute),
+            pointer::in_request(attribute),
+        ]);
+    }
+    let envelope = pointer::of(write.operation.wraps);
+    for (place, value) in properties_outside(&managed, "", &object) {
+        let property = Kept::new(format!("{envelope}{place}"), value.clone(), Reason::Unset);
+        if property.can_be_sent(declaration.attributes, write.decision.content()) {
+            settings.keep([property]);
+        } else {
+            settings.withhold([property]);
+        }
+    }
+    Ok(settings)
+}
+
+/// After `write`, records which of the `settings` that it could not send back are lost. All count if the read fails.
+pub(crate) async fn note_lost_settings(write: Write<'_>, settings: &mut PreRead) {
+    let mut lost = settings.take_withheld();
+    if lost.is_empty() {
+        return;
+    }
+    let Some(read) = read_operation(write) else {
+        return;
+    };
+    if let Ok(object) = read_sub_object(write, read).await {
+        let object = pointer::wrap(write.operation.wraps, object);
+        lost.retain(|property| {
+            let after = object.pointer(&property.pointer).unwrap_or(&Json::Null);
+            let is_computed = settings.was_rejected(&property.pointer);
+            is_erased(&property.value, after, is_computed)
+        });
+    }
+    let paths = lost.iter().map(|property| property.pointer[1..].to_owned());
+    write.exchange.omitted_secrets().add_paths(paths);
+}
+
+/// Has the read before the update include the further reads, if `follow_up` would repeat an unconfigured value of theirs.
+/// Someone may have changed that since the plan.
+pub(crate) fn require_further_reads_for(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
-    then: &Operation,
+    follow_up: &Operation,
     decision: &Decision,
 ) {
-    let mut repeated = write::in_body(declaration, then)
-        .filter(|attribute| !decision.effect(attribute).is_change());
-    let has_unconfigured = repeated.any(|attribute| {
-        before::is_from_further_read(declaration, attribute)
+    let repeats_unconfigured = write::in_body(declaration, follow_up).any(|attribute| {
+        !decision.effect(attribute).is_change()
+            && before::is_from_further_read(declaration, attribute)
             && member(decision.content().config, attribute.name).is_null()
     });
-    if has_unconfigured && View::of(then) == View::Whole {
+    if repeats_unconfigured && View::of(follow_up) == View::Whole {
         exchange.pre_read().require_parts();
     }
 }
 
 /// The further read of the sub-object that `write` replaces.
-fn read_of_replaced(write: Write<'_>) -> Option<&'static Operation> {
-    let resource = write.resource;
-    let (exchange, then) = (write.exchange, write.operation);
-    let is_replacing = then.method == Method::Put
-        && is_json_object(then)
-        && write::in_body(resource.declaration, then).next().is_some();
-    if !resource.options.has_exact_writes
-        || !is_replacing
-        || exchange.is_main(then)
-        || switches::switch_of(resource, then).is_some()
+fn read_operation(write: Write<'_>) -> Option<&'static Operation> {
+    if !write.resource.options.has_exact_writes || !replaces_sub_object(write) {
+        return None;
+    }
+    let read = further_reads::of(write.resource.declaration).find(|read| {
+        read.method == Method::Get
+            && read.wraps.is_empty()
+            && has_same_shape(read.path, write.operation.path)
+    })?;
+    // With an expression on either side, the names in the body and in the response are unrelated.
+    if let Some(transforms) = write.exchange.transforms
+        && (transforms.rewrites_whole(write.operation) || transforms.takes_response(read))
     {
         return None;
     }
-    let read = further_reads::of(resource.declaration).find(|read| {
-        read.method == Method::Get && read.wraps.is_empty() && has_same_shape(read.path, then.path)
-    })?;
-    // The names in the body and in the response are then unrelated.
-    let is_converted = exchange
-        .transforms
-        .is_some_and(|all| all.rewrites_whole(then) || all.takes_response(read));
-    (!is_converted).then_some(read)
+    Some(read)
 }
 
-async fn read_replaced(write: Write<'_>, read: &'static Operation) -> Result<Json, Failure> {
+fn replaces_sub_object(write: Write<'_>) -> bool {
+    let operation = write.operation;
+    operation.method == Method::Put
+        && is_json_object(operation)
+        && write::in_body(write.resource.declaration, operation)
+            .next()
+            .is_some()
+        && !write.is_main()
+        && switches::switch_of(write.resource, operation).is_none()
+}
+
+async fn read_sub_object(write: Write<'_>, read: &'static Operation) -> Result<Json, Failure> {
     further_reads::part(
         write.resource.declaration,
         write.exchange,
@@ -67,88 +126,44 @@ async fn read_replaced(write: Write<'_>, read: &'static Operation) -> Result<Jso
     .await
 }
 
-/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute.
-pub(crate) async fn settings_beside(write: Write<'_>) -> Result<PreRead, Failure> {
-    let declaration = write.resource.declaration;
-    let mut beside = PreRead::default();
-    let Some(read) = read_of_replaced(write) else {
-        return Ok(beside);
-    };
-    let object = read_replaced(write, read).await.map_err(unread)?;
-    write.exchange.mask_undeclared_secrets(&object);
-    let own = Vec::from_iter(
-        write::in_body(declaration, write.operation).flat_map(|attribute| {
-            [
-                pointer::of_attribute(attribute),
-                pointer::in_request(attribute),
-            ]
-        }),
-    );
-    let mut found = Vec::new();
-    properties_outside(&own, "", &object, &mut found);
-    let envelope = pointer::of(write.operation.wraps);
-    for (place, value) in found {
-        let property = Kept::new(format!("{envelope}{place}"), value.clone(), Reason::Unset);
-        if property.can_be_sent(declaration.attributes, write.decision.content()) {
-            beside.keep([property]);
-        } else {
-            beside.withhold([property]);
-        }
-    }
-    Ok(beside)
-}
-
-/// After `write`, records which of the properties that it could not send back are lost.
-pub(crate) async fn note_lost_beside(write: Write<'_>, beside: &mut PreRead) {
-    let mut lost = beside.take_withheld();
-    let (Some(read), false) = (read_of_replaced(write), lost.is_empty()) else {
-        return;
-    };
-    if let Ok(object) = read_replaced(write, read).await {
-        let after = pointer::wrap(write.operation.wraps, object);
-        lost.retain(|property| {
-            let now = after.pointer(&property.pointer).unwrap_or(&Json::Null);
-            is_erased(
-                [&property.value, now],
-                beside.was_rejected(&property.pointer),
-            )
-        });
-    }
-    let paths = lost.iter().map(|property| property.pointer[1..].to_owned());
-    write.exchange.omitted_secrets().add_paths(paths);
-}
-
 /// Whether two path templates differ at most in the names of their parameters.
 fn has_same_shape(left: &str, right: &str) -> bool {
-    let shape =
-        |path: &str| {
-            let segments = path.trim_end_matches('/').split('/');
-            Vec::from_iter(segments.map(|segment| {
-                (!Template::new(segment).has_parameters()).then(|| segment.to_owned())
-            }))
+    fn shape(path: &str) -> Vec<&str> {
+        let segments = path.trim_end_matches('/').split('/');
+        let blank_parameter = |segment| {
+            if Template::new(segment).has_parameters() {
+                "{parameter}"
+            } else {
+                segment
+            }
         };
+        segments.map(blank_parameter).collect()
+    }
     shape(left) == shape(right)
 }
 
-/// Collects the outermost values below `at` that neither are nor contain one of the pointers `own`.
+/// The outermost values in `json` that neither are nor contain a `managed` pointer, each after its own pointer.
 fn properties_outside<'j>(
-    own: &[String],
-    at: &str,
+    managed: &[String],
+    base: &str,
     json: &'j Json,
-    found: &mut Vec<(String, &'j Json)>,
-) {
+) -> Vec<(String, &'j Json)> {
+    let mut found = Vec::new();
     for (name, value) in json.as_object().into_iter().flatten() {
-        let place = format!("{at}/{}", pointer::escape(name));
-        if value.is_null() || own.iter().any(|own| own.is_empty() || *own == place) {
+        let place = format!("{base}/{}", pointer::escape(name));
+        // The empty pointer is that of an attribute for the whole body.
+        let is_managed = managed.iter().any(|own| own.is_empty() || *own == place);
+        if is_managed || value.is_null() {
             continue;
         }
-        if own
+        if managed
             .iter()
             .any(|own| PropertyPath::new(own).is_within(&place))
         {
-            properties_outside(own, &place, value, found);
+            found.extend(properties_outside(managed, &place, value));
         } else {
             found.push((place, value));
         }
     }
+    found
 }

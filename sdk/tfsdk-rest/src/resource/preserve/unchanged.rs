@@ -1,16 +1,20 @@
-//! Keeps a request from sending what the plan does not change, although its body could have it.
+//! Keeps a request from sending what the plan does not change, although its body could have it: that would overwrite a
+//! change that someone else has made since the plan. Such a value is *spared*.
 //!
 //! | Body | Leaves out | Needs `exact_writes` |
 //! | --- | --- | --- |
-//! | A `PATCH` that lists its attributes | The unchanged arguments | Yes |
-//! | A `PATCH` template | The unchanged arguments that someone else has changed | Yes |
-//! | An object of a `PATCH` that several arguments share | Nothing, because the server may replace the object. It has the value that someone else has set | No |
+//! | A `PATCH` that lists its attributes (`Only`) | The unchanged arguments | Yes |
+//! | A `PATCH` template (`Fixed`) | The unchanged arguments that someone else has changed | Yes |
+//! | An object of a `PATCH` that several arguments share (`Changed`) | Nothing, because the server may replace the object. It has the value that someone else has set | No |
 //! | A JSON Patch | The unchanged entries and members | Yes |
-//! | A follow-up request for a nested member | Everything, if only its siblings change | Yes |
+//! | A follow-up for a nested member | Everything, if only its siblings change | Yes |
+//!
+//! For example, with `body: [name, size]`, a plan that changes `name` sends `{"name": "b"}`. Resources of older mappings
+//! lack `exact_writes`, and send `size` too.
 
 use super::{before, read_first};
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
-use crate::resource::write::{self, Write};
+use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
 use crate::resource::{RestResource, switches};
 use crate::value::member;
 use crate::wire;
@@ -18,9 +22,9 @@ use crate::wire::request::{Decision, Phase, View, carries_nested, is_json_patch,
 use std::sync::Arc;
 use tfsdk_conventions::placeholder;
 
-/// Keeps the body of `write` from overwriting the attributes that the plan does not change.
+/// The first three rows of the table above.
 pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
-    let names = to_spare(write.with(decision));
+    let names = attributes_to_spare(write.with(decision));
     if !names.is_empty() && kind(write.operation) == Body::Changed {
         let before = before::before_writes(write.resource, write.exchange);
         for name in &names {
@@ -30,46 +34,51 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
     decision.spare(names);
 }
 
-/// The unchanged top-level attributes for which the body of `write` lacks the planned value.
-fn to_spare(write: Write<'_>) -> Vec<&'static str> {
-    let resource = write.resource;
+fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
+    let (resource, exchange) = (write.resource, write.exchange);
     let (operation, decision) = (write.operation, write.decision);
-    let is_stated = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
-    let is_rewritten = write
-        .exchange
-        .transforms
-        .is_some_and(|all| all.rewrites_whole(operation));
-    if View::of(operation) != View::Top
-        || is_rewritten
-        || switches::switch_of(resource, operation).is_some()
-    {
-        return Vec::new();
-    }
-    if is_stated && !resource.options.has_exact_writes {
+    if !body_can_omit_values(write) {
         return Vec::new();
     }
     let (changed, mut unchanged): (Vec<_>, Vec<_>) = decision
         .replaced_by(operation)
         .into_iter()
         .partition(|attribute| decision.effect(attribute).is_change());
-    unchanged.retain(|attribute| can_spare(resource.declaration, operation, attribute));
+    unchanged.retain(|attribute| is_optional_in_body(resource.declaration, operation, attribute));
+    // Without a change, the body would be empty.
     if changed.is_empty() || unchanged.is_empty() {
         return Vec::new();
     }
     if !matches!(kind(operation), Body::Only(_)) {
-        let (before, config) = (
-            before::before_writes(resource, write.exchange),
-            decision.content().config,
-        );
+        let before = before::before_writes(resource, exchange);
         unchanged.retain(|attribute| {
-            before.has_drifted(attribute.name) && !member(config, attribute.name).is_null()
+            let is_configured = !member(decision.content().config, attribute.name).is_null();
+            is_configured && before.has_drifted(attribute.name)
         });
     }
     unchanged.iter().map(|attribute| attribute.name).collect()
 }
 
+fn body_can_omit_values(write: Write<'_>) -> bool {
+    let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
+    let is_stated_by_mapping = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
+    if is_stated_by_mapping && !resource.options.has_exact_writes {
+        return false;
+    }
+    let is_built_by_expression = exchange
+        .transforms
+        .is_some_and(|transforms| transforms.rewrites_whole(operation));
+    View::of(operation) == View::Top
+        && !is_built_by_expression
+        && switches::switch_of(resource, operation).is_none()
+}
+
 /// Not the values by which the server finds the object, or that the document requires.
-fn can_spare(declaration: &'static Resource, operation: &Operation, attribute: &Attribute) -> bool {
+fn is_optional_in_body(
+    declaration: &'static Resource,
+    operation: &Operation,
+    attribute: &Attribute,
+) -> bool {
     attribute.is_argument()
         && attribute.is_shown()
         && !attribute.replaces
@@ -77,20 +86,19 @@ fn can_spare(declaration: &'static Resource, operation: &Operation, attribute: &
         && !wire::identity(declaration).contains(&attribute.name)
 }
 
-/// Lets a JSON Patch change single entries and members, for which it must know what the object has.
+/// Gives `decision` the newest JSON of the object, so that a JSON Patch can change `/tags/a` in place of all `/tags`.
 pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision) {
     let exchange = write.exchange;
-    let has_parts = decision
+    if !write.resource.options.has_exact_writes || !is_json_patch(write.operation) {
+        return;
+    }
+    let changes_map_or_object = decision
         .changes()
         .any(|attribute| matches!(attribute.kind, Kind::Map(_) | Kind::Object(_)));
-    let is_rewritten = exchange
+    let has_expression = exchange
         .transforms
-        .is_some_and(|all| all.rewrites(write.operation));
-    if !write.resource.options.has_exact_writes
-        || !is_json_patch(write.operation)
-        || !has_parts
-        || is_rewritten
-    {
+        .is_some_and(|transforms| transforms.rewrites(write.operation));
+    if !changes_map_or_object || has_expression {
         return;
     }
     Box::pin(read_first::read_baseline(write)).await;
@@ -101,34 +109,43 @@ pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision)
     decision.stored = exchange.last_json().or(read).map(Arc::new);
 }
 
-/// Whether the follow-up request `then` has a part of the top-level `attribute` that `decision` changes, given that
-/// some part changes.
+/// Whether `follow_up` has a changed part of the top-level `attribute`, given that some part changes. The template
+/// `{"cpu": "{limits.cpu}"}` has none if only `limits.memory` changes.
 pub(crate) fn has_changed_part(
     resource: &RestResource,
-    then: &Operation,
+    follow_up: &Operation,
     attribute: &Attribute,
     decision: &Decision,
 ) -> bool {
-    let (Body::Fixed(template), Kind::Object(_)) = (then.body, attribute.kind) else {
-        return true;
-    };
-    let has_whole = placeholder::in_template(template).any(|address| address == attribute.name);
     if !resource.options.has_exact_writes
-        || has_whole
-        || write::is_parameter(resource.declaration, then, &[attribute])
+        || !has_only_some_members(resource.declaration, follow_up, attribute)
     {
         return true;
     }
     let mut is_found = false;
     decision.walk(&mut |inner, chain, step| {
-        let is_sent = chain[0].name == attribute.name && carries_nested(then, chain, Phase::Update);
+        let is_sent =
+            chain[0].name == attribute.name && carries_nested(follow_up, chain, Phase::Update);
         if !is_sent || !step.effect(inner).is_change() {
-            return false;
+            return SKIP_MEMBERS;
         }
-        let has_members =
-            step.wanted.as_object().is_some() && matches!(inner.kind, Kind::Object(_));
-        is_found |= !has_members;
-        has_members
+        if matches!(inner.kind, Kind::Object(_)) && step.wanted.as_object().is_some() {
+            return DESCEND;
+        }
+        is_found = true;
+        SKIP_MEMBERS
     });
     is_found
+}
+
+fn has_only_some_members(
+    declaration: &'static Resource,
+    follow_up: &Operation,
+    attribute: &Attribute,
+) -> bool {
+    let (Body::Fixed(template), Kind::Object(_)) = (follow_up.body, attribute.kind) else {
+        return false;
+    };
+    let has_whole = placeholder::in_template(template).any(|address| address == attribute.name);
+    !has_whole && !write::is_parameter(declaration, follow_up, &[attribute])
 }

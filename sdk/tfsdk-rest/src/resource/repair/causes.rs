@@ -1,14 +1,21 @@
-//! Decides why an attribute is not as planned after a write, and so whether a repair may send it.
+//! Decides why an attribute is not as planned after a write, and so whether a repair may send it. A repair must not undo
+//! a change that someone else has made.
 //!
-//! A value counts as reset only if it was intact before the write, the requests omitted it, and it differs afterwards.
+//! | `note` is planned as `"a"`. The request | Read before | Read after | Cause |
+//! | --- | --- | --- | --- |
+//! | Had it | | `""` | `NotStored` |
+//! | Omitted it | `"a"` | `""` | `Reset` |
+//! | Omitted it | `"a"` | `"b"` | `Replaced` |
+//! | Omitted it | Failed | `""` | `Empty` |
+//! | Omitted it | `"b"` | `"b"` | `Others` |
 
-use super::plan::Goal;
+use super::goal::Goal;
 use crate::convergence::Theirs;
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::is_default;
 use crate::declaration::{Attribute, Operation};
 use crate::exchange::ledger::Entry;
-use crate::resource::preserve::before;
+use crate::resource::preserve::before::{self, Before};
 use crate::resource::state::settle::{Observed, Written};
 use crate::resource::write;
 use crate::value::{changed, elements, member};
@@ -16,7 +23,7 @@ use crate::wire::request::{Phase, View, is_json_patch, is_merge_patch};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Cause {
+pub(super) enum Cause {
     /// A request had the value, and the server has not stored it.
     NotStored,
     /// The server has emptied the omitted value, taken elements from it, or given it its default.
@@ -30,95 +37,49 @@ pub(crate) enum Cause {
 }
 
 /// By top-level attribute. Those that are as planned have none.
-pub(crate) type Causes = BTreeMap<&'static str, Cause>;
+pub(super) type Causes = BTreeMap<&'static str, Cause>;
 
-/// What is known of an omitted value that differs from the plan.
-#[derive(Clone, Copy, Debug)]
-struct Omission {
-    was_intact: bool,
-    /// The reads before and after the write have the same value.
-    is_untouched: bool,
-    is_empty: bool,
-    has_lost_elements: bool,
-    /// The media type of the update defines that omitted values stay.
-    stays_by_standard: bool,
-    /// An earlier update has reset omitted values, and this one is left out because someone else had changed it.
-    was_spared: bool,
+/// The object before and after a write.
+struct Case<'a> {
+    written: Written<'a>,
+    before: Before,
+    after: &'a Observed,
+    goal: &'a Goal,
 }
 
-impl Omission {
-    fn cause(self) -> Cause {
-        match (self.was_intact, self.is_empty) {
-            _ if self.is_untouched => Cause::Others,
-            (true, true) => Cause::Reset,
-            (true, false) if self.stays_by_standard => Cause::Others,
-            (true, false) if self.has_lost_elements => Cause::Reset,
-            (true, false) => Cause::Replaced,
-            (false, true) => Cause::Empty,
-            (false, false) if self.was_spared => Cause::Empty,
-            (false, false) => Cause::Others,
-        }
-    }
-}
-
+/// The causes for the attributes that `operation` can send.
 pub(super) fn causes(
     written: Written<'_>,
     observed: &Observed,
     goal: &Goal,
-    update: &Operation,
+    operation: &Operation,
 ) -> Causes {
-    let resource = written.resource;
-    let differing = write::in_body(resource.declaration, update)
+    let missed = write::in_body(written.resource.declaration, operation)
         .filter(|attribute| goal.is_missed(attribute.name));
+    // Nobody else knows a new object yet.
     if written.content.phase == Phase::Create {
-        return differing
+        return missed
             .map(|attribute| (attribute.name, Cause::NotStored))
             .collect();
     }
-    let (before, memory) = (
-        before::before_writes(resource, written.exchange),
-        resource.memory(),
-    );
-    let sent = sent_or_changed(written);
-    let theirs = written
-        .exchange
-        .concurrent_changes()
-        .unconfigured()
-        .cloned();
-    let theirs = BTreeSet::from_iter(theirs.iter().flat_map(Theirs::names));
-    let mut main = resource.declaration.binding.update.iter();
-    let stays_by_standard = main.any(|main| is_merge_patch(main) || is_json_patch(main));
-    // A request for one of the `members` shows nothing about what an update omits.
-    let has_updated = !written.exchange.ledger().entries().is_empty();
-    let cause = |attribute: &'static Attribute| {
-        let name = attribute.name;
-        if sent.contains(name) {
-            let is_contested = theirs.contains(name)
-                || View::of(update) == View::Merge
-                    && has_others_members(written, goal, name, before.has_drifted(name));
-            return if is_contested {
-                Cause::Others
-            } else {
-                Cause::NotStored
-            };
-        }
-        let [old, new] = [&before.stored, &observed.stored].map(|object| member(object, name));
-        let omission = Omission {
-            was_intact: has_updated && before.intact.contains(name),
-            is_untouched: before.read.contains(name) && !changed(attribute, new, old),
-            is_empty: goal.has_lost_filled(name)
-                || is_default(attribute, &memory, member(&goal.refreshed, name)),
-            has_lost_elements: elements(old)
-                .iter()
-                .any(|element| !elements(new).contains(element)),
-            stays_by_standard,
-            was_spared: memory.blanks_omitted() && before.has_drifted(name),
-        };
-        omission.cause()
+    let before = before::before_writes(written.resource, written.exchange);
+    let case = Case {
+        written,
+        before,
+        after: observed,
+        goal,
     };
-    differing
-        .map(|attribute| (attribute.name, cause(attribute)))
-        .collect()
+    let sent = sent_or_changed(written);
+    let mut causes = Causes::new();
+    for attribute in missed {
+        let cause = if sent.contains(attribute.name) {
+            case.cause_for_sent(attribute.name, operation)
+        } else {
+            case.cause_for_omitted(attribute)
+        };
+        causes.insert(attribute.name, cause);
+    }
+    causes
 }
 
 /// The top-level attributes that the plan changes, or that an accepted request had.
@@ -129,16 +90,89 @@ fn sent_or_changed(written: Written<'_>) -> BTreeSet<&'static str> {
     names
 }
 
-/// Whether someone else has changed a member of the attribute `name` that a merge patch has omitted.
-fn has_others_members(written: Written<'_>, goal: &Goal, name: &str, has_drifted: bool) -> bool {
-    let content = written.content;
-    goal.differences.iter().any(|difference| {
-        let is_omitted = content.plan.get(&difference.path) == content.prior.get(&difference.path);
-        let is_theirs = match difference.mismatch {
-            Mismatch::Changed => true,
-            Mismatch::Missing => has_drifted,
-            _ => false,
-        };
-        difference.is_in(name) && is_omitted && is_theirs
-    })
+impl Case<'_> {
+    fn cause_for_sent(&self, name: &str, operation: &Operation) -> Cause {
+        let changes_of_others = self
+            .written
+            .exchange
+            .concurrent_changes()
+            .unconfigured()
+            .cloned();
+        if changes_of_others
+            .iter()
+            .flat_map(Theirs::names)
+            .any(|changed| changed == name)
+        {
+            return Cause::Others;
+        }
+        if View::of(operation) == View::Merge && self.has_member_changed_by_others(name) {
+            return Cause::Others;
+        }
+        Cause::NotStored
+    }
+
+    /// A merge patch that has `limits.cpu` omits an unchanged `limits.memory`, and is not to blame for that.
+    fn has_member_changed_by_others(&self, name: &str) -> bool {
+        let content = self.written.content;
+        self.goal.differences.iter().any(|difference| {
+            let is_omitted =
+                content.plan.get(&difference.path) == content.prior.get(&difference.path);
+            let looks_like_others = match difference.mismatch {
+                Mismatch::Changed => true,
+                Mismatch::Missing => self.before.has_drifted(name),
+                _ => false,
+            };
+            difference.is_in(name) && is_omitted && looks_like_others
+        })
+    }
+
+    fn cause_for_omitted(&self, attribute: &Attribute) -> Cause {
+        let (name, memory) = (attribute.name, self.written.resource.memory());
+        let (old, new) = (
+            member(&self.before.stored, name),
+            member(&self.after.stored, name),
+        );
+        let is_untouched_by_write =
+            self.before.read.contains(name) && !changed(attribute, new, old);
+        if is_untouched_by_write {
+            return Cause::Others;
+        }
+        let is_empty = self.goal.has_lost_filled(name)
+            || is_default(attribute, &memory, member(&self.goal.refreshed, name));
+        if !self.was_intact(name) {
+            // On a server that resets omitted values, the update has left it out because someone else had changed it.
+            let was_spared = memory.blanks_omitted() && self.before.has_drifted(name);
+            return if is_empty || was_spared {
+                Cause::Empty
+            } else {
+                Cause::Others
+            };
+        }
+        if is_empty {
+            return Cause::Reset;
+        }
+        if self.do_omitted_values_stay_by_standard() {
+            return Cause::Others;
+        }
+        let has_lost_elements = elements(old)
+            .iter()
+            .any(|element| !elements(new).contains(element));
+        if has_lost_elements {
+            Cause::Reset
+        } else {
+            Cause::Replaced
+        }
+    }
+
+    /// Whether the attribute was as in the prior state when an update omitted it. A request for one of the `members`
+    /// shows nothing about what an update omits.
+    fn was_intact(&self, name: &str) -> bool {
+        let has_updated = !self.written.exchange.ledger().entries().is_empty();
+        has_updated && self.before.intact.contains(name)
+    }
+
+    fn do_omitted_values_stay_by_standard(&self) -> bool {
+        let update = self.written.resource.declaration.binding.update.as_ref();
+        update.is_some_and(|update| is_merge_patch(update) || is_json_patch(update))
+    }
 }

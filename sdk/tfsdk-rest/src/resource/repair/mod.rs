@@ -1,24 +1,41 @@
-//! Sends one more request (a *repair*) when a write has dropped or reset values, or kept removed ones. `plan` builds it,
-//! and `causes` decides which differences are the server's doing.
+//! Sends one more request (a *repair*) when the object after a write is not as planned, and the server is to blame.
+//! `state::settle` asks for it. A value is *lost* if the server has not stored it or has reset it, and *kept* if it was
+//! removed and is still there.
+//!
+//! ```text
+//! update  PATCH {"name": "b", "tags": {}}                            -> {"name": "b", "tags": {"old": 1}, "note": ""}
+//! repair  PATCH {"name": "b", "tags": {"old": null}, "note": "shy"}     `tags.old` was kept, and `note` lost
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | What should the object have, and where does it differ? | `goal` |
+//! | Is the server or someone else to blame for a difference? | `causes` |
+//! | How else can a kept value be cleared? | `clear` |
+//! | Which values does the repair send? | `plan` |
+//!
+//! This file sends the repair, and has its warnings.
 
 mod causes;
+mod clear;
+mod goal;
 pub(crate) mod plan;
 
 use super::preserve::unmanaged;
 use super::state::settle::Written;
-use super::update::decide::Way;
 use super::waiting::{self, consistency};
 use super::write::Write;
 use super::write::attempts::{self, Target};
+use super::write::ways::Way;
 use super::{RestResource, read};
 use crate::client::observe::Adaptation;
 use crate::convergence::removal::null_members;
-use crate::declaration::{Attribute, Operation, Presence, Step};
+use crate::declaration::{Operation, Presence, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
 use crate::value::member;
-use crate::wire::request::{Decision, Phase, View, explicit_null, with_nulls};
+use crate::wire::request::{Decision, Phase, explicit_null};
 use crate::wire::response::Decoded;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
@@ -31,62 +48,60 @@ pub(crate) enum Round {
     Second,
 }
 
-/// A further request that sends only the values that the write has not achieved.
+/// A further request for the values that the write has not achieved.
 pub(crate) struct Repair {
-    update: &'static Operation,
+    operation: &'static Operation,
     decision: Decision,
+    /// Why it is sent.
     adaptations: BTreeSet<Adaptation>,
     /// Attributes with removed values that the server kept.
     pub kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
     pub lost: Vec<&'static str>,
-    /// Those of them that someone else may have changed, so that the repair must be reported.
+    /// The lost ones that someone else may have changed, so that the repair must be reported.
     pub doubtful: Vec<&'static str>,
-    /// Whether a server that merges would need yet another request, with null for the removed keys.
+    /// Whether a server that merges would need a second round.
     pub may_need_nulls: bool,
 }
 
 /// Sends the repair, and returns the object after it.
 pub(super) async fn repair(written: Written<'_>, repair: &Repair) -> Result<Value, Failure> {
-    let resource = written.resource;
-    let (attributes, exchange, known) = (
-        resource.declaration.attributes,
-        written.exchange,
-        written.known,
+    let (resource, exchange, known) = (written.resource, written.exchange, written.known);
+    let ways = repair.ways(written);
+    let write = Write::new(
+        resource,
+        exchange,
+        repair.operation,
+        known,
+        &repair.decision,
     );
-    let content = repair.decision.content();
-    let wanted = written.decision.with_removals(written.content.plan);
-    let mut thorough = content.plan.clone();
-    null_members(attributes, [content.prior, &wanted], &mut thorough);
-    let reasons = Vec::from_iter(repair.adaptations.iter().copied());
-    let way = |decision, further: &[Adaptation]| Way::new(decision, [&reasons, further].concat());
-    let mut ways = Vec::new();
-    if thorough != *content.plan {
-        ways.push(way(
-            repair.decision.clearing(thorough),
-            &[Adaptation::NullMembers],
-        ));
-    }
-    ways.push(way(repair.decision.clone(), &[]));
-    if let Some(decision) = repair.without_nulls() {
-        ways.push(way(decision, &[Adaptation::ClearRejected]));
-    }
-    let write = Write::new(resource, exchange, repair.update, known, &repair.decision);
-    // A response that lacks a required argument may be an unknown envelope, which must not be sent back.
-    let is_understood = !attributes.iter().any(|attribute| {
-        attribute.presence == Presence::Required && repair.lost.contains(&attribute.name)
-    });
-    if written.content.phase == Phase::Create && is_understood && !exchange.pre_read().was_tried() {
+    if needs_first_read(written, repair) {
         // The object exists by now, so a failed read is no reason to leave it incomplete.
         let _ = Box::pin(unmanaged::read_before_write(write)).await;
     }
     let reply = attempts::send_attempts(write, &ways, Target::Correction).await?;
-    let found = read_rewritten(resource, exchange, &reply.accepted_write()?, known).await?;
+    let found = await_and_read(resource, exchange, &reply.accepted_write()?, known).await?;
     Ok(found.value)
 }
 
+/// After a create, no read has found the unmanaged properties yet that the repair must send back.
+fn needs_first_read(written: Written<'_>, repair: &Repair) -> bool {
+    // A response that lacks a required argument may be an unknown envelope, which must not be sent back.
+    let may_be_envelope = written
+        .resource
+        .declaration
+        .attributes
+        .iter()
+        .any(|attribute| {
+            attribute.presence == Presence::Required && repair.lost.contains(&attribute.name)
+        });
+    written.content.phase == Phase::Create
+        && !may_be_envelope
+        && !written.exchange.pre_read().was_tried()
+}
+
 /// Waits for an accepted repeat of the update, and reads the object.
-pub(super) async fn read_rewritten(
+pub(super) async fn await_and_read(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     accepted: &Accepted,
@@ -102,13 +117,14 @@ pub(super) async fn read_rewritten(
     let found = read::fetch(declaration, exchange, known).await?;
     let found = found.ok_or_else(|| Failure::new("The object was not found after the update."))?;
     let found = consistency::read_until_stable(declaration, exchange, known, found).await?;
-    check_types(exchange, &found).map(|()| found)
+    check_types(exchange, &found)?;
+    Ok(found)
 }
 
 impl Repair {
-    fn new(update: &'static Operation, decision: Decision) -> Self {
+    fn new(operation: &'static Operation, decision: Decision) -> Self {
         Self {
-            update,
+            operation,
             decision,
             adaptations: BTreeSet::new(),
             kept: Vec::new(),
@@ -128,6 +144,60 @@ impl Repair {
         self.proves_resets() || self.adaptations.contains(&Adaptation::RestoreEmpty)
     }
 
+    /// The bodies to try, from that with the most nulls to that with the fewest.
+    fn ways(&self, written: Written<'_>) -> Vec<Way> {
+        let way = |decision, departure: Option<Adaptation>| {
+            Way::new(
+                decision,
+                Vec::from_iter(self.adaptations.iter().copied().chain(departure)),
+            )
+        };
+        let mut ways = Vec::new();
+        if let Some(decision) = self.with_null_members(written) {
+            ways.push(way(decision, Some(Adaptation::NullMembers)));
+        }
+        ways.push(way(self.decision.clone(), None));
+        if let Some(decision) = self.without_nulls() {
+            ways.push(way(decision, Some(Adaptation::ClearRejected)));
+        }
+        ways
+    }
+
+    /// The repair with null for each member of a removed object that has no empty value, if there is one.
+    fn with_null_members(&self, written: Written<'_>) -> Option<Decision> {
+        let content = self.decision.content();
+        let wanted = written.decision.with_removals(written.content.plan);
+        let mut plan = content.plan.clone();
+        null_members(
+            written.resource.declaration.attributes,
+            [content.prior, &wanted],
+            &mut plan,
+        );
+        if plan == *content.plan {
+            return None;
+        }
+        Some(self.decision.clearing(plan))
+    }
+
+    /// The repair without its explicit nulls, which servers often reject, if it has other values to send too.
+    fn without_nulls(&self) -> Option<Decision> {
+        let content = self.decision.content();
+        let (nulled, others): (Vec<&str>, Vec<&str>) = self
+            .kept
+            .iter()
+            .partition(|name| member(content.plan, name) == &explicit_null());
+        let has_other_values = !others.is_empty() || !self.lost.is_empty();
+        if nulled.is_empty() || !has_other_values {
+            return None;
+        }
+        let mut decision = self.decision.clone();
+        for name in nulled {
+            // With its prior value, it is no change.
+            decision.clear(name, member(content.prior, name).clone());
+        }
+        Some(decision)
+    }
+
     /// After the repair, names the values with which it may have overwritten someone else's.
     pub(crate) fn warn_of_doubtful(&self, diagnostics: &mut Diagnostics) {
         if self.doubtful.is_empty() {
@@ -144,61 +214,25 @@ impl Repair {
         );
     }
 
-    /// Adds `attribute` to the repair if the server kept removed values, and another way than `first` may clear them.
-    fn clear_again(&mut self, attribute: &Attribute, [first, prior, stored]: [&Value; 3]) {
-        let mut value = member(self.decision.content().plan, attribute.name).clone();
-        let nulled = with_nulls(&attribute.kind, [&value, prior, stored]);
-        let adaptation = match value == *first {
-            true => Adaptation::NullKeys,
-            false => Adaptation::ClearKept,
-        };
-        // A server that replaces values would store the nulls, so it must first have kept the keys without them.
-        if View::of(self.update) != View::Merge && nulled != value {
-            match value == *first {
-                true => value = nulled,
-                false => self.may_need_nulls = true,
-            }
-        }
-        if value != *first {
-            self.decision.clear(attribute.name, value);
-            self.decision.assume(attribute.name, prior.clone());
-            self.kept.push(attribute.name);
-            self.adaptations.insert(adaptation);
-        }
-    }
-
-    /// The repair without its explicit nulls, which servers often reject, if it has other values to send too.
-    fn without_nulls(&self) -> Option<Decision> {
-        let content = self.decision.content();
-        let (nulls, others): (Vec<&str>, Vec<&str>) = self
-            .kept
-            .iter()
-            .partition(|name| member(content.plan, name) == &explicit_null());
-        let mut decision = self.decision.clone();
-        for name in &nulls {
-            decision.clear(name, member(content.prior, name).clone());
-        }
-        (!nulls.is_empty() && others.len() + self.lost.len() > 0).then_some(decision)
-    }
-
     /// The first write has succeeded, so a failed repair is a warning.
     pub(crate) fn report(&self, failure: &Failure, diagnostics: &mut Diagnostics) {
-        let failure = failure.cause();
-        match self.kept.as_slice() {
-            [] => diagnostics.warning(
-                "The API did not store all values",
-                format!("`{}` differed from the plan, and a follow-up update failed: \
-                     {failure}\n\nRun `terraform plan` to see the remaining changes, and apply \
-                     again.", self.lost.join("`, `")),
-            ),
-            kept => diagnostics.warning(
-                "The API kept removed keys",
-                format!(
-                    "The API kept values that were removed from `{}`, and clearing them failed: {failure}\n\n\
-                     Add them to the configuration, or remove them outside Terraform.",
-                    kept.join("`, `")
-                ),
-            ),
-        };
+        let (cause, lost, kept) = (
+            failure.cause(),
+            self.lost.join("`, `"),
+            self.kept.join("`, `"),
+        );
+        if self.kept.is_empty() {
+            let detail = format!(
+                "`{lost}` differed from the plan, and a follow-up update failed: {cause}\n\n\
+                 Run `terraform plan` to see the remaining changes, and apply again."
+            );
+            diagnostics.warning("The API did not store all values", detail);
+        } else {
+            let detail = format!(
+                "The API kept values that were removed from `{kept}`, and clearing them failed: {cause}\n\n\
+                 Add them to the configuration, or remove them outside Terraform."
+            );
+            diagnostics.warning("The API kept removed keys", detail);
+        }
     }
 }

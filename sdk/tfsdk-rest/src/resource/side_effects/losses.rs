@@ -1,6 +1,12 @@
-//! Names what a write has cost outside the resource's arguments: unmanaged properties, and the elements of others.
+//! Warns of what a write has cost outside the resource's arguments, by comparing the baseline with the object afterwards.
+//!
+//! | Loss | Before | After |
+//! | --- | --- | --- |
+//! | An unmanaged property | `"note": "keep"` | `"note": ""` |
+//! | An element of others, in a collection under `own: listed` | `["ours", "theirs"]` | `["ours"]` |
+//! | An element of others that an addition has taken over | `{"name": "a", "size": 1}` | `{"name": "a", "size": 2}` |
 
-use super::unplanned::warn;
+use super::unplanned::warn_without_values;
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Attribute, Kind, Resource};
@@ -9,16 +15,25 @@ use crate::exchange::ledger::Takeover;
 use crate::resource::RestResource;
 use crate::resource::members::adoption;
 use crate::resource::ownership::shared_collections;
-use crate::resource::preserve::{before, unmanaged};
+use crate::resource::preserve::{before, reads, unmanaged};
 use crate::resource::state::settle::{Written, plan_or_prior};
-use crate::value::{at, declared, elements, enum_members, is_zero, member, pointer, untyped};
-use crate::wire::request::{Content, Decision, Masks, Phase, is_of_another_variant};
+use crate::resource::write::{DESCEND, SKIP_MEMBERS};
+use crate::value::{at, declared, elements, enum_members, is_zero, untyped};
+use crate::wire::request::{Content, Decision, Phase, is_of_another_variant};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// Warns of these losses and of those that single requests have recorded, unless another warning has `named` them.
-pub(crate) async fn warn_of_losses(
+/// Where the object after the writes comes from.
+#[derive(Clone, Copy, PartialEq)]
+enum Source {
+    Read,
+    /// It may lack properties, or have empty values where a read has the real ones.
+    ResponseToWrite,
+}
+
+/// Warns of the lost unmanaged properties and of the losses in the ledger, unless another warning has `named` them.
+pub(super) async fn warn_of_losses(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
@@ -26,127 +41,123 @@ pub(crate) async fn warn_of_losses(
     named: &BTreeSet<String>,
     diagnostics: &mut Diagnostics,
 ) {
-    let is_new = |path: &String| {
-        let mut names = named.iter().filter_map(|other| other.rsplit('/').next());
-        !names.any(|name| path.split('/').any(|step| step == name))
-    };
     let mut paths = exchange.ledger().take_side_effects();
     let is_read = exchange.pre_read().is_read_since_write();
+    let lost_in =
+        |after: &Json, source| lost_unmanaged(resource, exchange, decision, after, source);
     let last = exchange.last_json().unwrap_or_default();
-    let suspected = unmanaged_losses(resource, exchange, decision, &last, is_read);
     if is_read {
-        paths.extend(suspected);
-    } else if suspected.iter().any(is_new) {
-        // The response to a write may have empty values where a read has the real ones.
-        if let Ok(Some((_, read))) = unmanaged::read_whole(resource, exchange, known).await {
-            paths.extend(unmanaged_losses(resource, exchange, decision, &read, true));
+        paths.extend(lost_in(&last, Source::Read));
+    } else {
+        let suspected = lost_in(&last, Source::ResponseToWrite);
+        if suspected.iter().any(|path| !is_named(path, named))
+            && let Ok(Some(read)) = reads::read_object(resource, exchange, known).await
+        {
+            paths.extend(lost_in(read.json(), Source::Read));
         }
     }
-    for path in paths.into_iter().filter(is_new) {
-        warn(
-            exchange,
-            exchange.shown_text(&path).as_str(),
-            None,
-            diagnostics,
-        );
+    for path in paths.iter().filter(|path| !is_named(path, named)) {
+        warn_without_values(exchange.shown_text(path).as_str(), diagnostics);
     }
     warn_of_takeovers(exchange, diagnostics);
 }
 
-fn unmanaged_losses(
+/// Whether a step of `path` is the last step of a `named` one. Warnings spell the steps before it in different ways.
+fn is_named(path: &str, named: &BTreeSet<String>) -> bool {
+    let mut properties = named.iter().filter_map(|other| other.rsplit('/').next());
+    properties.any(|property| path.split('/').any(|step| step == property))
+}
+
+fn lost_unmanaged(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     decision: &Decision,
     after: &Json,
-    is_read: bool,
+    source: Source,
 ) -> BTreeSet<String> {
-    let baseline = exchange.pre_read().baseline();
-    let (Some(baseline), Some(evidence)) = (
-        baseline,
-        evidence_of_resets(resource.declaration, exchange, decision),
-    ) else {
+    let attributes = resource.declaration.attributes;
+    let Some(baseline) = exchange.pre_read().baseline() else {
         return BTreeSet::new();
     };
-    let (attributes, mut before) = (
-        resource.declaration.attributes,
-        baseline.captured.json.clone(),
-    );
-    for place in resource.options.read_only {
-        pointer::remove_each(&mut before, place);
-    }
+    let Some(evidence) = evidence_of_resets(resource.declaration, exchange, decision) else {
+        return BTreeSet::new();
+    };
+    let as_json = |object| untyped::json(object).unwrap_or_default();
     let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);
-    let [old, new] =
-        [&baseline.value, &planned].map(|object| untyped::json(object).unwrap_or_default());
-    let mut losses = Losses::beside(&old, &new);
-    losses.may_be_partial = !is_read;
+    let mut losses = Losses::beside(&as_json(&baseline.value), &as_json(&planned));
+    losses.may_be_partial = source == Source::ResponseToWrite;
+    let before = unmanaged::without_read_only(resource, &baseline.captured.json);
     losses.unmanaged("", attributes, [&before, after], evidence);
     losses.paths
 }
 
-/// `None` if no change of an unmanaged property shows a loss.
+/// Which changes of unmanaged properties count as losses; `None` if none does.
 fn evidence_of_resets(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     decision: &Decision,
 ) -> Option<Evidence> {
-    let is_new = decision.phase == Phase::Create && !adoption::always_exists(declaration);
     let ledger = exchange.ledger();
-    if is_new || ledger.has_adapted(Adaptation::RecentEdits) {
-        None
-    } else if ledger.has_adapted(Adaptation::RestoreReset) {
-        Some(Evidence::MayBeReset)
-    } else if may_clear_others(decision) {
-        None
-    } else {
-        Some(Evidence::None)
-    }
-}
-
-/// The object before the writes, if one of them has replaced a secret for which the state has only a mask.
-pub(crate) fn masks_of_state(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-) -> Option<(Masks, Json)> {
-    let baseline = exchange.pre_read().baseline()?;
-    let (content, mut unmasked) = (decision.content(), decision.clone());
-    unmasked.omit_masks(content.config);
-    let ledger = exchange.ledger().clone();
-    let mut replaced = ledger
-        .entries()
-        .iter()
-        .flat_map(|entry| entry.decision.replaced_by(entry.operation));
-    let lacks_secret = replaced.any(|attribute| {
-        member(content.plan, attribute.name) != member(unmasked.content().plan, attribute.name)
-    });
-    // The write of an element checks all masks of its parent.
-    if !lacks_secret || declaration.binding.element.is_some() {
+    // Such a baseline has values as this run has sent them, and not as the server has stored them.
+    let is_baseline_patched = ledger.has_adapted(Adaptation::RecentEdits);
+    if is_new_object(declaration, decision.phase) || is_baseline_patched {
         return None;
     }
-    let masks = Masks::of(declaration.attributes, content, &baseline.value);
-    Some((masks, baseline.captured.json.clone()))
+    // The server has reset arguments, so any change is suspect.
+    if ledger.has_adapted(Adaptation::RestoreReset) {
+        return Some(Evidence::MayBeReset);
+    }
+    if may_clear_others(decision) {
+        return None;
+    }
+    // Only a value that has become empty counts.
+    Some(Evidence::None)
 }
 
-/// Records the collections under `own: listed` in which `after` has fewer elements of others than before the writes.
+/// Whether the write clears a value or switches a mode. A server then empties what depends on it, as `enabled = true`
+/// empties a `disabled_reason`.
+fn may_clear_others(decision: &Decision) -> bool {
+    let mut may_clear = false;
+    decision.walk(&mut |attribute, _, step| {
+        if !step.effect(attribute).is_change() {
+            return SKIP_MEMBERS;
+        }
+        let is_mode =
+            matches!(attribute.kind, Kind::Boolean) || !enum_members(attribute).is_empty();
+        may_clear |= is_mode || is_zero(step.wanted);
+        DESCEND
+    });
+    may_clear
+}
+
+fn is_new_object(declaration: &'static Resource, phase: Phase) -> bool {
+    phase == Phase::Create && !adoption::always_exists(declaration)
+}
+
+/// Records in the ledger the collections under `own: listed` in which `after` has fewer elements of others than before.
 pub(crate) fn note_lost_foreign(written: Written<'_>, after: &Value) {
-    let declaration = written.resource.declaration;
     let (exchange, content) = (written.exchange, written.content);
+    let declaration = written.resource.declaration;
     let addresses = declaration.binding.owns_listed;
-    if addresses.is_empty()
-        || content.phase == Phase::Create && !adoption::always_exists(declaration)
-    {
+    if addresses.is_empty() || is_new_object(declaration, content.phase) {
         return;
     }
-    let (before, _) = before::merged_reads(declaration, exchange, content.prior);
+    let before = before::merged_reads(declaration, exchange, content.prior).object;
     for &address in addresses {
         let Some(attribute) = declared(declaration.attributes, address) else {
             continue;
         };
-        let own = [content.plan, content.prior].map(|object| at(object, address));
-        let [old, new] = [&before, after].map(|object| {
-            shared_collections::split(declaration, (address, attribute), &own, at(object, address))
-                .1
-        });
+        let own = [at(content.plan, address), at(content.prior, address)];
+        let foreign_in = |object| {
+            let (_own, foreign) = shared_collections::split(
+                declaration,
+                (address, attribute),
+                &own,
+                at(object, address),
+            );
+            foreign
+        };
+        let (old, new) = (foreign_in(&before), foreign_in(after));
         let has_lost = match attribute.kind {
             // Servers add and remove single keys of their own.
             Kind::Map(_) => !is_zero(&old) && is_zero(&new),
@@ -156,6 +167,16 @@ pub(crate) fn note_lost_foreign(written: Written<'_>, after: &Value) {
             exchange.ledger().add_side_effects([address.to_owned()]);
         }
     }
+}
+
+/// Whether the plan removes the object around the collection at `address`, or selects a variant that lacks it.
+fn plan_removes_collection(content: Content<'_>, address: &str, collection: &Attribute) -> bool {
+    let Some((parent, _)) = address.rsplit_once('.') else {
+        return is_of_another_variant(collection, content.plan);
+    };
+    let planned = at(content.plan, parent);
+    let is_parent_removed = planned.is_null() && !at(content.prior, parent).is_null();
+    is_parent_removed || is_of_another_variant(collection, planned)
 }
 
 /// Says what was sent, and not what has changed: reads may hide a secret, or a part of an object.
@@ -171,28 +192,4 @@ fn warn_of_takeovers(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
             ),
         );
     }
-}
-
-/// Whether the plan removes the object around the collection at `address`, or selects a variant that lacks it.
-fn plan_removes_collection(content: Content<'_>, address: &str, collection: &Attribute) -> bool {
-    let Some((holder, _)) = address.rsplit_once('.') else {
-        return is_of_another_variant(collection, content.plan);
-    };
-    let [planned, prior] = [content.plan, content.prior].map(|object| at(object, holder));
-    let is_holder_removed = planned.is_null() && !prior.is_null();
-    is_holder_removed || is_of_another_variant(collection, planned)
-}
-
-/// Whether the write clears a value or switches a mode. A server then empties what depends on it, as `enabled = true`
-/// empties a `disabled_reason`.
-fn may_clear_others(decision: &Decision) -> bool {
-    let mut may_clear = false;
-    decision.walk(&mut |attribute, _, step| {
-        let is_change = step.effect(attribute).is_change();
-        let is_mode =
-            matches!(attribute.kind, Kind::Boolean) || !enum_members(attribute).is_empty();
-        may_clear |= is_change && (is_mode || is_zero(step.wanted));
-        is_change
-    });
-    may_clear
 }

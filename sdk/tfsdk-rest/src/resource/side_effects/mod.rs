@@ -1,13 +1,24 @@
-//! Warns of what the writes of an RPC have changed beyond their plan. It sends no write.
+//! Warns of what the writes of an RPC have changed beyond their plan. It compares the read before them (the *baseline*)
+//! with the object afterwards, and takes what was sent from the ledger. It sends no write. Each value gets one warning,
+//! so the functions pass on what is `named` already.
+//!
+//! An *address* leads to an attribute, as `rules.note`, and a *path* to a JSON property, as `rules/*/note`. A
+//! *conversion* is an expression in the mapping that turns a property into an attribute, and may hide a part of it.
 //!
 //! | Question | Module |
 //! | --- | --- |
 //! | Which arguments have changed without a plan? | `unplanned` |
-//! | Which unmanaged properties, or elements of others, are lost? | `losses` |
-//! | What has changed in the parts of the object that no attribute shows? | `hidden_losses` |
+//! | What can still be said if the update has ended without that comparison? | `after_failure` |
+//! | Was the read before the write missing or outdated? | `unchecked` |
+//! | Which values are lost that a request could not send back? | `erased` |
+//! | Which other unmanaged properties, or elements of others, are lost? | `losses` |
+//! | What has changed in the parts of the object that a conversion hides? | `hidden_losses` |
 //! | Which secrets were sent again, although the plan did not change them? | `resent_secrets` |
 
-pub(crate) mod hidden_losses;
+pub(crate) mod after_failure;
+pub(crate) mod erased;
+mod hidden_losses;
 pub(crate) mod losses;
 pub(crate) mod resent_secrets;
+pub(crate) mod unchecked;
 pub(crate) mod unplanned;

@@ -1,12 +1,18 @@
-//! Warns when a repair, a retry or an expression has sent a secret that the plan did not change. Unless reads show it,
-//! nothing proves that the object still had that value: its owner may have rotated it. Also warns when an expression has
-//! left one out.
+//! Warns of what the requests in the ledger have done to a secret that the plan did not change. Unless reads show the
+//! secret, nothing proves that the object still had Terraform's value: its owner may have rotated it.
+//!
+//! | The plan changes only `name`, and | Warning about `password` |
+//! | --- | --- |
+//! | A repair or a retry has sent all arguments | It was sent again |
+//! | An expression has added it to the body | It was sent again |
+//! | An expression has left it out of a `PUT` | It may be erased |
+//! | The update of an element has omitted it, and has reset other values | It may be erased |
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};
-use crate::declaration::{Attribute, Kind, Resource};
+use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::exchange::Exchange;
-use crate::exchange::ledger::Entry;
+use crate::exchange::ledger::Ledger;
 use crate::resource::state::settle::Written;
 use crate::resource::update::{decide, verify};
 use crate::resource::{RestResource, write};
@@ -17,15 +23,13 @@ use crate::wire::response;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Step, Value};
 
-/// Compares the ledger with the requests that `decision` needs by itself.
 pub(crate) fn warn_of_resent_secrets(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     decision: &Decision,
     diagnostics: &mut Diagnostics,
 ) {
-    let declaration = resource.declaration;
-    if !Kind::Object(declaration.attributes).has(is_secret) {
+    if !Kind::Object(resource.declaration.attributes).has(is_secret) {
         return;
     }
     let reset = exchange.omitted_secrets().take_reset();
@@ -37,65 +41,73 @@ pub(crate) fn warn_of_resent_secrets(
         diagnostics.warning(erased_summary(&address), detail);
     }
     let ledger = exchange.ledger().clone();
-    warn_of_rewritten_secrets(resource, exchange, ledger.entries(), diagnostics);
-    let entries = ledger.entries().iter();
-    let sent = entries.flat_map(|one| one.decision.secrets_sent_by(one.operation));
+    warn_of_expressions(resource, exchange, &ledger, diagnostics);
+    for address in resent_by_adaptations(resource, exchange, &ledger, decision) {
+        let detail = format!(
+            "The plan did not change `{address}`, but the API rejects a partial update or resets what it \
+             omits, so a request had the value that Terraform knows. If someone has rotated the secret outside \
+             Terraform, set it again there."
+        );
+        diagnostics.warning(resent_summary(&address), detail);
+    }
+}
+
+/// The addresses of the unchanged secrets that were sent, although the planned requests do not have them.
+fn resent_by_adaptations(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    ledger: &Ledger,
+    decision: &Decision,
+) -> BTreeSet<String> {
+    let sent = ledger
+        .entries()
+        .iter()
+        .flat_map(|entry| entry.decision.secrets_sent_by(entry.operation));
     let mut resent = &SecretValues::from_iter(sent) & &decision.unchanged_secrets();
     for operation in decide::update_requests(resource, decision).operations() {
         resent = &resent - &decision.secrets_sent_by(operation);
     }
     if resent.is_empty() {
-        return;
+        return BTreeSet::new();
     }
     // A refresh would have noticed the rotation of a secret that responses have.
-    let returned = last_returned(declaration, exchange);
-    let shown = write::decision(declaration, Content::unchanged(&returned));
-    let unseen = (&resent - &shown.unchanged_secrets()).into_iter();
-    let addresses = BTreeSet::from_iter(unseen.map(|(address, _)| address));
-    for address in addresses.difference(ledger.lost()) {
-        diagnostics.warning(
-            resent_summary(address),
-            format!(
-                "The plan did not change `{address}`, but the API rejects a partial update or resets what it \
-                 omits, so a request had the value that Terraform knows. If someone has rotated the secret outside \
-                 Terraform, set it again there."
-            ),
-        );
-    }
+    let returned = last_returned(resource.declaration, exchange);
+    let readable =
+        write::decision(resource.declaration, Content::unchanged(&returned)).unchanged_secrets();
+    let addresses = resent
+        .difference(&readable)
+        .map(|(address, _)| address.clone());
+    addresses
+        .filter(|address| !ledger.lost().contains(address))
+        .collect()
 }
 
-fn warn_of_rewritten_secrets(
+fn warn_of_expressions(
     resource: &RestResource,
     exchange: &Exchange<'_>,
-    entries: &[Entry],
+    ledger: &Ledger,
     diagnostics: &mut Diagnostics,
 ) {
     let declaration = resource.declaration;
-    let (mut added, mut omitted) = (BTreeSet::<&String>::new(), BTreeSet::<&String>::new());
-    for entry in entries {
-        let rewritten = &entry.decision.rewritten;
-        let is_whole = View::of(entry.operation) == View::Whole
-            && exchange.is_main(entry.operation)
-            && !resource.options.keeps_omitted
-            || declaration.binding.element.is_some();
-        added.extend(&rewritten.added);
-        omitted
-            .extend((rewritten.omitted.iter()).filter(|address| is_whole || address.contains('.')));
+    let (mut added, mut omitted) = (BTreeSet::new(), BTreeSet::new());
+    for entry in ledger.entries() {
+        added.extend(&entry.decision.rewritten.added);
+        for address in &entry.decision.rewritten.omitted {
+            // Even a partial body replaces the object around a nested secret.
+            let is_nested = address.contains('.');
+            if is_nested || replaces_object(resource, exchange, entry.operation) {
+                omitted.insert(address);
+            }
+        }
     }
     let returned = last_returned(declaration, exchange);
-    let shown = |address: &str| {
-        let chain = places::chain(declaration.attributes, address);
-        let mut values = places::values(&chain, &returned);
+    let returned_at = |address: &str| {
+        let mut values = places::values(&places::chain(declaration.attributes, address), &returned);
         values.retain(|value| !is_empty(value));
         values
     };
-    let is_mask = |value: &Value| {
-        value
-            .as_str()
-            .is_some_and(|text| mask::stands_in("secret", text))
-    };
-    added.retain(|address| shown(address).into_iter().all(is_mask));
-    omitted.retain(|address| shown(address).is_empty());
+    added.retain(|address: &&String| returned_at(address).into_iter().all(is_mask));
+    omitted.retain(|address| returned_at(address).is_empty());
     for address in added {
         let detail = format!(
             "The plan did not change `{address}`, but an expression in the provider's mapping put the value that \
@@ -112,21 +124,45 @@ fn warn_of_rewritten_secrets(
     }
 }
 
-/// Whether a repair can leave out the secrets in `attribute`, because the update has done so without harm.
-/// `was_blanked`: the server has blanked other values that the update omitted.
-pub(crate) fn needs_no_secret(
+fn replaces_object(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    operation: &Operation,
+) -> bool {
+    if resource.declaration.binding.element.is_some() {
+        return true;
+    }
+    View::of(operation) == View::Whole
+        && exchange.is_main(operation)
+        && !resource.options.keeps_omitted
+}
+
+fn is_mask(value: &Value) -> bool {
+    value
+        .as_str()
+        .is_some_and(|text| mask::stands_in("secret", text))
+}
+
+/// Whether a repair can leave out `attribute`, because it has secrets that the update has omitted without harm.
+/// `resets_omitted`: the server has reset other values that an update omitted.
+pub(crate) fn can_omit_from_repair(
     written: Written<'_>,
     attribute: &Attribute,
-    was_blanked: bool,
+    resets_omitted: bool,
 ) -> bool {
+    let has_secret = is_secret(attribute) || attribute.kind.has(is_secret);
     if written.content.phase == Phase::Create
-        || !is_secret(attribute) && !attribute.kind.has(is_secret)
+        || !has_secret
         || verify::carried_by(written).has(attribute.name)
     {
         return false;
     }
+    if !resets_omitted {
+        return true;
+    }
+    // A mask in the response shows that the secret has survived.
     let returned = last_returned(written.resource.declaration, written.exchange);
-    !was_blanked || is_secret(attribute) && !is_empty(member(&returned, attribute.name))
+    is_secret(attribute) && !is_empty(member(&returned, attribute.name))
 }
 
 /// Records the values outside of collections that a read shows to be lost, so that a repair may send them silently.
@@ -135,11 +171,15 @@ pub(crate) fn note_lost(
     exchange: &Exchange<'_>,
     differences: &[Difference],
 ) {
-    let lost = differences.iter().filter(|one| {
-        let mut steps = one.path.steps().iter();
-        one.mismatch == Mismatch::Missing && steps.all(|one| matches!(one, Step::Attribute(_)))
+    let lost = differences.iter().filter(|difference| {
+        let is_outside_collections = difference
+            .path
+            .steps()
+            .iter()
+            .all(|step| matches!(step, Step::Attribute(_)));
+        difference.mismatch == Mismatch::Missing && is_outside_collections
     });
-    let addresses = lost.map(|one| observations::address(declaration, &one.path));
+    let addresses = lost.map(|difference| observations::address(declaration, &difference.path));
     exchange.ledger().add_lost(addresses);
 }
 

@@ -1,19 +1,21 @@
-//! Warns of each argument that the writes have changed although the plan showed no change. It sends no write.
+//! Warns of each argument that the writes have changed although the plan showed no change. The next refresh would take
+//! the new value into the state without a diff. `convergence::unplanned` compares the values.
+//!
+//! | Argument | Read before | Read after | Why no plan would show it |
+//! | --- | --- | --- | --- |
+//! | `color` | `"blue"` | `"red"` | It is not configured |
+//! | `size`, in whole GB | `1500` MB | `1000` MB | The conversion gives 1 for both |
 
-use crate::client::observe::Adaptation;
+use super::unchecked;
 use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
 use crate::convergence::{observations, unconfigured};
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
-use crate::exchange::ledger::Entry;
-use crate::failure::Failure;
 use crate::resource::members::{self, adoption};
 use crate::resource::preserve::before;
-use crate::resource::state::settle::{self, Observed, Written};
-use crate::resource::{RestResource, read};
-use crate::value::{member, places, projection};
-use crate::wire::request::{Content, Phase, View};
-use crate::wire::response;
+use crate::resource::state::settle::{Observed, Written};
+use crate::value::places;
+use crate::wire::request::Phase;
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
@@ -25,123 +27,41 @@ pub(crate) fn warn_of_unplanned(
     mut named: BTreeSet<String>,
     diagnostics: &mut Diagnostics,
 ) {
+    let (exchange, content) = (written.exchange, written.content);
     let declaration = written.resource.declaration;
-    let differences = observed
+    for difference in observed
         .compared
         .differences
         .iter()
-        .chain(&observed.compared.similar);
-    named
-        .extend(differences.map(|difference| observations::address(declaration, &difference.path)));
-    let mut changes = hidden_by_conversions(declaration, written.exchange).unwrap_or_default();
-    if written.content.phase == Phase::Create {
-        let (attributes, config) = (declaration.attributes, written.content.config);
-        changes.retain(|address, _| {
-            let configured = places::values(&places::chain(attributes, address), config);
-            configured.into_iter().all(Value::is_null)
-        });
-    }
-    changes.extend(unplanned_changes(written, &observed.stored));
-    for (address, values) in changes {
-        if !named.iter().any(|other| is_within(&address, other)) {
-            warn(written.exchange, &address, values, diagnostics);
-        }
-    }
-    warn_of_unchecked(written, diagnostics);
-    warn_of_unread(declaration, written.exchange, diagnostics);
-    written.exchange.concurrent_changes().mark_reported();
-}
-
-/// For an update that ends without a read: names the changes of others for which its requests had the planned values.
-pub(crate) fn warn_of_overwritten(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    content: Content<'_>,
-    diagnostics: &mut Diagnostics,
-) {
-    let (before, ledger) = (
-        before::before_writes(resource, exchange),
-        exchange.ledger().clone(),
-    );
-    let replacing = ledger
-        .entries()
-        .iter()
-        .filter(|entry| View::of(entry.operation) != View::Merge);
-    let mut sent = BTreeSet::from_iter(replacing.flat_map(Entry::names));
-    sent.extend(ledger.edited_collections());
-    let mut arguments = Vec::from_iter(before::readable_arguments(resource.declaration));
-    arguments.retain(|argument| before.has_drifted(argument.name) && sent.contains(argument.name));
-    let mut expected = content.plan.clone();
-    if let Some(theirs) = exchange.concurrent_changes().unconfigured() {
-        theirs.put_into(&mut expected);
-    }
-    let sides = Sides {
-        plan: content.plan,
-        prior: content.prior,
-        refreshed: &before.state,
-        before: &before.state,
-        after: &expected,
-    };
-    for address in
-        unplanned::find(resource.declaration.attributes, &arguments, content, sides).keys()
+        .chain(&observed.compared.similar)
     {
-        diagnostics.warning(
-            format!("The update may have overwritten `{address}`"),
-            format!(
-                "The read before the update showed that `{address}` had changed since the plan, and no read shows \
-                 what the update has left of that change. Check the value in the API."
-            ),
-        );
+        named.insert(observations::address(declaration, &difference.path));
     }
+    let mut changes = hidden_by_conversions(declaration, exchange);
+    if content.phase == Phase::Create {
+        // The plan of a create shows every configured value as new.
+        changes.retain(|address, _| !is_configured(declaration, content.config, address));
+    }
+    changes.extend(changed_arguments(written, &observed.stored));
+    changes.retain(|address, _| !named.iter().any(|outer| is_within(address, outer)));
+    warn_of_each(exchange, changes, diagnostics);
+    unchecked::warn_of_blind_repeats(written, diagnostics);
+    unchecked::warn_of_failed_read(declaration, exchange, diagnostics);
+    exchange.concurrent_changes().mark_reported();
 }
 
-/// After a failed update, reads the object for the changes that a conversion would hide from every later plan.
-pub(crate) async fn warn_of_rounded(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    diagnostics: &mut Diagnostics,
-) {
-    let has_baseline = exchange.pre_read().baseline().is_some();
-    let is_reported = exchange.concurrent_changes().is_reported();
-    if exchange.transforms.is_none() || !has_baseline || is_reported {
-        return;
-    }
-    // The state does not get this read, so it must not get its ETag.
-    let etag = resource.private.etag();
-    let is_read = matches!(
-        read::fetch_main(resource.declaration, exchange, known).await,
-        Ok(Some(_))
-    );
-    resource.private.get().etag = etag;
-    if is_read {
-        for (address, values) in
-            hidden_by_conversions(resource.declaration, exchange).unwrap_or_default()
-        {
-            warn(exchange, &address, values, diagnostics);
-        }
-    }
-}
-
-fn unplanned_changes(written: Written<'_>, after: &Value) -> Unplanned {
-    let declaration = written.resource.declaration;
-    let (before, content) = (
-        before::before_writes(written.resource, written.exchange),
-        written.content,
-    );
+fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
+    let (resource, exchange, content) = (written.resource, written.exchange, written.content);
+    let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
+    let before = before::before_writes(resource, exchange);
     let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
     arguments.retain(|argument| before.read.contains(argument.name));
-    let sides = Sides {
-        plan: content.plan,
-        prior: content.prior,
-        refreshed: &before.state,
-        before: &before.stored,
-        after,
-    };
-    let attributes = declaration.attributes;
-    let is_adoption = written.exchange.concurrent_changes().is_adoption();
+
+    let is_adoption = exchange.concurrent_changes().is_adoption();
+    let creates_singleton = content.phase == Phase::Create && adoption::always_exists(declaration);
     let mut changes = Unplanned::new();
-    if is_adoption || content.phase == Phase::Create && adoption::always_exists(declaration) {
+    // No plan has shown the values that such an object had.
+    if is_adoption || creates_singleton {
         changes = unconfigured::find(
             attributes,
             &arguments,
@@ -149,158 +69,81 @@ fn unplanned_changes(written: Written<'_>, after: &Value) -> Unplanned {
         );
     }
     // The prior state of an adoption lacks the members that it updates.
-    arguments.retain(|argument| !is_adoption || !members::has_members(declaration, argument));
+    if is_adoption {
+        arguments.retain(|argument| !members::has_members(declaration, argument));
+    }
+    let sides = Sides {
+        plan: content.plan,
+        prior: content.prior,
+        refreshed: &before.state,
+        before: &before.stored,
+        after,
+    };
     changes.extend(unplanned::find(attributes, &arguments, content, sides));
     changes
 }
 
-/// After a failed update, names the unconfigured values that the last response shows as changed. A refresh would take
-/// them into the state without a diff.
-pub(crate) fn warn_of_reset_before_failure(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    content: Content<'_>,
-    diagnostics: &mut Diagnostics,
-) {
-    let declaration = resource.declaration;
-    let is_reported = exchange.concurrent_changes().is_reported();
-    let (Some(json), false) = (exchange.last_json(), is_reported) else {
-        return;
-    };
-    let (attributes, before) = (
-        declaration.attributes,
-        before::before_writes(resource, exchange),
-    );
-    let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
-    arguments.retain(|argument| {
-        let is_shown = !before::is_from_further_read(declaration, argument)
-            && projection::read(argument, &json).is_some();
-        is_shown && member(content.plan, argument.name) == member(content.prior, argument.name)
-    });
-    let after = settle::managed_part(
-        declaration,
-        content.prior,
-        response::decode(attributes, &json, "").value,
-    );
-    for (address, values) in unconfigured::find(
-        attributes,
-        &arguments,
-        [content.config, &before.stored, &after],
-    ) {
-        warn(exchange, &address, values, diagnostics);
-    }
-}
-
-/// Names the arguments that a destroy has changed beside those that it has given the values `wanted`.
+/// For a destroy that resets some arguments to the values `wanted`, warns of the others that it has changed.
 pub(crate) fn warn_of_reset_on_destroy(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     [wanted, before, after]: [&Value; 3],
     diagnostics: &mut Diagnostics,
 ) {
-    let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
-    arguments.retain(|argument| wanted.attribute(argument.name).is_none());
-    let mut changes = hidden_by_conversions(declaration, exchange).unwrap_or_default();
+    let mut others = Vec::from_iter(before::readable_arguments(declaration));
+    others.retain(|argument| wanted.attribute(argument.name).is_none());
+    let mut changes = hidden_by_conversions(declaration, exchange);
     changes.retain(|address, _| {
-        arguments
+        others
             .iter()
             .any(|argument| is_within(address, argument.name))
     });
     changes.extend(unconfigured::find(
         declaration.attributes,
-        &arguments,
+        &others,
         [wanted, before, after],
     ));
-    for (address, values) in changes {
-        warn(exchange, &address, values, diagnostics);
-    }
+    warn_of_each(exchange, changes, diagnostics);
 }
 
+/// The attributes whose raw JSON has changed between the baseline and the last response, while the converted one has not.
 pub(super) fn hidden_by_conversions(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
-) -> Option<Unplanned> {
-    let before = exchange.pre_read().baseline()?;
-    let after = exchange.last_captured()?;
-    let received = exchange.pre_read().as_received();
-    let compare = |old: &Json, new: &Json| {
-        let reads = [(old, &before.captured.json), (new, &after.json)];
-        unplanned::find_raw(
-            declaration.attributes,
-            reads.map(|(raw, json)| Converted { raw, json }),
-        )
+) -> Unplanned {
+    let baseline = exchange.pre_read().baseline();
+    let (Some(before), Some(after)) = (baseline, exchange.last_captured()) else {
+        return Unplanned::new();
     };
-    let (old, new) = (before.raw(), after.original.as_ref()?);
-    let mut changes = compare(old, new);
-    if let [Some(old), received] = &received {
-        changes.extend(compare(old, received.as_ref().unwrap_or(new)));
+    let Some(raw_after) = &after.original else {
+        return Unplanned::new();
+    };
+    let compare = |raw_before: &Json, raw_after: &Json| {
+        let before = Converted {
+            raw: raw_before,
+            json: &before.captured.json,
+        };
+        let after = Converted {
+            raw: raw_after,
+            json: &after.json,
+        };
+        unplanned::find_raw(declaration.attributes, [before, after])
+    };
+    let mut changes = compare(before.raw(), raw_after);
+    // The expression of an operation runs even earlier, and may hide a change too.
+    let [received_before, received_after] = exchange.pre_read().as_received();
+    if let Some(received_before) = &received_before {
+        changes.extend(compare(
+            received_before,
+            received_after.as_ref().unwrap_or(raw_after),
+        ));
     }
-    Some(changes)
+    changes
 }
 
-fn warn_of_unread(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    diagnostics: &mut Diagnostics,
-) {
-    if exchange.concurrent_changes().is_unread() {
-        diagnostics.warning(
-            format!("{} could not be read before it was written", declaration.type_name),
-            "The read before the write failed, so the request may have erased values that the plan did not show. \
-             Check the object in the API.",
-        );
-    }
-}
-
-/// No comparison shows what such an update has reverted, because the reads before and after it agree.
-pub(crate) fn warn_of_outdated_read(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    diagnostics: &mut Diagnostics,
-) {
-    let has_written = exchange.ledger().has_written();
-    let is_outdated = exchange.concurrent_changes().is_outdated();
-    if has_written && is_outdated {
-        let failure = Failure::new(
-            "Before the update, the API kept returning an older revision of the object than the state has. The \
-             request was built from that revision, so it may have reverted recent changes to values that \
-             Terraform does not manage. Check the object in the API.",
-        )
-        .for_maintainer("give reads more time with `consistency.read_retry` in the mapping.");
-        diagnostics.warning(
-            format!(
-                "{} was updated from an outdated read",
-                declaration.type_name
-            ),
-            failure.to_string(),
-        );
-    }
-}
-
-/// Names the unchanged arguments that an adaptation has added to a body, if the read before it has failed.
-fn warn_of_unchecked(written: Written<'_>, diagnostics: &mut Diagnostics) {
-    let (exchange, content) = (written.exchange, written.content);
-    let has_baseline = exchange.pre_read().baseline().is_some();
-    if has_baseline || exchange.concurrent_changes().is_guarded() {
-        return;
-    }
-    let mut names = BTreeSet::new();
-    for entry in exchange.ledger().accepted() {
-        if entry.adaptations.has(Adaptation::RepeatUnchanged) {
-            names.extend(entry.names());
-        }
-    }
-    names.retain(|name| member(content.plan, name) == member(content.prior, name));
-    if !names.is_empty() {
-        let names = Vec::from_iter(names).join("`, `");
-        diagnostics.warning(
-            format!("The update sent `{names}` again"),
-            format!(
-                "The plan did not change `{names}`, but the API has once reset what an update omitted. The object \
-                 could not be read first, so if someone else has changed such a value since the plan, set it again."
-            ),
-        );
-    }
+fn is_configured(declaration: &'static Resource, config: &Value, address: &str) -> bool {
+    let values = places::values(&places::chain(declaration.attributes, address), config);
+    !values.into_iter().all(Value::is_null)
 }
 
 fn is_within(address: &str, outer: &str) -> bool {
@@ -309,24 +152,39 @@ fn is_within(address: &str, outer: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
-/// The summary has the address, because Terraform folds warnings with equal summaries.
-pub(super) fn warn(
+pub(super) fn warn_of_each(
     exchange: &Exchange<'_>,
-    address: &str,
-    values: Option<[Value; 2]>,
+    changes: Unplanned,
     diagnostics: &mut Diagnostics,
 ) {
-    let reads = match &values {
-        Some(values) => {
-            let [before, after] = exchange.shown_pair(values.each_ref());
-            format!("{before} before the write and {after} after it")
+    for (address, values) in changes {
+        match values {
+            Some(values) => {
+                let [before, after] = exchange.shown_pair(values.each_ref());
+                warn(
+                    &address,
+                    &format!("{before} before the write and {after} after it"),
+                    diagnostics,
+                );
+            }
+            None => warn_without_values(&address, diagnostics),
         }
-        None => "another value after the write than before it".to_owned(),
-    };
+    }
+}
+
+/// For a value that may be secret.
+pub(super) fn warn_without_values(address: &str, diagnostics: &mut Diagnostics) {
+    warn(
+        address,
+        "another value after the write than before it",
+        diagnostics,
+    );
+}
+
+/// The summary has the address, because Terraform folds warnings with equal summaries.
+fn warn(address: &str, returned: &str, diagnostics: &mut Diagnostics) {
     diagnostics.warning(
         format!("`{address}` has changed although the plan did not show it"),
-        format!(
-            "For `{address}`, the API returned {reads}. If the earlier value was right, configure it."
-        ),
+        format!("For `{address}`, the API returned {returned}. If the earlier value was right, configure it."),
     );
 }

@@ -1,61 +1,52 @@
-//! Repeats an update whose change was undone by an alias. A full-body update sends back the properties that Terraform
-//! does not manage, and one of them may contradict an argument, as an undocumented `disabled` does `enabled`.
+//! Repeats an update whose change was undone by an *alias*: an unmanaged property that a full body has sent back, and
+//! that contradicts an argument.
+//!
+//! ```text
+//! PUT {"enabled": true, "disabled": true}  ->  {"enabled": false, …}    `disabled` is a suspect
+//! PUT {"enabled": true}                    ->  {"enabled": true, …}     it was an alias
+//! ```
 
 use super::shown;
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Kind};
-use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::waiting::consistency;
 use crate::resource::write::{Write, attempts};
-use crate::resource::{RestResource, read, repair};
+use crate::resource::{read, repair};
 use crate::wire::request::Decision;
 use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::response::Decoded;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Each suspected property costs a write and a read.
+/// Each suspect costs a write and a read.
 const MAX_SUSPECTS: usize = 4;
 
-/// Repeats the update without one suspected property at a time, and returns the object afterwards. A property whose
-/// absence changes nothing is sent back again.
-pub(super) async fn retry_without_aliases(write: Write<'_>, mut stored: Decoded) -> Decoded {
-    let resource = write.resource;
-    let (exchange, known, decision) = (write.exchange, write.arguments, write.decision);
-    // A read that merely lags would make every property look like an alias.
-    let mut retries = consistency::read_retries(resource.declaration, exchange);
-    while !suspects(resource, exchange, decision, &stored).is_empty() && retries.pause().await {
-        if let Ok(Some(found)) = read::fetch(resource.declaration, exchange, known).await {
-            stored = found;
-        }
-    }
-    let resend = async |stored: &Value| -> Result<Decoded, Failure> {
-        exchange.adapt(Adaptation::DropAlias);
-        let mut again = decision.clone();
-        again.keep_lowered(decision.content(), stored);
-        let reply = attempts::send_planned(write.with(&again)).await?;
-        repair::read_rewritten(resource, exchange, &reply.accepted_write()?, known).await
-    };
+/// Repeats the update without one suspect at a time, and returns the object afterwards.
+pub(super) async fn retry_without_aliases(write: Write<'_>, stored: Decoded) -> Decoded {
+    let exchange = write.exchange;
+    let mut stored = read_while_suspicious(write, stored).await;
+    // The last suspect, if its absence has not helped. The server may have erased it, so the next request restores it.
     let mut to_restore = None;
-    for suspect in suspects(resource, exchange, decision, &stored) {
-        let ignored = shown::ignored_changes(resource, decision, &stored.value).len();
-        if ignored == 0 {
+    for suspect in suspects(write, &stored) {
+        let ignored_before = count_ignored_changes(write, &stored);
+        if ignored_before == 0 {
             break;
         }
         exchange.pre_read().forget(&suspect);
-        let Ok(found) = Box::pin(resend(&stored.value)).await else {
-            let withheld = to_restore.into_iter().chain([suspect]);
-            exchange.pre_read().withhold(withheld);
+        let Ok(found) = Box::pin(repeat_update(write, &stored)).await else {
+            // Withheld properties are checked for their loss later.
+            exchange
+                .pre_read()
+                .withhold(to_restore.into_iter().chain([suspect]));
             return stored;
         };
-        let is_alias = shown::ignored_changes(resource, decision, &found.value).len() < ignored;
-        to_restore = (!is_alias).then_some(suspect);
+        let is_alias = count_ignored_changes(write, &found) < ignored_before;
+        to_restore = if is_alias { None } else { Some(suspect) };
         exchange.pre_read().keep(to_restore.clone());
         stored = found;
     }
     if to_restore.is_some() {
-        match Box::pin(resend(&stored.value)).await {
+        match Box::pin(repeat_update(write, &stored)).await {
             Ok(found) => return found,
             Err(_) => exchange.pre_read().withhold(to_restore),
         }
@@ -63,33 +54,56 @@ pub(super) async fn retry_without_aliases(write: Write<'_>, mut stored: Decoded)
     stored
 }
 
-fn suspects(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-    stored: &Decoded,
-) -> Vec<Kept> {
-    let mut kept = exchange.pre_read().kept().to_vec();
-    // A collection under `members` is the argument itself, and a body without it may empty it.
-    kept.retain(|property| !matches!(property.reason, Reason::Members | Reason::Elements));
-    if !kept.is_empty() {
-        let ignored = shown::ignored_changes(resource, decision, &stored.value);
-        kept.retain(|property| {
-            ignored
-                .iter()
-                .any(|attribute| may_be_alias(property, attribute, decision))
-        });
-        kept.truncate(MAX_SUSPECTS);
+/// A read that merely lags would make every property look like an alias.
+async fn read_while_suspicious(write: Write<'_>, mut stored: Decoded) -> Decoded {
+    let declaration = write.resource.declaration;
+    let mut retries = consistency::read_retries(declaration, write.exchange);
+    while !suspects(write, &stored).is_empty() && retries.pause().await {
+        if let Ok(Some(found)) = read::fetch(declaration, write.exchange, write.arguments).await {
+            stored = found;
+        }
     }
-    kept
+    stored
+}
+
+async fn repeat_update(write: Write<'_>, stored: &Decoded) -> Result<Decoded, Failure> {
+    write.exchange.adapt(Adaptation::DropAlias);
+    let mut decision = write.decision.clone();
+    decision.keep_lowered(write.decision.content(), &stored.value);
+    let accepted = attempts::send_planned(write.with(&decision))
+        .await?
+        .accepted_write()?;
+    repair::await_and_read(write.resource, write.exchange, &accepted, write.arguments).await
+}
+
+/// The properties that were sent back, and that may be aliases of a change which `stored` lacks.
+fn suspects(write: Write<'_>, stored: &Decoded) -> Vec<Kept> {
+    let mut properties = write.exchange.pre_read().kept().to_vec();
+    // A collection under `members` is the argument itself, and a body without it may empty it.
+    properties.retain(|property| !matches!(property.reason, Reason::Members | Reason::Elements));
+    if properties.is_empty() {
+        return properties;
+    }
+    let ignored = shown::ignored_changes(write.resource, write.decision, &stored.value);
+    properties.retain(|property| {
+        ignored
+            .iter()
+            .any(|attribute| may_be_alias(property, attribute, write.decision))
+    });
+    properties.truncate(MAX_SUSPECTS);
+    properties
 }
 
 fn may_be_alias(property: &Kept, attribute: &Attribute, decision: &Decision) -> bool {
-    let are_flags = matches!(
+    let are_booleans = matches!(
         (&property.value, attribute.kind),
         (Json::Bool(_), Kind::Boolean)
     );
-    are_flags
+    are_booleans
         || property.is_named_like(attribute)
         || property.repeats_old(attribute, decision.content())
+}
+
+fn count_ignored_changes(write: Write<'_>, stored: &Decoded) -> usize {
+    shown::ignored_changes(write.resource, write.decision, &stored.value).len()
 }

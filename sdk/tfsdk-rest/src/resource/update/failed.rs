@@ -1,63 +1,75 @@
-//! Completes the state after an update that failed although a request may have been applied. The server then has the
-//! planned or the prior value, and where no refresh can tell, the state must lead the next apply to the configured one.
+//! Completes the state after an update that has failed although a request may have been applied. The server then has the
+//! planned or the prior value. Where no refresh can tell which, the state must lead the next apply to the configured one.
+//!
+//! | The ledger has a request with | The state |
+//! | --- | --- |
+//! | A new `name`, which reads return | Is left to the next refresh |
+//! | A new `password`, which they do not | Loses the old one, so the next apply sends whichever is configured |
+//! | An element for a collection that is shared with others | Gets it, or a refresh would take it for someone else's |
+//! | One accepted batch of several (`maxProperties`) | Gets its values |
 
+use super::{Update, rename};
 use crate::convergence::{forget_unread, mark_configured, unite_subsets};
 use crate::declaration::Resource;
 use crate::exchange::ledger::{Entry, Ledger, Outcome};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::members::Applied;
 use crate::resource::ownership::shared_collections;
+use crate::resource::side_effects::{after_failure, erased};
 use crate::resource::state::settle::plan_or_prior;
-use crate::resource::{RestResource, write};
+use crate::resource::write::{self, DESCEND, SKIP_MEMBERS};
 use crate::value::{at, collection, elements, member, put};
 use crate::wire;
-use crate::wire::request::{Content, Decision, address};
+use crate::wire::request::address;
 use std::sync::Arc;
 use tfsdk::Value;
+use tfsdk::resource::UpdateResponse;
 
-/// Adds to `state` what the `ledger` of the failed update has done, or may have done.
-pub(super) fn record_doubts(
-    resource: &RestResource,
-    ledger: &Ledger,
-    (content, decision): (Content<'_>, &Decision),
-    state: &mut Value,
-) {
-    let declaration = resource.declaration;
-    let (attributes, plan, prior) = (declaration.attributes, content.plan, content.prior);
-    keep_added_elements(declaration, ledger, state);
-    let mut sent = Vec::from_iter(ledger.entries().iter().flat_map(Entry::names));
-    if sent.is_empty() {
-        return;
+/// Sets the state and the warnings in `response`. Returns `failure`, with what earlier requests have achieved.
+pub(super) async fn complete_state(
+    update: Update<'_>,
+    members: &Applied,
+    failure: Failure,
+    response: &mut UpdateResponse,
+) -> Failure {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (content, decision) = (update.content, update.decision);
+    let (state, diagnostics) = (&mut response.state, &mut response.diagnostics);
+    let ledger = exchange.ledger().clone();
+    if ledger.has_doubtful() {
+        Box::pin(rename::follow_doubtful_rename(update, state)).await;
     }
-    let planned = plan_or_prior(attributes, plan, prior);
-    for name in stored_by_batches(resource, ledger) {
-        put(state, name, member(&planned, name).clone());
+    if ledger.has_written() {
+        Box::pin(after_failure::warn_of_rounded(
+            resource,
+            exchange,
+            state,
+            diagnostics,
+        ))
+        .await;
+        after_failure::warn_of_reset(resource, exchange, content, diagnostics);
+        Box::pin(erased::warn_of_erased(
+            resource,
+            exchange,
+            state,
+            decision,
+            diagnostics,
+        ))
+        .await;
     }
-    note_unconfirmed(resource, ledger, decision, [&planned, state]);
-    let only_sent =
-        |object| Value::object(sent.iter().map(|name| (*name, at(object, name).clone())));
-    // If the argument is removed again, the next plan must return it to the server's choice.
-    let memory = &mut resource.memory();
-    mark_configured(
-        attributes,
-        [&only_sent(content.config), prior],
-        Arc::make_mut(memory),
-    );
-    resource.private.get().memory = memory.clone();
-    // A read takes whatever the state lacks for others'.
-    for other in [prior, &only_sent(&planned)] {
-        unite_subsets(attributes, other, state);
-        shared_collections::unite_shared(declaration, other, state);
+    members.keep_in(state);
+    keep_added_elements(resource.declaration, &ledger, state);
+    record_sent_attributes(update, &ledger, state);
+
+    let stored = stored_by_batches(resource, &ledger).join("`, `");
+    if stored.is_empty() {
+        return failure;
     }
-    for (secret, version) in declaration.binding.versions {
-        if at(prior, version) != at(plan, version) {
-            resource.private.get().write_only.remove(*secret);
-            sent.extend(sent.contains(secret).then_some(version));
-        }
-    }
-    sent.retain(|name| !wire::identity(declaration).contains(name));
-    forget_unread(attributes, &sent, plan, state);
+    failure.and(&format!("Earlier requests have updated `{stored}`."))
 }
 
-/// Adds the elements that requests of their own may have added to a shared set. A refresh would take them for others'.
+/// Adds the elements that requests of their own may have added to a shared set.
 fn keep_added_elements(declaration: &'static Resource, ledger: &Ledger, state: &mut Value) {
     for (set, element) in ledger.added_elements() {
         let mut all = elements(member(state, set.name)).to_vec();
@@ -68,46 +80,97 @@ fn keep_added_elements(declaration: &'static Resource, ledger: &Ledger, state: &
     }
 }
 
-/// The attributes that the accepted requests of an update have changed, if that needs several (`maxProperties`).
-pub(super) fn stored_by_batches(resource: &RestResource, ledger: &Ledger) -> Vec<&'static str> {
-    let (Some(update), Some(_)) = (
-        &resource.declaration.binding.update,
-        resource.options.max_properties,
-    ) else {
-        return Vec::new();
-    };
-    let batches = ledger
-        .accepted()
-        .filter(|one| one.is_of(update) && one.has_more);
-    let changes = batches.flat_map(|batch| {
-        let changes = batch.decision.changes();
-        changes.filter(|one| batch.has(one))
-    });
-    changes.map(|one| one.name).collect()
+fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value) {
+    let (resource, content) = (update.resource, update.content);
+    let attributes = resource.declaration.attributes;
+    let sent = Vec::from_iter(ledger.entries().iter().flat_map(Entry::names));
+    if sent.is_empty() {
+        return;
+    }
+    let planned = plan_or_prior(attributes, content.plan, content.prior);
+    for name in stored_by_batches(resource, ledger) {
+        put(state, name, member(&planned, name).clone());
+    }
+    note_unconfirmed(update, ledger, &planned, state);
+    let sent_part_of =
+        |object| Value::object(sent.iter().map(|name| (*name, at(object, name).clone())));
+
+    // If a sent argument is removed again, the next plan must return it to the server's choice.
+    let mut memory = resource.memory();
+    mark_configured(
+        attributes,
+        [&sent_part_of(content.config), content.prior],
+        Arc::make_mut(&mut memory),
+    );
+    resource.private.get().memory = memory;
+
+    // In a shared collection, both the prior and the sent elements are Terraform's.
+    for own in [content.prior, &sent_part_of(&planned)] {
+        unite_subsets(attributes, own, state);
+        shared_collections::unite_shared(resource.declaration, own, state);
+    }
+    forget_unreadable_values(update, sent, state);
 }
 
-/// Records the changes that no read can show, unless `state` has them as `planned` and the server has accepted them.
-fn note_unconfirmed(
-    resource: &RestResource,
-    ledger: &Ledger,
-    decision: &Decision,
-    [planned, state]: [&Value; 2],
-) {
-    decision.walk(&mut |attribute, chain, step| {
+fn forget_unreadable_values(update: Update<'_>, mut sent: Vec<&'static str>, state: &mut Value) {
+    let (declaration, content) = (update.resource.declaration, update.content);
+    for (secret, version) in declaration.binding.versions {
+        if at(content.prior, version) != at(content.plan, version) {
+            update.resource.private.get().write_only.remove(*secret);
+            // A write-only value is in the state only by its version.
+            if sent.contains(secret) {
+                sent.push(version);
+            }
+        }
+    }
+    sent.retain(|name| !wire::identity(declaration).contains(name));
+    forget_unread(declaration.attributes, &sent, content.plan, state);
+}
+
+/// The attributes that the accepted batches have changed, if further ones were to follow.
+fn stored_by_batches(resource: &RestResource, ledger: &Ledger) -> Vec<&'static str> {
+    let mut names = Vec::new();
+    let Some(update) = &resource.declaration.binding.update else {
+        return names;
+    };
+    if resource.options.max_properties.is_none() {
+        return names;
+    }
+    for batch in ledger
+        .accepted()
+        .filter(|entry| entry.is_of(update) && entry.has_more)
+    {
+        let changes = batch
+            .decision
+            .changes()
+            .filter(|attribute| batch.has(attribute));
+        names.extend(changes.map(|attribute| attribute.name));
+    }
+    names
+}
+
+/// Records the sent changes that no read can show, unless the server has accepted them and `state` has them as `planned`.
+fn note_unconfirmed(update: Update<'_>, ledger: &Ledger, planned: &Value, state: &Value) {
+    update.decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change() {
-            return false;
+            return SKIP_MEMBERS;
         }
-        let top = chain[0].name;
-        let is_open = |entry: &Entry| {
-            entry.outcome == Outcome::Doubtful || member(state, top) != member(planned, top)
+        if attribute.returned && !attribute.sensitive && !attribute.write_only {
+            return DESCEND;
+        }
+        let is_in_state = member(state, chain[0].name) == member(planned, chain[0].name);
+        let leaves_doubt = |entry: &Entry| {
+            let is_settled = entry.outcome != Outcome::Doubtful && is_in_state;
+            !is_settled && write::had(update.resource.declaration, entry, chain)
         };
-        let mut entries = ledger.entries().iter();
-        let is_hidden = !attribute.returned || attribute.sensitive || attribute.write_only;
-        if is_hidden
-            && entries.any(|entry| is_open(entry) && write::had(resource.declaration, entry, chain))
-        {
-            resource.private.get().unconfirmed.insert(address(chain));
+        if ledger.entries().iter().any(leaves_doubt) {
+            update
+                .resource
+                .private
+                .get()
+                .unconfirmed
+                .insert(address(chain));
         }
-        !is_hidden
+        SKIP_MEMBERS
     });
 }

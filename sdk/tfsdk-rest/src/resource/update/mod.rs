@@ -1,8 +1,15 @@
 //! Updates an object in three steps, each with its file: `decide` what the update does, `send` the requests, and `verify`
 //! the result.
 //!
-//! The decision is taken once. Each request sends it after named edits, and goes into the exchange's ledger if the server
-//! has accepted it or may have applied it. `verify`, and `failed` after an error, learn what was sent from that ledger.
+//! ```text
+//! decide  set `name`, remove `note`, keep `size`
+//! send    GET /pets/1, then PATCH /pets/1 {"name": "b", "note": null}
+//! verify  the response has the new name and no note, so it becomes the state
+//! ```
+//!
+//! Each request goes into the exchange's *ledger* if the server has accepted it, or if it is *doubtful*: it got a 5xx or
+//! no response, and may have been applied. `verify`, and `failed` after an error, learn what was sent from that ledger.
+//! A parameter `known` is the state so far, and `stored` an object that the server has returned. `write` defines more terms.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -12,10 +19,12 @@
 //! | Which object and id has the response, and when is the update finished? | `progress` |
 //! | Is a new name free, and has it taken effect? | `rename` |
 //! | Where is the object after its id has changed? | `moved` |
-//! | Is the object as planned, and what is the new state? | `verify` |
+//! | Does the response show the final object, or must it be read? | `read_back` |
 //! | Does a read show the update yet? | `shown` |
+//! | Is the object as planned, and what is the new state? | `verify` |
 //! | Has a property that was sent back undone the change? | `aliases` |
 //! | Does the state get a value that no request has sent? | `unsent` |
+//! | Does the object contradict such a value under a similar name? | `namesakes` |
 //! | What does the state say after an error? | `failed` |
 //! | Which values may a request have changed, although no read shows that? | `unconfirmed` |
 
@@ -23,8 +32,10 @@ mod aliases;
 pub(crate) mod decide;
 mod failed;
 mod moved;
+mod namesakes;
 pub(crate) mod patch_parents;
 mod progress;
+mod read_back;
 mod rename;
 mod send;
 pub(crate) mod shown;
@@ -34,19 +45,21 @@ pub(crate) mod verify;
 
 use super::concurrency::{lock, shared_object};
 use super::identity::instances;
+use super::members::{self, Applied};
 use super::plan::write_only_versions;
-use super::preserve::unmanaged;
-use super::side_effects::{resent_secrets, unplanned};
+use super::side_effects::{after_failure, resent_secrets, unchecked};
 use super::state::settle::Written;
 use super::waiting::consistency;
 use super::write::acceptance;
-use super::{RestResource, import, members};
+use super::{RestResource, import};
 use crate::client::observe::Adaptation;
 use crate::convergence::ignored::Ignored;
+use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::member;
-use crate::wire::request::Content;
+use crate::wire::request::{Content, Decision};
+use tfsdk::Diagnostics;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
 /// Why an object is updated.
@@ -55,6 +68,17 @@ pub(crate) enum Occasion {
     Planned(Ignored),
     /// A plan has shown a create, which has found the object.
     Adoption,
+}
+
+/// What the steps of one update work with.
+#[derive(Clone, Copy)]
+struct Update<'a> {
+    resource: &'a RestResource,
+    exchange: &'a Exchange<'a>,
+    request: &'a UpdateRequest<'a>,
+    /// The values of `request`, with the write-only ones that are unchanged.
+    content: Content<'a>,
+    decision: &'a Decision,
 }
 
 /// Takes the resource's lock, updates the object, and sets the new state in `response`.
@@ -91,6 +115,40 @@ pub(super) async fn update_locked(
     exchange.set_patience(consistency::lag_left(resource, exchange));
     exchange.concurrent_changes().check_against(prior.clone());
     let is_planned = matches!(occasion, Occasion::Planned(_));
+
+    let unchanged = write_only_versions::unchanged(declaration, plan, prior);
+    let content = Content {
+        unchanged: &unchanged,
+        ..Content::update(config, plan, prior)
+    };
+    let decision = &decide_for(occasion, resource, exchange, content);
+    let update = Update {
+        resource,
+        exchange,
+        request: &request,
+        content,
+        decision,
+    };
+    let mut members = members::changed_members(declaration, plan, prior);
+    let outcome = send_and_verify(update, &mut members, response).await;
+
+    let mut renewed =
+        acceptance::take_renewed_secrets(declaration, exchange, config, &mut response.state);
+    warn_of_risks(update, &mut response.diagnostics);
+    if let Err(failure) = outcome {
+        return Err(failed::complete_state(update, &members, failure, response).await);
+    }
+    // A new secret is an error only if a plan has promised the old one.
+    renewed.retain(|name| is_planned && member(plan, name).is_wholly_known());
+    acceptance::check_not_renewed(declaration, &renewed)
+}
+
+fn decide_for(
+    occasion: Occasion,
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    content: Content<'_>,
+) -> Decision {
     let ignored = match occasion {
         Occasion::Planned(ignored) => ignored,
         Occasion::Adoption => {
@@ -98,85 +156,40 @@ pub(super) async fn update_locked(
             Ignored::new()
         }
     };
-    let unchanged = write_only_versions::unchanged(declaration, plan, prior);
-    let content = Content {
-        unchanged: &unchanged,
-        ..Content::update(config, plan, prior)
-    };
     let mut decision = decide::decide(resource, content, ignored);
     if decide::add_unconfirmed(resource, &mut decision) {
         exchange.adapt(Adaptation::ResendUnconfirmed);
     }
-    let decision = &decision;
-    let mut members = members::changed_members(declaration, plan, prior);
-    let steps = async {
-        let sent = send::send_requests(
-            resource,
-            exchange,
-            &request,
-            decision,
-            &mut members,
-            response,
-        );
-        let Some((known, progress)) = sent.await? else {
-            return Ok(());
-        };
-        let written = Written {
-            resource,
-            exchange,
-            content,
-            decision,
-            known: &known,
-            may_be_stale: false,
-        };
-        verify::verify(written, progress, response).await
+    decision
+}
+
+async fn send_and_verify(
+    update: Update<'_>,
+    members: &mut Applied,
+    response: &mut UpdateResponse,
+) -> Result<(), Failure> {
+    let Some(finished) = send::send_requests(update, members, response).await? else {
+        return Ok(());
     };
-    let outcome = steps.await;
-    let mut renewed =
-        acceptance::take_renewed_secrets(declaration, exchange, config, &mut response.state);
-    renewed.retain(|name| is_planned && member(plan, name).is_wholly_known());
-    if !exchange.concurrent_changes().is_reported() {
-        unplanned::warn_of_overwritten(resource, exchange, content, &mut response.diagnostics);
-    }
-    unplanned::warn_of_outdated_read(declaration, exchange, &mut response.diagnostics);
-    resent_secrets::warn_of_resent_secrets(resource, exchange, decision, &mut response.diagnostics);
-    let Err(failure) = outcome else {
-        return acceptance::check_not_renewed(declaration, &renewed);
+    let written = Written {
+        resource: update.resource,
+        exchange: update.exchange,
+        content: update.content,
+        decision: update.decision,
+        known: &finished.known,
+        may_be_stale: false,
     };
-    let ledger = exchange.ledger().clone();
-    if ledger.has_doubtful() {
-        Box::pin(rename::follow_doubtful_rename(
-            declaration,
-            exchange,
-            &request,
-            &mut response.state,
-        ))
-        .await;
+    verify::verify(written, finished.progress, response).await
+}
+
+/// The warnings that apply whether the update has succeeded or not.
+fn warn_of_risks(update: Update<'_>, diagnostics: &mut Diagnostics) {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (content, decision) = (update.content, update.decision);
+    let was_compared = exchange.concurrent_changes().is_reported();
+    if !was_compared {
+        after_failure::warn_of_overwritten(resource, exchange, content, diagnostics);
     }
-    if ledger.has_written() {
-        let (known, diagnostics) = (&response.state, &mut response.diagnostics);
-        Box::pin(unplanned::warn_of_rounded(
-            resource,
-            exchange,
-            known,
-            diagnostics,
-        ))
-        .await;
-        unplanned::warn_of_reset_before_failure(resource, exchange, content, diagnostics);
-        Box::pin(unmanaged::warn_of_erased(
-            resource,
-            exchange,
-            known,
-            decision,
-            diagnostics,
-        ))
-        .await;
-    }
-    members.keep_in(&mut response.state);
-    failed::record_doubts(resource, &ledger, (content, decision), &mut response.state);
-    let stored = failed::stored_by_batches(resource, &ledger).join("`, `");
-    Err(match stored.is_empty() {
-        true => failure,
-        false => failure.and(&format!("Earlier requests have updated `{stored}`.")),
-    })
+    unchecked::warn_of_outdated_read(resource.declaration, exchange, diagnostics);
+    resent_secrets::warn_of_resent_secrets(resource, exchange, decision, diagnostics);
 }

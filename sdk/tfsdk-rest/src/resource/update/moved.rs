@@ -1,6 +1,14 @@
 //! Finds an object again after an update has changed its id, as renaming does when the id is a slug of the name.
+//!
+//! ```text
+//! PATCH /pages/old-title {"title": "New Title"}  204
+//! GET   /pages/old-title                         404
+//! GET   /pages                                   1. the only listed object with the planned values
+//! GET   /pages/new-title                         2. or else the id with the slug of the new name
+//! ```
 
-use crate::declaration::{Presence, Resource};
+use super::Update;
+use crate::declaration::{Attribute, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation, Trait};
 use crate::resource::identity::evidence::Likeness;
@@ -12,70 +20,107 @@ use crate::wire;
 use tfsdk::Value;
 
 /// The object after an update that may have changed its id without returning it; `None` if the old id still reads it.
-pub(super) async fn locate_renamed(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    plan: &Value,
-    prior: &Value,
-) -> Result<Option<Value>, Failure> {
-    let own_id = wire::identity(declaration).pop();
-    if !own_id.is_some_and(|id| at(plan, id).is_unknown())
-        || declaration.binding.read.is_none()
-        || read::fetch_main(declaration, exchange, prior)
-            .await?
-            .is_some()
+pub(super) async fn locate_renamed(update: Update<'_>) -> Result<Option<Value>, Failure> {
+    let (declaration, exchange) = (update.resource.declaration, update.exchange);
+    let (plan, prior) = (update.request.plan, update.request.prior);
+    let may_change_id = wire::identity(declaration)
+        .pop()
+        .is_some_and(|id| at(plan, id).is_unknown());
+    if !may_change_id || declaration.binding.read.is_none() {
+        return Ok(None);
+    }
+    if read::fetch_main(declaration, exchange, prior)
+        .await?
+        .is_some()
     {
         return Ok(None);
     }
     Ok(find_moved(declaration, exchange, plan, Some(prior)).await)
 }
 
-/// The only object with the planned values: in the list, or under the slug of a name that differs from `prior`.
+/// The only object with the planned values, if the server assigns ids. Without `prior`, only the list is searched.
 pub(super) async fn find_moved(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     plan: &Value,
     prior: Option<&Value>,
 ) -> Option<Value> {
-    let (attributes, id) = (declaration.attributes, wire::identity(declaration).pop()?);
-    declared(attributes, id).filter(|one| one.presence == Presence::Computed)?;
-    let since = prior.and_then(creation_time).map(|one| one.time);
-    let is_as_old = |found: &Value| {
-        since
-            .zip(creation_time(found))
-            .is_none_or(|(own, other)| own == other.time)
-    };
-    let mut listed = in_list::look_alikes(declaration, exchange, plan, Likeness::is_match).await;
-    listed.retain(is_as_old);
-    if !listed.is_empty() {
-        return listed.pop().filter(|_| listed.is_empty());
+    let id = wire::identity(declaration).pop()?;
+    if !is_assigned_by_server(declaration, id) {
+        return None;
     }
-    let prior = prior?;
-    let old = at(prior, id).as_str()?;
-    for attribute in attributes.iter().filter(|one| one.is_argument()) {
-        let names = [prior, plan].map(|object| at(object, attribute.name).as_str().map(slug));
-        let [Some(before), Some(after)] = names else {
+    let mut listed = in_list::look_alikes(declaration, exchange, plan, Likeness::is_match).await;
+    if let Some(prior) = prior {
+        listed.retain(|found| may_be_as_old(found, prior));
+    }
+    match listed.len() {
+        0 => find_by_slug(declaration, exchange, id, plan, prior?).await,
+        1 => listed.pop(),
+        _ => None,
+    }
+}
+
+async fn find_by_slug(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    id: &'static str,
+    plan: &Value,
+    prior: &Value,
+) -> Option<Value> {
+    let old_id = at(prior, id).as_str()?;
+    for argument in declaration
+        .attributes
+        .iter()
+        .filter(|attribute| attribute.is_argument())
+    {
+        let Some(new_id) = with_new_slug(old_id, argument, plan, prior) else {
             continue;
         };
-        if before.is_empty() || before == after || !old.contains(&before) {
-            continue;
-        }
-        let mut moved = prior.clone();
-        let new = old.replacen(&before, &after, 1);
-        put(&mut moved, id, Value::string(new));
-        if let Ok(Some(mut found)) = read::fetch_main(declaration, exchange, &moved).await
-            && Likeness::of(attributes, id, plan, &found.value).is_match()
-            && is_as_old(&found.value)
+        let mut candidate = prior.clone();
+        put(&mut candidate, id, Value::string(new_id));
+        if let Ok(Some(mut found)) = read::fetch_main(declaration, exchange, &candidate).await
+            && Likeness::of(declaration.attributes, id, plan, &found.value).is_match()
+            && may_be_as_old(&found.value, prior)
         {
-            fill(&mut found.value, &wire::identity(declaration), &moved);
+            fill(&mut found.value, &wire::identity(declaration), &candidate);
             return Some(found.value);
         }
     }
     None
 }
 
-/// Handles an update response whose ids differ from the plan. Unless the planned ids still find the object, stores
-/// the new ids and fails, because the next refresh would take the object for deleted.
+/// `None` unless `old_id` contains the slug of `argument`, and the plan changes that.
+fn with_new_slug(
+    old_id: &str,
+    argument: &Attribute,
+    plan: &Value,
+    prior: &Value,
+) -> Option<String> {
+    let old = slug(at(prior, argument.name).as_str()?);
+    let new = slug(at(plan, argument.name).as_str()?);
+    if old.is_empty() || old == new || !old_id.contains(&old) {
+        return None;
+    }
+    Some(old_id.replacen(&old, &new, 1))
+}
+
+fn slug(name: &str) -> String {
+    let words = name.split(|character: char| !character.is_alphanumeric());
+    Vec::from_iter(words.filter(|word| !word.is_empty()))
+        .join("-")
+        .to_lowercase()
+}
+
+/// An object with another creation time is another object.
+fn may_be_as_old(found: &Value, prior: &Value) -> bool {
+    match (creation_time(found), creation_time(prior)) {
+        (Some(found), Some(prior)) => found.time == prior.time,
+        _ => true,
+    }
+}
+
+/// Handles an object whose ids differ from the plan. Unless the planned ids still find it, stores the new ids and fails,
+/// because the next refresh would take the object for deleted.
 pub(super) async fn check_changed_ids(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -83,35 +128,31 @@ pub(super) async fn check_changed_ids(
     returned: &Value,
     state: &mut Value,
 ) -> Result<(), Failure> {
-    let other = identity::differing_ids(declaration, plan, returned);
-    if other.is_empty() || declaration.binding.read.is_none() {
+    let differing = identity::differing_ids(declaration, plan, returned);
+    if differing.is_empty() || declaration.binding.read.is_none() {
         return Ok(());
     }
     if read::fetch(declaration, exchange, plan).await?.is_some() {
         return Ok(());
     }
-    let mut changed = other.iter().map(|(name, ..)| *name);
-    let assigned = changed.find(|name| {
-        declared(declaration.attributes, name).is_some_and(|one| one.presence == Presence::Computed)
-    });
-    let observed = assigned.map(|name| Observation::Attribute(name.to_owned(), Trait::NewId));
-    let mut moves = Vec::new();
-    for (name, planned, answered) in &other {
-        put(state, name, answered.clone());
-        let (planned, answered) = (exchange.shown(planned), exchange.shown(answered));
-        moves.push(format!("`{name}` was {planned} and is now {answered}"));
+    let mut changes = Vec::new();
+    let mut observation = None;
+    for (name, planned, new) in &differing {
+        put(state, name, new.clone());
+        let (planned, new) = (exchange.shown(planned), exchange.shown(new));
+        changes.push(format!("`{name}` was {planned} and is now {new}"));
+        if observation.is_none() && is_assigned_by_server(declaration, name) {
+            observation = Some(Observation::Attribute(name.to_string(), Trait::NewId));
+        }
     }
-    Err(Failure::new(format!(
+    let failure = Failure::new(format!(
         "The update was accepted and changed the object's ID: {}. The state has the new ID. \
          Apply again to update the resources that refer to it.",
-        moves.join(" and ")
-    ))
-    .suggest(declaration.type_name, observed))
+        changes.join(" and ")
+    ));
+    Err(failure.suggest(declaration.type_name, observation))
 }
 
-fn slug(name: &str) -> String {
-    let words = name.split(|sign: char| !sign.is_alphanumeric());
-    Vec::from_iter(words.filter(|word| !word.is_empty()))
-        .join("-")
-        .to_lowercase()
+fn is_assigned_by_server(declaration: &'static Resource, key: &str) -> bool {
+    declared(declaration.attributes, key).is_some_and(|key| key.presence == Presence::Computed)
 }

@@ -1,164 +1,170 @@
-//! Follows an accepted update: takes the object and its id from the response, and waits for it.
+//! Follows an accepted main request: takes the object and its id from the response, and waits for it. The plan has an
+//! unknown id if the update may change it.
+//!
+//! | Response to `PATCH /pages/old` | The id for later requests |
+//! | --- | --- |
+//! | Has it where the mapping says, as in a `Location` header | That one |
+//! | The object, `{"id": "new", …}` | That one |
+//! | Has none | `old` if that still reads the object, or else the one that `moved` finds |
 
-use super::moved;
+use super::{Update, moved};
 use crate::convergence::{keep_secrets, renew_secrets};
 use crate::declaration::{Operation, Resource, Step};
-use crate::exchange::{Accepted, Exchange};
+use crate::exchange::Accepted;
 use crate::failure::Failure;
 use crate::resource::state::settle::fill_unknown;
 use crate::resource::waiting::{self, consistency};
-use crate::resource::{RestResource, create, identity};
-use crate::value::{at, fill, look_up, put};
+use crate::resource::{create, identity};
+use crate::value::{at, fill, put};
 use crate::wire;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
-use tfsdk::resource::{UpdateRequest, UpdateResponse};
+use tfsdk::resource::UpdateResponse;
 
-pub(crate) struct Progress {
+/// What the requests of an update have shown so far.
+pub(super) struct Progress {
     /// The main request, if one was needed.
     pub main: Option<&'static Operation>,
-    /// Whether follow-up requests were sent.
-    pub has_followed: bool,
+    pub has_follow_ups: bool,
     /// The values for paths, queries and headers.
     pub arguments: Value,
-    /// The object in the latest response, while that is current.
+    /// The object in the latest response, unless a later request has outdated it.
     pub returned: Option<Decoded>,
-    /// The id that the update gave the object.
+    /// An object with the id that the update has assigned.
     pub new_id: Option<Value>,
 }
 
-/// Takes the object and its id from the response into `progress` and `state`, since an update may change the id.
+#[derive(PartialEq)]
+pub(super) enum Waited {
+    Done,
+    /// By Ctrl-C.
+    Interrupted,
+}
+
+/// Takes the object and its id from the response to `main` into `progress` and `state`.
 pub(super) async fn locate_updated(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    (update, accepted): (&'static Operation, &Accepted),
-    [plan, prior]: [&Value; 2],
+    update: Update<'_>,
+    main: &'static Operation,
+    accepted: &Accepted,
     progress: &mut Progress,
     state: &mut Value,
 ) -> Result<(), Failure> {
-    let identity = wire::identity(declaration);
-    if update.told.is_some() {
-        let id = create::response::returned_ids(declaration, exchange, update, accepted, plan);
-        fill_unknown_of(&mut progress.arguments, plan, &id, &identity);
-        fill_unknown_of(state, plan, &id, &identity);
-        progress.new_id = Some(id);
-    // The update of an element returns its parent.
-    } else if declaration.binding.element.is_none()
-        && let Ok(Some(returned)) = exchange.object(update, accepted)
-    {
-        fill_unknown_of(&mut progress.arguments, plan, &returned.value, &identity);
-        // A response with the old name is judged after the wait, by `confirm_rename`.
-        if identity::differing_ids(declaration, &progress.arguments, &returned.value).is_empty()
-            && !identity::differing_ids(declaration, plan, &returned.value).is_empty()
-        {
+    let (declaration, exchange, plan) = (
+        update.resource.declaration,
+        update.exchange,
+        update.request.plan,
+    );
+    let keys = wire::identity(declaration);
+    let has_declared_id_place = main.told.is_some();
+    if has_declared_id_place {
+        let id = create::response::returned_ids(declaration, exchange, main, accepted, plan);
+        take_new_id(update, id, progress, state);
+        return Ok(());
+    }
+    let returns_parent = declaration.binding.element.is_some();
+    if !returns_parent && let Ok(Some(returned)) = exchange.object(main, accepted) {
+        copy_if_unknown(&keys, plan, &returned.value, &mut progress.arguments);
+        let has_keys_of =
+            |object| identity::differing_ids(declaration, object, &returned.value).is_empty();
+        // A response with the old name is judged after the wait, by `rename::confirm_rename`.
+        if has_keys_of(&progress.arguments) && !has_keys_of(plan) {
             return Ok(());
         }
         moved::check_changed_ids(declaration, exchange, plan, &returned.value, state).await?;
-        progress.returned = Some(returned);
-    }
-    let shows_id = |returned: &Decoded| {
-        identity
+        let has_id = keys
             .last()
-            .is_some_and(|id| !at(&returned.value, id).is_null())
-    };
-    if progress.new_id.is_none()
-        && !progress.returned.as_ref().is_some_and(shows_id)
-        && let Some(moved) =
-            Box::pin(moved::locate_renamed(declaration, exchange, plan, prior)).await?
-    {
-        fill_unknown_of(&mut progress.arguments, plan, &moved, &identity);
-        fill_unknown_of(state, plan, &moved, &identity);
-        progress.new_id = Some(moved);
+            .is_some_and(|id| !at(&returned.value, id).is_null());
+        progress.returned = Some(returned);
+        if has_id {
+            return Ok(());
+        }
+    }
+    if let Some(moved) = Box::pin(moved::locate_renamed(update)).await? {
+        take_new_id(update, moved, progress, state);
     }
     Ok(())
 }
 
-/// Runs the declared waits, and keeps the object that they read in `progress`. Returns false after Ctrl-C.
+fn take_new_id(update: Update<'_>, object: Value, progress: &mut Progress, state: &mut Value) {
+    let keys = wire::identity(update.resource.declaration);
+    copy_if_unknown(&keys, update.request.plan, &object, &mut progress.arguments);
+    copy_if_unknown(&keys, update.request.plan, &object, state);
+    progress.new_id = Some(object);
+}
+
+/// Runs the declared waits, and keeps the object that they read in `progress`.
 pub(super) async fn await_update(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
+    update: Update<'_>,
     accepted: &Accepted,
-    request: &UpdateRequest<'_>,
     progress: &mut Progress,
     response: &mut UpdateResponse,
-) -> Result<bool, Failure> {
-    let declaration = resource.declaration;
-    let underway = waiting::underway(
-        declaration,
-        Step::Update,
-        exchange,
-        accepted,
-        &progress.arguments,
-    );
-    let returned = progress
-        .returned
-        .take()
-        .filter(|_| !underway.has_operations());
-    if let Some(returned) = &returned {
-        let open = [
-            returned_attributes(declaration),
-            wire::identity(declaration),
-        ]
-        .concat();
-        fill_unknown_of(&mut response.state, request.plan, &returned.value, &open);
-        let attributes = declaration.attributes;
-        keep_secrets(attributes, request.prior, &mut response.state);
+) -> Result<Waited, Failure> {
+    let (resource, exchange, request) = (update.resource, update.exchange, update.request);
+    let (declaration, arguments) = (resource.declaration, &progress.arguments);
+    let underway = waiting::underway(declaration, Step::Update, exchange, accepted, arguments);
+    // A response that starts a task does not show its result.
+    if underway.has_operations() {
+        progress.returned = None;
     }
-    let waited = waiting::steps::wait_changed(
-        resource,
-        exchange,
-        &underway,
-        request,
-        &progress.arguments,
-        response,
-    );
+    // The state gets the returned values now, in case the wait fails.
+    if let Some(returned) = &progress.returned {
+        copy_if_unknown(
+            &returned_attributes(declaration),
+            request.plan,
+            &returned.value,
+            &mut response.state,
+        );
+        keep_secrets(declaration.attributes, request.prior, &mut response.state);
+    }
+    let waited =
+        waiting::steps::wait_changed(resource, exchange, &underway, request, arguments, response);
     let Some(waited) = waited.await? else {
-        return Ok(false);
+        return Ok(Waited::Interrupted);
     };
-    progress.returned = waited
-        .object
-        .or(returned.filter(|_| !consistency::reads_must_agree(declaration)));
-    Ok(true)
+    // If reads must agree with each other, the response to the write cannot take their place.
+    if waited.object.is_some() || consistency::reads_must_agree(declaration) {
+        progress.returned = waited.object;
+    }
+    Ok(Waited::Done)
 }
 
 /// The plan, with the latest known value wherever it has an unknown one.
-pub(super) fn known_after(
-    declaration: &'static Resource,
-    request: &UpdateRequest<'_>,
-    progress: &Progress,
-    state: &Value,
-) -> Value {
+pub(super) fn known_after(update: Update<'_>, progress: &Progress, state: &Value) -> Value {
+    let (declaration, request) = (update.resource.declaration, update.request);
+    let returned = progress.returned.as_ref().map(|returned| &returned.value);
+    let newest_first = [
+        returned,
+        progress.new_id.as_ref(),
+        Some(state),
+        Some(request.prior),
+    ];
     let mut known = request.plan.clone();
-    let returned = progress.returned.iter().map(|returned| &returned.value);
-    for value in returned
-        .chain(&progress.new_id)
-        .chain([state, request.prior])
-    {
-        fill_unknown(&mut known, value);
+    for source in newest_first.into_iter().flatten() {
+        fill_unknown(&mut known, source);
     }
     fill(&mut known, &wire::identity(declaration), request.prior);
-    if progress.has_followed {
+    if progress.has_follow_ups {
         renew_secrets(declaration, [request.config, state], &mut known);
     }
     keep_secrets(declaration.attributes, state, &mut known);
     known
 }
 
-/// The attributes that responses contain, except the identity.
+/// The attributes that responses contain, and the keys.
 fn returned_attributes(declaration: &'static Resource) -> Vec<&'static str> {
-    let identity = wire::identity(declaration);
+    let keys = wire::identity(declaration);
     let attributes = declaration.attributes.iter();
-    let returned = attributes.filter(|one| one.returned && !identity.contains(&one.name));
-    returned.map(|one| one.name).collect()
+    let returned =
+        attributes.filter(|attribute| attribute.returned && !keys.contains(&attribute.name));
+    let names = Vec::from_iter(returned.map(|attribute| attribute.name));
+    [names, keys].concat()
 }
 
-/// Copies `names` from `known` to `arguments` where `plan` has them unknown.
-fn fill_unknown_of(arguments: &mut Value, plan: &Value, known: &Value, names: &[&'static str]) {
+/// Copies those of `names` that are unknown in `plan` from `source` to `target`.
+fn copy_if_unknown(names: &[&'static str], plan: &Value, source: &Value, target: &mut Value) {
     for name in names {
-        let open = look_up(plan, name).is_some_and(Value::is_unknown);
-        let known = look_up(known, name).filter(|known| !known.is_null());
-        if let Some(known) = known.filter(|_| open) {
-            put(arguments, name, known.clone());
+        if at(plan, name).is_unknown() && !at(source, name).is_null() {
+            put(target, name, at(source, name).clone());
         }
     }
 }

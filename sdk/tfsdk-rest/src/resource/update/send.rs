@@ -1,90 +1,65 @@
-//! The second step of an update: sends the main request, the follow-up requests and those for members.
+//! The second step of an update: sends its requests in this order, and waits for each. `write::attempts` retries one
+//! that is rejected.
 //!
-//! `write::attempts` sends each of them, and retries it after a rejection.
+//! ```text
+//! GET   /pets/1          the checks and reads before the first write
+//! PATCH /pets/1          the main request
+//! PUT   /pets/1/owner    the follow-ups
+//! POST  /pets/1/toys     the requests for single members
+//! ```
 
-use super::progress::{self, Progress};
-use super::{decide, rename};
-use crate::exchange::{Accepted, Exchange, Reply};
+use super::progress::{self, Progress, Waited};
+use super::{Update, decide, rename};
+use crate::declaration::Operation;
+use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::etag;
 use crate::resource::members::{self, Applied};
 use crate::resource::preserve::{read_first, sub_objects};
 use crate::resource::state::interrupted;
 use crate::resource::state::settle::plan_or_prior;
-use crate::resource::write::{self, Write, attempts, follow_ups, refusals};
-use crate::resource::{RestResource, read, waiting};
-use crate::wire::request::{Content, Decision};
-use tfsdk::Value;
-use tfsdk::resource::{UpdateRequest, UpdateResponse};
+use crate::resource::write::{self, FollowUp, Write, attempts, check, follow_ups, refusals};
+use crate::resource::{read, waiting};
+use crate::wire::request::Content;
+use tfsdk::resource::UpdateResponse;
+use tfsdk::{Diagnostics, Value};
 
-/// Sends all requests of an update, and waits for each. Returns the object as far as it is known then, or `None` if
-/// Ctrl-C ends the last wait.
+/// An update whose requests have all been accepted.
+pub(super) struct Finished {
+    /// The plan, with the latest known value wherever it has an unknown one.
+    pub known: Value,
+    pub progress: Progress,
+}
+
+/// `None` if Ctrl-C has ended the wait for the main request, and no other is left.
 pub(super) async fn send_requests(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    request: &UpdateRequest<'_>,
-    decision: &Decision,
+    update: Update<'_>,
     members: &mut Applied,
     response: &mut UpdateResponse,
-) -> Result<Option<(Value, Progress)>, Failure> {
+) -> Result<Option<Finished>, Failure> {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (request, decision) = (update.request, update.decision);
     let declaration = resource.declaration;
-    write::check::check_updatable_at_all(resource, decision)?;
-    let mut left_out = write::check::secrets_at_risk(resource, decision);
-    let diagnostics = &mut response.diagnostics;
-    left_out.extend(write::check::warn_of_ignored_secrets(
-        resource,
-        decision,
-        &left_out,
-        diagnostics,
-    ));
-    let (attributes, content) = (declaration.attributes, decision.content());
+    check::check_updatable_at_all(resource, decision)?;
+    let omitted_secrets = omitted_secrets(update, &mut response.diagnostics);
     let requests = decide::update_requests(resource, decision);
     let due = &requests.follow_ups;
     let mut progress = Progress {
         main: requests.main,
-        arguments: decide::update_arguments(declaration, content),
+        has_follow_ups: !due.is_empty(),
+        arguments: decide::update_arguments(declaration, decision.content()),
         returned: None,
         new_id: None,
-        has_followed: !due.is_empty(),
     };
-    waiting::steps::finish_saved_wait(resource, exchange, request.prior).await?;
-    etag::renew_tag(resource, exchange, &progress.arguments, content).await?;
-    rename::check_new_name(declaration, exchange, request).await?;
-    for follow_up in due {
-        sub_objects::require_parts_for(declaration, exchange, follow_up.operation, decision);
-    }
+    prepare(update, &progress.arguments, due).await?;
 
-    if let Some(update) = requests.main {
-        let write = Write::new(resource, exchange, update, &progress.arguments, decision);
-        let accepted = send_main(write).await?;
-        // The update has been accepted, so the state must show it even if a later step fails.
-        response.state = plan_or_prior(attributes, request.plan, request.prior);
-        write::undo(declaration, due, request.prior, &mut response.state);
-        let (sent, objects) = ((update, &accepted), [request.plan, request.prior]);
-        progress::locate_updated(
-            declaration,
-            exchange,
-            sent,
-            objects,
-            &mut progress,
-            &mut response.state,
-        )
-        .await?;
-        if !progress::await_update(
-            resource,
-            exchange,
-            &accepted,
-            request,
-            &mut progress,
-            response,
-        )
-        .await?
-        {
-            return interrupted::stopped_update(due, members).map(|()| None);
+    if let Some(main) = requests.main {
+        let waited = send_and_await_main(update, main, due, &mut progress, response).await?;
+        if waited == Waited::Interrupted {
+            interrupted::stopped_update(due, members)?;
+            return Ok(None);
         }
-    }
-
-    if let (None, Some(first)) = (requests.main, due.first()) {
+    } else if let Some(first) = due.first() {
         let write = Write::new(
             resource,
             exchange,
@@ -94,52 +69,76 @@ pub(super) async fn send_requests(
         );
         Box::pin(read_first::read_first(write)).await?;
     }
-    if progress.has_followed {
-        // The main request may have changed the object's id.
-        response.state = plan_or_prior(attributes, content.plan, &response.state);
-        let values = (decision, &progress.arguments);
-        Box::pin(follow_ups::send_follow_ups(
-            resource,
-            exchange,
-            values,
-            due,
-            &mut response.state,
-        ))
-        .await?;
-        progress.returned = None;
+    if progress.has_follow_ups {
+        send_follow_ups(update, due, &mut progress, &mut response.state).await?;
     }
-    write::check::note_left_out(&resource.private, request.config, left_out);
-    rename::confirm_rename(declaration, exchange, request, &mut response.state).await?;
+    check::note_left_out(&resource.private, request.config, omitted_secrets);
+    rename::confirm_rename(update, &mut response.state).await?;
 
-    let mut known = progress::known_after(declaration, request, &progress, &response.state);
-    let planned = Content::update(request.config, request.plan, request.prior);
-    let has_members = Box::pin(members::write_members(
-        resource, exchange, planned, decision, &known, members,
-    ))
-    .await?;
-    if has_members {
-        members.keep_in(&mut known);
-        // A repair must not send the former members back.
-        exchange.pre_read().expire();
-    }
-    if has_members || read::has_further_reads(declaration) {
+    let mut known = progress::known_after(update, &progress, &response.state);
+    let has_member_requests = send_members(update, members, &mut known).await?;
+    if has_member_requests || read::has_further_reads(declaration) {
         progress.returned = None;
     }
-    Ok(Some((known, progress)))
+    Ok(Some(Finished { known, progress }))
 }
 
-/// Sends the main request, after reading the object.
-async fn send_main(write: Write<'_>) -> Result<Accepted, Failure> {
-    let resource = write.resource;
-    if let Some(memory) = decide::followers(
-        resource.declaration,
-        &resource.memory(),
-        write.decision.content(),
-    )
-    .without_outdated_defaults()
-    {
-        resource.private.get().memory = memory.into();
+/// The secrets that the requests may erase. Warns of those that the plan could not see.
+fn omitted_secrets(update: Update<'_>, diagnostics: &mut Diagnostics) -> Vec<String> {
+    let announced = check::secrets_at_risk(update.resource, update.decision);
+    let ignored =
+        check::warn_of_ignored_secrets(update.resource, update.decision, &announced, diagnostics);
+    [announced, ignored].concat()
+}
+
+async fn prepare(update: Update<'_>, arguments: &Value, due: &[FollowUp]) -> Result<(), Failure> {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (request, decision) = (update.request, update.decision);
+    waiting::steps::finish_saved_wait(resource, exchange, request.prior).await?;
+    etag::renew_tag(resource, exchange, arguments, decision.content()).await?;
+    rename::check_new_name(update).await?;
+    for follow_up in due {
+        sub_objects::require_further_reads_for(
+            resource.declaration,
+            exchange,
+            follow_up.operation,
+            decision,
+        );
     }
+    Ok(())
+}
+
+async fn send_and_await_main(
+    update: Update<'_>,
+    main: &'static Operation,
+    due: &[FollowUp],
+    progress: &mut Progress,
+    response: &mut UpdateResponse,
+) -> Result<Waited, Failure> {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (request, decision) = (update.request, update.decision);
+    let accepted = send_main(Write::new(
+        resource,
+        exchange,
+        main,
+        &progress.arguments,
+        decision,
+    ))
+    .await?;
+    // The update has been accepted, so the state must show it even if a later step fails.
+    response.state = plan_or_prior(resource.declaration.attributes, request.plan, request.prior);
+    write::undo(
+        resource.declaration,
+        due,
+        request.prior,
+        &mut response.state,
+    );
+    progress::locate_updated(update, main, &accepted, progress, &mut response.state).await?;
+    progress::await_update(update, &accepted, progress, response).await
+}
+
+async fn send_main(write: Write<'_>) -> Result<Accepted, Failure> {
+    forget_outdated_defaults(write);
     Box::pin(read_first::read_first(write)).await?;
     match attempts::send_planned(write).await? {
         Reply::Gone(failure) => {
@@ -149,4 +148,60 @@ async fn send_main(write: Write<'_>) -> Result<Accepted, Failure> {
             .accepted_write()
             .map_err(|failure| refusals::with_variant_advice(write, failure)),
     }
+}
+
+/// The slug that the server has derived from the old name is no default for an object with a new name.
+fn forget_outdated_defaults(write: Write<'_>) {
+    let memory = write.resource.memory();
+    let derived = decide::derived_attributes(
+        write.resource.declaration,
+        &memory,
+        write.decision.content(),
+    );
+    if let Some(memory) = derived.without_outdated_defaults() {
+        write.resource.private.get().memory = memory.into();
+    }
+}
+
+async fn send_follow_ups(
+    update: Update<'_>,
+    due: &[FollowUp],
+    progress: &mut Progress,
+    state: &mut Value,
+) -> Result<(), Failure> {
+    let (resource, exchange, decision) = (update.resource, update.exchange, update.decision);
+    // Unknown values come from `state`, and not from the prior state: the main request may have changed the id.
+    *state = plan_or_prior(
+        resource.declaration.attributes,
+        decision.content().plan,
+        state,
+    );
+    let values = (decision, &progress.arguments);
+    Box::pin(follow_ups::send_follow_ups(
+        resource, exchange, values, due, state,
+    ))
+    .await?;
+    progress.returned = None;
+    Ok(())
+}
+
+/// Returns whether there were any requests for members.
+async fn send_members(
+    update: Update<'_>,
+    members: &mut Applied,
+    known: &mut Value,
+) -> Result<bool, Failure> {
+    let (resource, exchange) = (update.resource, update.exchange);
+    let (request, decision) = (update.request, update.decision);
+    let planned = Content::update(request.config, request.plan, request.prior);
+    let has_requests = Box::pin(members::write_members(
+        resource, exchange, planned, decision, known, members,
+    ))
+    .await?;
+    if has_requests {
+        members.keep_in(known);
+        // A repair must not send the former members back.
+        exchange.pre_read().expire();
+    }
+    Ok(has_requests)
 }

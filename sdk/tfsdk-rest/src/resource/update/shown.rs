@@ -1,4 +1,13 @@
-//! Determines whether an object that was read after an update shows its changes.
+//! Determines whether an object that was read after an update shows its changes. Values are compared as a refresh would
+//! compare them, so a known respelling is no difference.
+//!
+//! For an update of `name` from `a` to `b`, and of `size` from 1 to 2:
+//!
+//! | The read | `shows_update` | `lacks_update` | `ignored_changes` | `may_be_stale` |
+//! | --- | --- | --- | --- | --- |
+//! | `b`, 2 | Yes | No | None | No |
+//! | `b`, 1 | Yes | No | `size` | Yes |
+//! | `a`, 1 | No | Yes | `name`, `size` | Yes |
 
 use crate::declaration::Attribute;
 use crate::resource::RestResource;
@@ -7,43 +16,39 @@ use crate::value::member;
 use crate::wire::request::{Decision, Phase};
 use tfsdk::Value;
 
-/// Whether the object lacks a change of the update. The read may then be stale, and so proves nothing about the
-/// unchanged values that the request also had.
-pub(crate) fn may_be_stale(written: Written<'_>, observed: &Observed) -> bool {
-    let differences = &observed.compared.differences;
-    let mut changes = written.decision.changes_from(written.content.prior);
-    written.content.phase == Phase::Update
-        && !differences.is_empty()
-        && changes.any(|change| differences.iter().any(|one| one.is_in(change.name)))
-}
-
-/// Whether `stored`, from a read after an update, has none of its changes.
-pub(super) fn lacks_update(written: Written<'_>, stored: &Value) -> bool {
-    let changes = written.decision.changes_from(written.content.prior);
-    let changes = Vec::from_iter(changes.filter(|one| one.returned && !one.sensitive));
-    if changes.is_empty() {
-        return false;
-    }
-    let fits = |expected| {
-        let read = settle::refreshed(written.resource, expected, stored.clone());
-        let mut names = changes.iter().map(|one| one.name);
-        names.all(|name| member(&read, name) == member(expected, name))
-    };
-    // The read before the update may have lagged behind the prior state too.
-    let baseline = written.exchange.pre_read().baseline();
-    let is_as_before = baseline.is_some_and(|before| {
-        let mut names = changes.iter().map(|change| change.name);
-        names.all(|name| member(&before.value, name) == member(stored, name))
-    });
-    (is_as_before || fits(written.content.prior)) && !fits(written.content.plan)
-}
-
 /// Whether `stored` differs from the prior state in an attribute that the update changes.
 pub(crate) fn shows_update(resource: &RestResource, decision: &Decision, stored: &Value) -> bool {
     let prior = decision.content().prior;
-    let state = settle::refreshed(resource, prior, stored.clone());
-    let mut changes = decision.changes_from(prior);
-    changes.any(|one| member(&state, one.name) != member(prior, one.name))
+    let refreshed = settle::refreshed(resource, prior, stored.clone());
+    decision
+        .changes_from(prior)
+        .any(|attribute| !agree_in(attribute, &refreshed, prior))
+}
+
+/// Whether `stored` has none of the readable changes.
+pub(super) fn lacks_update(written: Written<'_>, stored: &Value) -> bool {
+    let changes = written.decision.changes_from(written.content.prior);
+    let changes =
+        Vec::from_iter(changes.filter(|attribute| attribute.returned && !attribute.sensitive));
+    if changes.is_empty() {
+        return false;
+    }
+    let agree = |left: &Value, right: &Value| {
+        changes
+            .iter()
+            .all(|attribute| agree_in(attribute, left, right))
+    };
+    let is_like = |expected| {
+        agree(
+            &settle::refreshed(written.resource, expected, stored.clone()),
+            expected,
+        )
+    };
+    // The read before the update may have lagged behind the prior state too.
+    let read_before = written.exchange.pre_read().baseline();
+    let is_as_read_before = read_before.is_some_and(|read| agree(&read.value, stored));
+    let is_unchanged = is_as_read_before || is_like(written.content.prior);
+    is_unchanged && !is_like(written.content.plan)
 }
 
 /// The attributes that the update changes, and that `stored` has as they were.
@@ -52,13 +57,32 @@ pub(crate) fn ignored_changes(
     decision: &Decision,
     stored: &Value,
 ) -> Vec<&'static Attribute> {
-    let content = decision.content();
-    let [state, read] = [content.prior, content.plan]
-        .map(|object| settle::refreshed(resource, object, stored.clone()));
-    let ignored = decision.changes_from(content.prior).filter(|one| {
-        one.returned
-            && member(&state, one.name) == member(content.prior, one.name)
-            && member(&read, one.name) != member(content.plan, one.name)
+    let (prior, plan) = (decision.content().prior, decision.content().plan);
+    let refreshed_prior = settle::refreshed(resource, prior, stored.clone());
+    let refreshed_plan = settle::refreshed(resource, plan, stored.clone());
+    let ignored = decision.changes_from(prior).filter(|attribute| {
+        attribute.returned
+            && agree_in(attribute, &refreshed_prior, prior)
+            && !agree_in(attribute, &refreshed_plan, plan)
     });
     ignored.collect()
+}
+
+/// Whether the object differs from the plan in a change of the update. The read may then be stale, and so proves nothing
+/// about the unchanged values that the request also had.
+pub(crate) fn may_be_stale(written: Written<'_>, observed: &Observed) -> bool {
+    let differences = &observed.compared.differences;
+    if written.content.phase != Phase::Update || differences.is_empty() {
+        return false;
+    }
+    let mut changes = written.decision.changes_from(written.content.prior);
+    changes.any(|change| {
+        differences
+            .iter()
+            .any(|difference| difference.is_in(change.name))
+    })
+}
+
+fn agree_in(attribute: &Attribute, left: &Value, right: &Value) -> bool {
+    member(left, attribute.name) == member(right, attribute.name)
 }

@@ -1,11 +1,10 @@
-//! How every write ends, whichever feature has sent it.
+//! The steps that end every write, whichever feature has sent it.
 //!
-//! | Step | Function |
-//! | --- | --- |
-//! | A 2xx response that reports an error is a refusal, unless a read shows the write | `reported_error` |
-//! | The ledger gets the request, and the secrets in its response | [`record_write`] |
-//! | The waits run, and again while reads lack the write | [`read_until_shown`] |
-//! | The state gets the new secrets, also after an error | [`take_renewed_secrets`] |
+//! | Step | Function | Example |
+//! | --- | --- | --- |
+//! | The ledger gets the request, and the secrets in its response | [`record_write`] | `PATCH /keys/1` returns `{"token": "new"}` |
+//! | The object is read until it shows the write | [`read_until_shown`] | The first `GET` still has the old name |
+//! | The state gets the new secrets, also after an error | [`take_renewed_secrets`] | `GET` returns `{"token": "****"}`, and the state gets `new` |
 
 use super::Write;
 use crate::convergence::renew_secrets;
@@ -22,10 +21,10 @@ use crate::value::{is_empty, member, put};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 
-/// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing.
+/// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing. `has_more`: further changes are
+/// left for a later batch.
 pub(super) fn record_write(write: Write<'_>, reply: &Result<Reply, Failure>, has_more: bool) {
-    let declaration = write.resource.declaration;
-    let exchange = write.exchange;
+    let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let Some(outcome) = Outcome::of(exchange, reply) else {
         return;
     };
@@ -43,31 +42,29 @@ pub(super) fn record_write(write: Write<'_>, reply: &Result<Reply, Failure>, has
     if accepted.response.status == 202 {
         exchange.ledger().mark_processing();
     }
-    // The response to the write of an element is its parent.
-    let is_element = declaration.binding.element.is_some();
-    if !is_element && Kind::Object(declaration.attributes).has(is_generated_secret) {
+    let returns_parent = declaration.binding.element.is_some();
+    if !returns_parent && Kind::Object(declaration.attributes).has(is_generated_secret) {
         let objects = objects_in_response(write, accepted);
         exchange.ledger().add_responses(objects);
     }
 }
 
-/// What the response to `write` shows of the object, in the envelope of the read and in its own.
+/// The object in the response to `write`, once for each envelope that it may be in: the read's and the write's own.
 pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<Value> {
     let declaration = write.resource.declaration;
     let json = response::parse_quietly(&accepted.response.body).unwrap_or_default();
-    let (attributes, read) = (declaration.attributes, &declaration.binding.read);
-    let places = read
-        .iter()
-        .map(|read| read.unwraps)
-        .chain([write.operation.unwraps]);
-    let objects = places.filter_map(|place| response::unwrap(&json, place));
-    let decode = |object| {
-        // The response need not be the object that the transforms expect.
+    let mut objects = Vec::new();
+    for operation in declaration.binding.read.iter().chain([write.operation]) {
+        let Some(object) = response::unwrap(&json, operation.unwraps) else {
+            continue;
+        };
+        // A hook may fail, because this response need not have the shape of a read.
         let exchange = write.exchange.beyond_basic_points();
         let transformed = exchange.after_hooks(object).ok().flatten();
-        response::decode(attributes, transformed.as_ref().unwrap_or(object), "").value
-    };
-    objects.map(decode).collect()
+        let object = transformed.as_ref().unwrap_or(object);
+        objects.push(response::decode(declaration.attributes, object, "").value);
+    }
+    objects
 }
 
 /// Whether updates are followed by polls of the object's status.
@@ -75,8 +72,8 @@ pub(crate) fn awaits_status(declaration: &'static Resource) -> bool {
     waiting::is_waited_for(declaration, &Underway::after(Step::Update))
 }
 
-/// Reads again while `found` lacks the writes. A worker may take them only after the first poll has shown the status
-/// `ready`, so the waits apply to each of these reads.
+/// Reads again while `found` lacks the writes. The server may begin to apply them only after the first poll has shown
+/// the status `ready`, so the waits run again before each of these reads.
 pub(crate) async fn read_until_shown(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -91,15 +88,8 @@ pub(crate) async fn read_until_shown(
     }
     let underway = Underway::after(Step::Update);
     while lacks_writes(&found.value) && retries.pause().await {
-        let polled = match Box::pin(waiting::wait(
-            resource,
-            exchange,
-            &underway,
-            known,
-            &Value::Null,
-        ))
-        .await
-        {
+        let wait = waiting::wait(resource, exchange, &underway, known, &Value::Null);
+        let polled = match Box::pin(wait).await {
             Ok(done) => done.object,
             Err(WaitFailure::Stopped) => None,
             Err(error) => return Err(error),
@@ -127,18 +117,45 @@ pub(crate) fn take_renewed_secrets(
     if responses.is_empty() {
         return Vec::new();
     }
-    let (attributes, before) = (declaration.attributes, state.clone());
+    let (attributes, old_state) = (declaration.attributes, state.clone());
     let baseline = exchange.pre_read().baseline();
     let read = baseline.as_ref().map_or(&Value::Null, |read| &read.value);
     for response in &responses {
         let mut renewed = state.clone();
         renew_secrets(declaration, [config, response], &mut renewed);
-        replace_unread_secrets(attributes, [read, &renewed], state);
+        replace_unreadable_secrets(attributes, read, &renewed, state);
     }
     let names = attributes.iter().map(|attribute| attribute.name);
     names
-        .filter(|name| member(state, name) != member(&before, name))
+        .filter(|name| member(state, name) != member(&old_state, name))
         .collect()
+}
+
+/// Gives the secrets of `state` that `read` omits or masks their `renewed` values.
+fn replace_unreadable_secrets(
+    attributes: &[Attribute],
+    read: &Value,
+    renewed: &Value,
+    state: &mut Value,
+) {
+    for attribute in attributes {
+        let (read, renewed) = (
+            member(read, attribute.name),
+            member(renewed, attribute.name),
+        );
+        let mut value = member(state, attribute.name).clone();
+        // A secret that the state lacks, as after an import, is not renewed by appearing in a response.
+        if is_empty(&value) || value == *renewed {
+            continue;
+        }
+        let is_unreadable = is_empty(read) || read.as_str().is_some_and(mask::is_mask);
+        if let Kind::Object(members) = attribute.kind {
+            replace_unreadable_secrets(members, read, renewed, &mut value);
+        } else if is_generated_secret(attribute) && is_unreadable {
+            value.clone_from(renewed);
+        }
+        put(state, attribute.name, value);
+    }
 }
 
 /// Fails if secrets that the plan showed as unchanged were `renewed`, since other resources have got the old ones.
@@ -160,27 +177,4 @@ pub(crate) fn check_not_renewed(
 
 fn is_generated_secret(attribute: &Attribute) -> bool {
     attribute.sensitive && attribute.may_be_computed()
-}
-
-/// Gives the secrets of `state` that `read` omits or masks their `renewed` values. One that the state lacks, as after an
-/// import, is not renewed by being shown.
-fn replace_unread_secrets(
-    attributes: &[Attribute],
-    [read, renewed]: [&Value; 2],
-    state: &mut Value,
-) {
-    for attribute in attributes {
-        let [read, renewed] = [read, renewed].map(|object| member(object, attribute.name));
-        let mut value = member(state, attribute.name).clone();
-        if is_empty(&value) || value == *renewed {
-            continue;
-        }
-        let is_unread = is_empty(read) || read.as_str().is_some_and(mask::is_mask);
-        if let Kind::Object(members) = attribute.kind {
-            replace_unread_secrets(members, [read, renewed], &mut value);
-        } else if is_generated_secret(attribute) && is_unread {
-            value.clone_from(renewed);
-        }
-        put(state, attribute.name, value);
-    }
 }

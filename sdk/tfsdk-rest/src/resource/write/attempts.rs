@@ -1,50 +1,29 @@
-//! The loop that sends every update-like request: the main one, a follow-up, a repair, or the request for a member.
+//! The loop that sends every update-like request (the main one, a follow-up, a repair, or the request for a member) until
+//! the server accepts it, or no other body is left. Each accepted or doubtful request goes into the ledger.
 //!
-//! A write has one or more *ways* (bodies) to be sent, which [`send_attempts`] tries in turn. A `rejection` gives the
-//! next attempt, and each attempt that the server has accepted or may have applied goes into the ledger.
+//! ```text
+//! {"note": null, "created": 1}  400 "created is read-only"  1. the same way, without the named property (`rejection`)
+//! {"note": null}                400 "invalid"               2. the next of the `ways`
+//! {"note": ""}                  400 "invalid"               3. all ways again, with the plainest body
+//! {"note": null, "name": "a"}   200
+//! ```
 
 use super::rejection::{self, Fallbacks};
-use super::{Write, acceptance, follow_ups, reported_error};
+use super::ways::{self, Way};
+use super::{Write, acceptance, batches, follow_ups, reported_error};
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Body, Step};
 use crate::exchange::ledger::Outcome;
 use crate::exchange::{PreRead, Refusal, Reply, Retries};
-use crate::failure::Failure;
+use crate::failure::{Failure, Rejection};
 use crate::resource::concurrency::{etag, shared_object};
 use crate::resource::members::{MemberWrite, attempt};
+use crate::resource::preserve::repeat::{self, Unreturned};
 use crate::resource::preserve::{sub_objects, unmanaged};
-use crate::resource::update::decide::{self, Way};
 use crate::resource::update::patch_parents::{self, Parents};
 use crate::resource::waiting::references;
-use crate::wire;
-use crate::wire::request::{Decision, Phase, carries, kind};
+use crate::wire::request::{Decision, kind};
 use std::sync::Arc;
-use tfsdk_conventions::id;
-
-/// The next request for one write.
-#[derive(Default)]
-struct Attempt<'a> {
-    /// The index of the way in which it is sent.
-    way: usize,
-    /// The rejection of the first way, which is reported if all fail.
-    first_rejection: Option<Reply>,
-    fallbacks: Fallbacks,
-    /// The changes that earlier requests have made, if the document limits the properties of one (`maxProperties`).
-    sent: Vec<&'static Attribute>,
-    /// What a JSON Patch needs around its values.
-    parents: Parents,
-    /// The other settings of the sub-object that it replaces.
-    beside: PreRead,
-    /// The pauses for a new object that the write refers to.
-    pauses: Option<Retries<'a>>,
-}
-
-impl Attempt<'_> {
-    fn choose(&mut self, way: usize) {
-        self.way = way;
-        self.pauses = None;
-    }
-}
 
 /// What a write is for. That decides how one attempt is sent, and what happens when the server has rejected every way.
 pub(crate) enum Target<'t, 'm> {
@@ -55,9 +34,33 @@ pub(crate) enum Target<'t, 'm> {
     Member(&'t mut MemberWrite<'m>),
 }
 
-/// Sends the main request or a follow-up one, in any way that the server accepts.
+/// What the next request of a write takes over from the earlier ones.
+#[derive(Default)]
+struct Attempt<'a> {
+    way_index: usize,
+    /// The rejection of the first way, which is reported if all fail.
+    first_rejection: Option<Reply>,
+    fallbacks: Fallbacks,
+    /// The changes that earlier `batches` have made.
+    sent: Vec<&'static Attribute>,
+    /// The objects that a JSON Patch must add around its values.
+    parents: Parents,
+    /// The other settings of the sub-object that the request replaces.
+    other_settings: PreRead,
+    /// The pauses while the server does not know a new object that the request refers to.
+    reference_pauses: Option<Retries<'a>>,
+}
+
+impl Attempt<'_> {
+    fn switch_to_way(&mut self, index: usize) {
+        self.way_index = index;
+        self.reference_pauses = None;
+    }
+}
+
+/// Sends the main request or a follow-up, in any way that the server accepts.
 pub(crate) async fn send_planned(write: Write<'_>) -> Result<Reply, Failure> {
-    let ways = decide::ways_to_send(write);
+    let ways = ways::ways_to_send(write);
     let reply = send_attempts(write, &ways, Target::Planned).await;
     if Outcome::of(write.exchange, &reply) == Some(Outcome::Doubtful) {
         Arc::make_mut(&mut write.resource.private.get().memory).mark_missed_write();
@@ -65,22 +68,21 @@ pub(crate) async fn send_planned(write: Write<'_>) -> Result<Reply, Failure> {
     reply
 }
 
-/// Sends the update by which a destroy resets values, with all others if the server would reset those too.
+/// Sends the update by which a destroy resets some values. It repeats the others if the server would reset those too.
 pub(crate) async fn send_reset(write: Write<'_>) -> Result<Reply, Failure> {
-    let (content, mut way) = (
-        write.decision.content(),
-        Way::new(write.decision.clone(), []),
-    );
+    let (declaration, decision) = (write.resource.declaration, write.decision);
+    let mut way = Way::new(decision.clone(), []);
     if write.resource.memory().blanks_omitted() && kind(write.operation) == Body::Changed {
-        for name in decide::attributes_to_resend(write.resource.declaration, content, true) {
-            if write.decision.is_ignored(name) {
+        for name in
+            repeat::arguments_with_values(declaration, decision.content(), Unreturned::Include)
+        {
+            if decision.is_ignored(name) {
                 way.decision.resend(name);
             }
         }
         way.adaptations.push(Adaptation::RepeatUnchanged);
     }
-    let ways = [way];
-    send_attempts(write, &ways, Target::Correction).await
+    send_attempts(write, &[way], Target::Correction).await
 }
 
 /// Tries the `ways` to send `write` in turn. Returns the first response that is no rejection, or else the rejection
@@ -90,142 +92,150 @@ pub(crate) async fn send_attempts<'a>(
     ways: &'a [Way],
     mut target: Target<'_, '_>,
 ) -> Result<Reply, Failure> {
+    let in_first_way = write.with(&ways[0].decision);
     let mut attempt = Attempt::default();
     if !matches!(target, Target::Member(_)) {
         attempt.fallbacks = Fallbacks::as_accepted(write);
-        attempt.beside = Box::pin(sub_objects::settings_beside(write)).await?;
-        attempt.parents =
-            Box::pin(patch_parents::find_parents(write.with(&ways[0].decision))).await?;
+        attempt.other_settings = Box::pin(sub_objects::read_other_settings(write)).await?;
+        attempt.parents = Box::pin(patch_parents::find_parents(in_first_way)).await?;
     }
     loop {
-        for adaptation in &ways[attempt.way].adaptations {
+        let way = &ways[attempt.way_index];
+        for adaptation in &way.adaptations {
             write.exchange.adapt(*adaptation);
         }
-        let way = write.with(&ways[attempt.way].decision);
-        let reply = match &mut target {
-            Target::Member(member) => Box::pin(attempt::attempt_member(way, member)).await?,
-            _ => attempt_object(way, &mut attempt).await?,
+        let in_this_way = write.with(&way.decision);
+        let last_reply_to_way = match &mut target {
+            Target::Member(member) => {
+                Box::pin(attempt::attempt_member(in_this_way, member)).await?
+            }
+            _ => attempt_object(in_this_way, &mut attempt).await?,
         };
-        let Some(reply) = reply else {
+        let Some(mut reply) = last_reply_to_way else {
             continue;
         };
-        let last = match reply {
-            _ if attempt.way + 1 == ways.len() && attempt.parents.assume_missing(&reply) => {
-                write.exchange.adapt(Adaptation::AddParent);
-                attempt.choose(0);
-                continue;
-            }
-            Reply::Refused(_, Refusal::Other) if attempt.way + 1 < ways.len() => {
+
+        let is_last_way = attempt.way_index + 1 == ways.len();
+        if is_last_way && attempt.parents.assume_missing(&reply) {
+            write.exchange.adapt(Adaptation::AddParent);
+            attempt.switch_to_way(0);
+            continue;
+        }
+        if matches!(reply, Reply::Refused(_, Refusal::Other)) {
+            if !is_last_way {
                 attempt.first_rejection.get_or_insert(reply);
-                attempt.choose(attempt.way + 1);
+                attempt.switch_to_way(attempt.way_index + 1);
                 continue;
             }
-            Reply::Refused(_, Refusal::Other) => attempt.first_rejection.take().unwrap_or(reply),
-            reply => reply,
-        };
-        let first = write.with(&ways[0].decision);
-        let rejection = write.exchange.last_rejection();
-        let is_invalid =
-            matches!(&last, Reply::Refused(failure, _) if failure.is_invalid_request());
-        let is_simplified = match &mut target {
-            _ if is_invalid && attempt.beside.withhold_all() => {
-                write.exchange.adapt(Adaptation::DropUnmanaged);
-                true
-            }
-            Target::Planned => {
-                rejection::simplify_body(first, (&last, &rejection), &mut attempt.fallbacks)
-            }
-            Target::Correction => false,
-            Target::Member(member) => member.simplify_body(write.exchange, &last),
-        };
-        if !is_simplified {
-            return Ok(last);
+            reply = attempt.first_rejection.take().unwrap_or(reply);
+        }
+        if !simplify_body(in_first_way, &reply, &mut target, &mut attempt) {
+            return Ok(reply);
         }
         attempt.first_rejection = None;
-        attempt.choose(0);
+        attempt.switch_to_way(0);
     }
 }
 
-/// Sends one request for the object itself. `None` if `way` needs another, which `attempt` then describes.
+/// Returns whether `reply` is a rejection, and a plainer body is left with which to try all ways again.
+fn simplify_body(
+    write: Write<'_>,
+    reply: &Reply,
+    target: &mut Target<'_, '_>,
+    attempt: &mut Attempt<'_>,
+) -> bool {
+    let rejection = write.exchange.last_rejection();
+    if is_invalid_request(reply) && attempt.other_settings.withhold_all() {
+        write.exchange.adapt(Adaptation::DropUnmanaged);
+        return true;
+    }
+    match target {
+        Target::Planned => {
+            rejection::simplify_body(write, (reply, &rejection), &mut attempt.fallbacks)
+        }
+        Target::Correction => false,
+        Target::Member(member) => member.simplify_body(write.exchange, reply),
+    }
+}
+
+/// Sends one request for the object itself. `None` if this way needs another request, which `attempt` then describes.
 async fn attempt_object<'a>(
     way: Write<'a>,
     attempt: &mut Attempt<'a>,
 ) -> Result<Option<Reply>, Failure> {
-    let (batch, later) = next_batch(way, &attempt.sent);
-    let decision = decision_of(way, attempt, &later);
+    let (resource, exchange, arguments) = (way.resource, way.exchange, way.arguments);
+    let batch = batches::next(way, &attempt.sent);
+    let has_more = !batch.later.is_empty();
+    let decision = decision_for_request(way, attempt, &batch.later);
     let write = way.with(&decision);
-    let reply = send_attempt(write, attempt.fallbacks, !later.is_empty()).await?;
-    let rejection = way.exchange.last_rejection();
-    let rejected = (&reply, &*rejection);
-    if references::awaits_reference(
-        way.resource.declaration,
-        way.exchange,
-        &decision,
-        rejected,
-        &mut attempt.pauses,
-    )
-    .await
+    let reply = send_and_record(write, attempt.fallbacks, has_more).await?;
+
+    let rejection = exchange.last_rejection();
+    let (rejected, pauses) = ((&reply, &*rejection), &mut attempt.reference_pauses);
+    if references::awaits_reference(resource.declaration, exchange, &decision, rejected, pauses)
+        .await
     {
         return Ok(None);
     }
-    match &reply {
-        Reply::Accepted(_) => {
-            Box::pin(sub_objects::note_lost_beside(write, &mut attempt.beside)).await
-        }
-        Reply::Refused(failure, _)
-            if failure.is_invalid_request() && attempt.beside.withhold_mentioned(&rejection) =>
-        {
-            write.exchange.adapt(Adaptation::DropNamedProperty);
-            return Ok(None);
-        }
-        _ => {}
-    }
-    if let Some(adaptation) =
-        rejection::follow_rejection(write, rejected, &mut attempt.fallbacks).await
-    {
-        write.exchange.adapt(adaptation);
+    if let Some(adaptation) = adapt_to_named_properties(write, &reply, &rejection, attempt).await {
+        exchange.adapt(adaptation);
         return Ok(None);
     }
-    match reply {
-        Reply::Accepted(accepted) if !later.is_empty() => {
-            let (exchange, known) = (write.exchange, write.arguments);
-            let waited =
-                follow_ups::await_follow_up(way.resource, exchange, Step::Update, &accepted, known);
-            waited.await.map_err(|error| error.failure())?;
-            attempt.sent.extend(batch);
-            attempt.parents = Parents::default();
-            attempt.pauses = None;
-            Ok(None)
-        }
-        reply => Ok(Some(reply)),
+    let Reply::Accepted(accepted) = &reply else {
+        return Ok(Some(reply));
+    };
+    Box::pin(sub_objects::note_lost_settings(
+        write,
+        &mut attempt.other_settings,
+    ))
+    .await;
+    if !has_more {
+        return Ok(Some(reply));
     }
+    let waited = follow_ups::await_follow_up(resource, exchange, Step::Update, accepted, arguments);
+    waited.await.map_err(|error| error.failure())?;
+    attempt.sent.extend(batch.now);
+    attempt.parents = Parents::default();
+    attempt.reference_pauses = None;
+    Ok(None)
 }
 
-/// The decision for one request: without masks, and without the changes that are left for `later`.
-fn decision_of(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribute]) -> Decision {
-    let config = way.decision.content().config;
+/// `None` unless `reply` is a rejection that names a property to drop or to add.
+async fn adapt_to_named_properties(
+    write: Write<'_>,
+    reply: &Reply,
+    rejection: &Rejection,
+    attempt: &mut Attempt<'_>,
+) -> Option<Adaptation> {
+    if is_invalid_request(reply) && attempt.other_settings.withhold_mentioned(rejection) {
+        return Some(Adaptation::DropNamedProperty);
+    }
+    rejection::follow_rejection(write, reply, rejection, &mut attempt.fallbacks).await
+}
+
+/// The decision of `way` with the additions of `attempt`, without masks, and without the changes of other batches.
+fn decision_for_request(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribute]) -> Decision {
     let mut decision = way.decision.only(&attempt.sent, later);
-    decision.omit_masks(config);
+    decision.omit_masks(way.decision.content().config);
     decision.add_parents(&attempt.parents.missing);
-    decision.beside = attempt.beside.kept().to_vec();
-    if attempt.fallbacks.sends_all {
-        for attribute in rejection::left_unsent(way.with(&decision)) {
+    decision.beside = attempt.other_settings.kept().to_vec();
+    if attempt.fallbacks.sends_all_arguments {
+        for attribute in rejection::omitted_arguments(way.with(&decision)) {
             decision.resend(attribute.name);
         }
     }
     decision
 }
 
-/// Sends one request, and adds it to the ledger unless it has certainly changed nothing.
-async fn send_attempt(
+async fn send_and_record(
     write: Write<'_>,
     fallbacks: Fallbacks,
     has_more: bool,
 ) -> Result<Reply, Failure> {
     let exchange = write.exchange;
-    // A repeated request may replace more than the first.
-    let is_repeated = exchange.ledger().has_accepted(write.operation);
-    if (is_repeated || fallbacks.sends_all) && !exchange.pre_read().is_current() {
+    let may_replace_more_than_first =
+        exchange.ledger().has_accepted(write.operation) || fallbacks.sends_all_arguments;
+    if may_replace_more_than_first && !exchange.pre_read().is_current() {
         Box::pin(unmanaged::read_before_write(write)).await?;
     }
     let reply = match etag::send_write(write).await {
@@ -239,33 +249,6 @@ async fn send_attempt(
     reply
 }
 
-/// Splits the changes that were not `sent` yet into those of the next request and the later ones, if the document
-/// limits the properties of a request. A new key comes last, since the path has the old one.
-fn next_batch(
-    write: Write<'_>,
-    sent: &[&Attribute],
-) -> (Vec<&'static Attribute>, Vec<&'static Attribute>) {
-    let update = write.operation;
-    let is_limited = kind(update) == Body::Changed && write.exchange.is_main(update);
-    let (Some(limit), true) = (write.resource.options.max_properties, is_limited) else {
-        return Default::default();
-    };
-    let mut changes = Vec::from_iter(write.decision.changes().filter(|one| {
-        carries(update, one, Phase::Update)
-            && !update.always.contains(&one.name)
-            && sent.iter().all(|other| other.name != one.name)
-    }));
-    let identity = wire::identity(write.resource.declaration);
-    changes.sort_by_key(|one| {
-        let is_key = identity.contains(&one.name);
-        (!one.is_form(), is_key, id::is_name(one.name))
-    });
-    // One variant replaces another in a single request.
-    let variants = changes.iter().take_while(|one| one.is_form()).count();
-    let size = limit
-        .saturating_sub(update.always.len())
-        .max(variants)
-        .max(1);
-    let later = changes.split_off(size.min(changes.len()));
-    (changes, later)
+fn is_invalid_request(reply: &Reply) -> bool {
+    matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request())
 }

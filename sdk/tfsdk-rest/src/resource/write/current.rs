@@ -1,51 +1,56 @@
-//! Reads the object for an expression that names `$current`, before each attempt of a write.
+//! Sends a request whose expression in the mapping may name `$current`: the object as the API has it now. That object is
+//! read before each attempt.
+//!
+//! | The read finds | `$current` |
+//! | --- | --- |
+//! | `{"id": 1, "revision": 7}` | That JSON, before any hook or expression |
+//! | Nothing, in a create | Null |
+//! | Nothing, in any other write | The request is not sent, and the object counts as gone |
 
 use super::Write;
 use crate::exchange::{Reply, further_reads};
 use crate::failure::Failure;
 use crate::resource::identity;
-use crate::resource::preserve::unmanaged::{self, Awaited};
+use crate::resource::preserve::reads::{self, Awaited, ObjectRead};
 use crate::wire::request::Phase;
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
-/// Sends the request as it is decided. An echo is built on top of `object`.
-pub(crate) async fn send_onto(write: Write<'_>, object: Option<&Json>) -> Result<Reply, Failure> {
-    let (exchange, operation, decision) = (write.exchange, write.operation, write.decision);
+/// Sends `write` once. With an `echoed` object, the body is that object with the changes applied.
+pub(crate) async fn send_onto(write: Write<'_>, echoed: Option<&Json>) -> Result<Reply, Failure> {
+    let (exchange, operation) = (write.exchange, write.operation);
+    let (arguments, decision) = (write.arguments, write.decision);
     let mut current = None;
     if exchange.needs_current(operation, decision) {
         current = match Box::pin(read_current(write)).await? {
+            Some(object) => Some(object),
             None if decision.phase == Phase::Create => Some(Json::Null),
-            None => return Ok(Reply::Gone(Failure::new(MISSING))),
-            found => found,
+            None => {
+                let failure = Failure::new("The read before the request did not find the object.");
+                return Ok(Reply::Gone(failure));
+            }
         };
     }
-    let (arguments, current) = (write.arguments, current.as_ref());
-    (exchange.call_onto(operation, arguments, Some(decision), object, current)).await
+    let current = current.as_ref();
+    exchange
+        .call_onto(operation, arguments, Some(decision), echoed, current)
+        .await
 }
 
-/// The object before any hook or expression has changed it; `None` if it does not exist, or has no id yet.
+/// `None` if the object does not exist, or has no id yet.
 async fn read_current(write: Write<'_>) -> Result<Option<Json>, Failure> {
-    let declaration = write.resource.declaration;
-    let exchange = write.exchange;
+    let (declaration, exchange) = (write.resource.declaration, write.exchange);
     if !identity::missing_identity(declaration, write.arguments).is_empty() {
         return Ok(None);
     }
-    let Some((value, captured)) = Box::pin(unmanaged::read_fresh(write, Awaited::Revision)).await?
-    else {
+    let found = Box::pin(reads::read_fresh(write, Awaited::Revision)).await?;
+    let Some(ObjectRead { value, captured }) = found else {
         return Ok(None);
     };
     exchange.mask_secrets_of(&value);
     let mut current = captured.original.unwrap_or(captured.json);
-    further_reads::complete_current(
-        declaration,
-        exchange,
-        [write.arguments, &value],
-        &mut current,
-    )
-    .await?;
+    let known = [write.arguments, &value];
+    further_reads::complete_current(declaration, exchange, known, &mut current).await?;
     exchange.mask_secrets_of(&response::decode(exchange.attributes, &current, "").value);
     Ok(Some(current))
 }
-
-const MISSING: &str = "The read before the request did not find the object.";

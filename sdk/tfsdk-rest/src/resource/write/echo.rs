@@ -1,18 +1,23 @@
 //! Sends one attempt of an update. With a [`Body::Echo`], that is a read-modify-write: the body is the object as the
 //! API returns it, with the planned changes applied.
+//!
+//! ```text
+//! plan         name = "a" -> "b"
+//! GET /pets/1  {"name": "a", "owner": "ann", "token": "****"}
+//! PUT /pets/1  {"name": "b", "owner": "ann"}                    a mask is never sent back
+//! ```
 
 use super::element::{self, Intent};
-use super::{Write, current};
-use crate::declaration::Resource;
-use crate::declaration::{Body, Kind, Operation};
-use crate::exchange::{Accepted, Exchange, Reply};
+use super::{DESCEND, SKIP_MEMBERS, Write, current};
+use crate::declaration::{Attribute, Body, Kind, Operation};
+use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::etag::explain_version_conflict;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::{self, in_parent};
 use crate::resource::ownership::shared_collections;
-use crate::resource::preserve::unmanaged::{self, unread};
-use crate::resource::preserve::{before, read_first, unchanged};
+use crate::resource::preserve::reads::unread;
+use crate::resource::preserve::{before, read_first, unchanged, unmanaged};
 use crate::resource::state::settle;
 use crate::resource::waiting::consistency;
 use crate::value::{at, changed, pointer};
@@ -24,118 +29,136 @@ use tfsdk::value::json::Json;
 
 /// Sends the update, after reading the values that it must send back unchanged.
 pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure> {
-    let resource = write.resource;
-    let declaration = resource.declaration;
-    let (exchange, update, arguments) = (write.exchange, write.operation, write.arguments);
-    // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
-    let planned = resource.private.etag();
-    let completed = shared_collections::with_foreign(write).await;
-    if planned.is_some() {
-        resource.private.get().etag = planned;
-    }
-    let completed = completed?;
-    let write = write.with(completed.as_ref().unwrap_or(write.decision));
-    if declaration.binding.element.is_some() {
+    let binding = write.resource.declaration.binding;
+    let with_foreign = with_foreign_elements(write).await?;
+    let write = write.with(with_foreign.as_ref().unwrap_or(write.decision));
+    if binding.element.is_some() {
         return element::send_as(write, Intent::Put).await;
     }
-    let read = match (kind(update), &declaration.binding.read) {
-        (Body::Echo, Some(read)) => read,
+    match (kind(write.operation), &binding.read) {
+        (Body::Echo, Some(read)) => read_and_echo(write, read).await,
         _ => {
             let mut decision = read_first::keeping_changes_of_others(write);
             unchanged::narrow_json_patch(write, &mut decision).await;
             let reply = current::send_onto(write.with(&decision), None).await?;
-            return Ok(explain_version_conflict(reply, update));
+            Ok(explain_version_conflict(reply, write.operation))
         }
-    };
-    let attributes = declaration.attributes;
+    }
+}
+
+/// The decision with the elements that others have in shared collections; `None` if `write` sends no such collection.
+async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Failure> {
+    // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
+    let planned_etag = write.resource.private.etag();
+    let decision = shared_collections::with_foreign(write).await;
+    if planned_etag.is_some() {
+        write.resource.private.get().etag = planned_etag;
+    }
+    decision
+}
+
+async fn read_and_echo(write: Write<'_>, read: &'static Operation) -> Result<Reply, Failure> {
+    let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let mut retries = consistency::read_retries(declaration, exchange);
-    let mut current = loop {
-        let accepted = match exchange.call(read, arguments, None).await? {
+    let object = loop {
+        let accepted = match exchange.call(read, write.arguments, None).await? {
             gone @ Reply::Gone(_) => return Ok(gone),
             reply => reply.accepted().map_err(unread)?,
         };
-        let current = object_to_echo(declaration, exchange, read, &accepted)?;
-        let stored = response::decode(attributes, &current, "").value;
+        let object = object_in_response(write, read, &accepted)?;
+        let stored = response::decode(declaration.attributes, &object, "").value;
         if !before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await {
-            break current;
+            break object;
         }
     };
-    exchange.catch_up(&shared_object::recent_edits(write), &mut current);
-    exchange.note_json_before_write(&current)?;
-    let current = exchange.writable(&current)?;
-    let current = &shared_object::without_secrets_of_elements(write, current);
-    let stored = response::decode(attributes, current, "").value;
-    exchange.mask_secrets_of(&stored);
-    read_first::note_changes_of_others(write, &stored);
-    let decision = decision_for_echo(write);
-    let masks = Masks::of(attributes, decision.content(), &stored);
-    let mut echoed = unmanaged::unmasked(exchange, &masks, current);
-    for list in in_parent::lists_in_update(declaration) {
-        if let Some(elements) =
-            in_parent::list_to_send_back(resource, exchange, &decision, &list, current)
-        {
-            echoed.insert(&pointer::of_attribute(list.attribute), elements);
-        }
-    }
-    let reply = current::send_onto(write.with(&decision), Some(&echoed)).await?;
-    Ok(explain_version_conflict(reply, update))
+    echo(write, object).await
 }
 
-fn object_to_echo(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
+fn object_in_response(
+    write: Write<'_>,
     read: &'static Operation,
     accepted: &Accepted,
 ) -> Result<Json, Failure> {
-    let json = exchange.json(read, accepted, declaration.attributes)?;
-    let current = json
+    let json = write
+        .exchange
+        .json(read, accepted, write.resource.declaration.attributes)?;
+    match json
         .as_ref()
-        .and_then(|json| response::unwrap(json, read.unwraps));
-    let Some(current @ Json::Object(_)) = current else {
-        return Err(Failure::new(format!(
+        .and_then(|json| response::unwrap(json, read.unwraps))
+    {
+        Some(object @ Json::Object(_)) => Ok(object.clone()),
+        _ => Err(Failure::new(format!(
             "{} returned no object, and the provider needs the current object to build the \
              update. Nothing was changed. Report this to the provider's maintainer.",
             accepted.call
-        )));
-    };
-    Ok(current.clone())
+        ))),
+    }
 }
 
-/// The decision for a body that starts from the last read. It sets the configured values in which that read differs,
-/// because reads lag.
+/// Sends `object` back with the changes.
+async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
+    let (resource, exchange) = (write.resource, write.exchange);
+    let attributes = resource.declaration.attributes;
+    exchange.catch_up(&shared_object::recent_edits(write), &mut object);
+    exchange.note_json_before_write(&object)?;
+    let object = shared_object::without_secrets_of_elements(write, exchange.writable(&object)?);
+    let stored = response::decode(attributes, &object, "").value;
+    exchange.mask_secrets_of(&stored);
+    read_first::note_changes_of_others(write, &stored);
+
+    let decision = decision_for_echo(write);
+    let masks = Masks::of(attributes, decision.content(), &stored);
+    let mut body = unmanaged::unmasked(exchange, &masks, &object);
+    for list in in_parent::lists_in_update(resource.declaration) {
+        let elements = in_parent::list_to_send_back(resource, exchange, &decision, &list, &object);
+        if let Some(elements) = elements {
+            body.insert(&pointer::of_attribute(list.attribute), elements);
+        }
+    }
+    let reply = current::send_onto(write.with(&decision), Some(&body)).await?;
+    Ok(explain_version_conflict(reply, write.operation))
+}
+
+/// The decision for a body that starts from the last read. That read may lag: if it has `size = 1`, while the prior state
+/// and the configuration have 2, the decision sets `size` although the plan does not change it.
 pub(super) fn decision_for_echo(write: Write<'_>) -> Decision {
-    let declaration = write.resource.declaration;
     let mut decision = read_first::keeping_changes_of_others(write);
-    let state = write.exchange.concurrent_changes().prior().clone();
-    let read = write.exchange.pre_read().latest();
-    let (Some(read), false) = (read, state.is_null()) else {
+    let prior = write.exchange.concurrent_changes().prior().clone();
+    let Some(read) = write.exchange.pre_read().latest() else {
         return decision;
     };
-    let current = settle::refreshed(write.resource, &state, read.value.clone());
-    let (config, identity) = (decision.content().config, wire::identity(declaration));
+    if prior.is_null() {
+        return decision;
+    }
+    let refreshed = settle::refreshed(write.resource, &prior, read.value.clone());
     let mut outdated = Vec::new();
     decision.walk(&mut |attribute, chain, step| {
         if matches!(attribute.kind, Kind::Object(_)) {
-            return true;
+            return DESCEND;
         }
         let address = address(chain);
-        let is_own = !at(config, &address).is_null()
-            && !decision.is_ignored(&address)
-            && !identity.contains(&address.as_str())
-            && !shared_collections::is_shared(declaration, chain[0])
-            && !members::has_members(declaration, chain[0]);
-        let differs = |known| changed(attribute, known, at(&current, &address));
-        if is_own
+        let read_differs_from = |value| changed(attribute, value, at(&refreshed, &address));
+        if is_set_by_configuration_alone(write.with(&decision), chain)
             && step.effect(attribute) == Effect::Keep
-            && differs(step.wanted)
-            && differs(at(&state, &address))
+            && read_differs_from(step.wanted)
+            && read_differs_from(at(&prior, &address))
         {
             outdated.push(address);
         }
-        false
+        SKIP_MEMBERS
     });
     for address in &outdated {
+        // Against null, the wanted value is a change.
         decision.assume(address, Value::Null);
     }
     decision
+}
+
+fn is_set_by_configuration_alone(write: Write<'_>, chain: &[&'static Attribute]) -> bool {
+    let (declaration, address) = (write.resource.declaration, address(chain));
+    !at(write.decision.content().config, &address).is_null()
+        && !write.decision.is_ignored(&address)
+        && !wire::identity(declaration).contains(&address.as_str())
+        && !shared_collections::is_shared(declaration, chain[0])
+        && !members::has_members(declaration, chain[0])
 }

@@ -1,15 +1,22 @@
-//! Explains two refusals that no corrected value would mend: of a change of the variant, and of the delete of an active object.
+//! Adds advice to two refusals that no corrected value would mend, from their status and the words of their message.
+//!
+//! | Request | Response | Advice |
+//! | --- | --- | --- |
+//! | An update from the variant `card` to `iban`, or of a discriminator such as `type` | 400, 409 or 422 | Restore the variant, or replace the object |
+//! | A delete | 409 "Cannot delete an active rule" | Deactivate it first |
+//!
+//! With the advice goes an [`Observation`], from which the error suggests a line for the mapping.
 
-use super::{Write, check};
-use crate::declaration::{Attribute, Method, Validator};
+use super::{DESCEND, SKIP_MEMBERS, Write, check};
+use crate::declaration::{Attribute, Method, Resource, Validator};
 use crate::exchange::Exchange;
-use crate::failure::{Failure, Observation, Trait};
+use crate::failure::{Failure, Observation, Rejection, Trait};
 use crate::resource::RestResource;
-use crate::value::{member, pointer};
+use crate::value::{member, plain_text, pointer};
 use crate::wire::request::address;
 use tfsdk::Value;
 
-const OF_ACTIVITY: &str = "active inactive deactivate deactivated enabled disable disabled running stop stopped archive \
+const ACTIVITY_WORDS: &str = "active inactive deactivate deactivated enabled disable disabled running stop stopped archive \
     archived suspend suspended published";
 
 /// Adds advice to a refused update that changes a variant, unless the API blames another changed value.
@@ -19,38 +26,45 @@ pub(crate) fn with_variant_advice(write: Write<'_>, failure: Failure) -> Failure
         return failure;
     }
     let rejection = write.exchange.last_rejection();
-    let (mut observed, mut blames_value) = (None, false);
+    let mut variant_change = None;
+    let mut blames_other_value = false;
     write.decision.walk(&mut |attribute, chain, step| {
-        let outer = &chain[..chain.len() - 1];
-        let siblings = outer
+        let parents = &chain[..chain.len() - 1];
+        let siblings = parents
             .last()
             .map_or(declaration.attributes, |parent| parent.kind.members());
         let is_change = step.effect(attribute).is_change();
-        if attribute.is_form() && step.wanted.is_null() && !step.prior.is_null() {
+        let had_value = !step.prior.is_null();
+        let is_variant_removed = attribute.is_form() && had_value && step.wanted.is_null();
+        if is_variant_removed {
             let variants = siblings.iter().filter(|sibling| sibling.is_form());
-            observed = Some(Observation::FixedVariant(
-                variants
-                    .map(|variant| address(&[outer, &[variant]].concat()))
-                    .collect(),
-            ));
-        } else if is_change && !step.prior.is_null() && is_discriminator(attribute, siblings) {
-            observed = Some(Observation::Attribute(
+            let addresses = variants.map(|variant| address(&[parents, &[variant]].concat()));
+            variant_change = Some(Observation::FixedVariant(addresses.collect()));
+        } else if is_change && had_value && is_discriminator(attribute, siblings) {
+            variant_change = Some(Observation::Attribute(
                 address(chain),
                 Trait::FixedDiscriminator,
             ));
         } else if is_change && attribute.is_shown() && attribute.kind.members().is_empty() {
-            blames_value |= rejection.mentions(attribute.name);
+            blames_other_value |= rejection.mentions(attribute.name);
         }
-        is_change
+        if is_change { DESCEND } else { SKIP_MEMBERS }
     });
-    if observed.is_none() || blames_value {
+    if variant_change.is_none() || blames_other_value {
         return failure;
     }
     let advice = "The update changes the object's variant, which the API may not allow. Restore the variant, or \
         destroy the object and create it again with `terraform apply -replace=ADDRESS`.";
     failure
         .advise(advice)
-        .suggest(declaration.type_name, observed)
+        .suggest(declaration.type_name, variant_change)
+}
+
+fn is_discriminator(attribute: &Attribute, siblings: &[Attribute]) -> bool {
+    let mut validators = siblings.iter().flat_map(|sibling| sibling.validators);
+    validators.any(
+        |validator| matches!(validator, Validator::OnlyWith(name, _) if *name == attribute.name),
+    )
 }
 
 /// Adds advice to a refused delete if the API asks for a deactivation first.
@@ -60,69 +74,92 @@ pub(crate) fn with_deactivation_advice(
     prior: &Value,
     failure: Failure,
 ) -> Failure {
-    let rejection = exchange.last_rejection();
-    let says = |words: &str| words.split(' ').any(|word| rejection.mentions(word));
-    let is_possible = matches!(
-        failure.status(),
-        Some(400 | 403 | 405 | 409 | 412 | 422 | 423)
-    ) && !failure.is_in_use();
-    // A denial may be about an inactive account or token.
-    let is_about_object = !failure.is_forbidden() || says("delete deleted deleting deletion");
-    if !is_possible
-        || !is_about_object
-        || !(says(OF_ACTIVITY) || resource.options.deactivation.is_some() && says("state status"))
-    {
+    if !asks_for_deactivation(resource, &failure, &exchange.last_rejection()) {
         return failure;
     }
-    let (how, mut observed) = way_to_deactivate(resource, prior);
-    let advice = format!("The API may delete only inactive objects. {how}, then destroy it again.");
-    // A line would replace the follow-up requests that the mapping has.
+    let Deactivation {
+        instruction,
+        mut observation,
+    } = way_to_deactivate(resource, prior);
+    // The suggested line would replace the follow-ups that the mapping has.
     if !resource.declaration.binding.then.is_empty() {
-        observed = None;
+        observation = None;
     }
-    failure.advise(&advice)
-        .for_maintainer("name the request that deactivates it under `then` in the mapping, for the step `before_delete`.")
-        .suggest(resource.declaration.type_name, observed)
+    let advice =
+        format!("The API may delete only inactive objects. {instruction}, then destroy it again.");
+    let for_maintainer = "name the request that deactivates it under `then` in the mapping, for the step `before_delete`.";
+    failure
+        .advise(&advice)
+        .for_maintainer(for_maintainer)
+        .suggest(resource.declaration.type_name, observation)
 }
 
-fn way_to_deactivate(resource: &RestResource, prior: &Value) -> (String, Option<Observation>) {
-    if let Some(call) = resource.options.deactivation {
-        let call = crate::value::plain_text::one_line(call, 300);
-        return (
-            format!("Deactivate this one with {call}"),
-            Some(Observation::DeletedOnlyInactive(call, None)),
-        );
+fn asks_for_deactivation(
+    resource: &RestResource,
+    failure: &Failure,
+    rejection: &Rejection,
+) -> bool {
+    let mentions_any = |words: &str| words.split(' ').any(|word| rejection.mentions(word));
+    if !matches!(
+        failure.status(),
+        Some(400 | 403 | 405 | 409 | 412 | 422 | 423)
+    ) || failure.is_in_use()
+    {
+        return false;
     }
-    let mut flags = resource
-        .declaration
-        .attributes
-        .iter()
-        .filter(|one| matches!(one.name.trim_start_matches("is_"), "active" | "enabled"));
-    let Some(flag) = flags.find(|one| {
-        *member(prior, one.name) == Value::Bool(true) && check::can_update(resource, &[one])
-    }) else {
-        return (
-            "Deactivate this one, by an argument or outside Terraform".to_owned(),
-            None,
-        );
+    // A denial may be about an inactive account or token.
+    if failure.is_forbidden() && !mentions_any("delete deleted deleting deletion") {
+        return false;
+    }
+    if mentions_any(ACTIVITY_WORDS) {
+        return true;
+    }
+    // "Invalid state" counts only if the API has an operation that deactivates.
+    resource.options.deactivation.is_some() && mentions_any("state status")
+}
+
+struct Deactivation {
+    /// For the user, such as "Apply `active = false` to this one".
+    instruction: String,
+    observation: Option<Observation>,
+}
+
+fn way_to_deactivate(resource: &RestResource, prior: &Value) -> Deactivation {
+    if let Some(operation) = resource.options.deactivation {
+        let operation = plain_text::one_line(operation, 300);
+        return Deactivation {
+            instruction: format!("Deactivate this one with {operation}"),
+            observation: Some(Observation::DeletedOnlyInactive(operation, None)),
+        };
+    }
+    let can_deactivate = |flag: &&Attribute| {
+        matches!(flag.name.trim_start_matches("is_"), "active" | "enabled")
+            && *member(prior, flag.name) == Value::Bool(true)
+            && check::can_update(resource, &[flag])
     };
-    let place = pointer::in_request(flag);
-    let property = place.strip_prefix('/').filter(|rest| !rest.contains('/'));
-    let patch = resource
-        .declaration
-        .binding
-        .update
-        .filter(|one| one.method == Method::Patch && one.wraps.is_empty());
-    let observed = patch.zip(property).map(|(patch, property)| {
-        Observation::DeletedOnlyInactive(format!("PATCH {}", patch.path), Some(property.to_owned()))
-    });
-    (
-        format!("Apply `{} = false` to this one", flag.name),
-        observed,
-    )
+    match resource.declaration.attributes.iter().find(can_deactivate) {
+        Some(flag) => Deactivation {
+            instruction: format!("Apply `{} = false` to this one", flag.name),
+            observation: deactivation_by_patch(resource.declaration, flag),
+        },
+        None => Deactivation {
+            instruction: "Deactivate this one, by an argument or outside Terraform".to_owned(),
+            observation: None,
+        },
+    }
 }
 
-fn is_discriminator(attribute: &Attribute, siblings: &[Attribute]) -> bool {
-    let mut rules = siblings.iter().flat_map(|one| one.validators);
-    rules.any(|rule| matches!(rule, Validator::OnlyWith(name, _) if *name == attribute.name))
+/// `None` unless a `PATCH` without an envelope has `flag` as a top-level property.
+fn deactivation_by_patch(declaration: &'static Resource, flag: &Attribute) -> Option<Observation> {
+    let update = declaration.binding.update?;
+    let place = pointer::in_request(flag);
+    let property = place.strip_prefix('/')?;
+    if update.method != Method::Patch || !update.wraps.is_empty() || property.contains('/') {
+        return None;
+    }
+    let operation = format!("PATCH {}", update.path);
+    Some(Observation::DeletedOnlyInactive(
+        operation,
+        Some(property.to_owned()),
+    ))
 }

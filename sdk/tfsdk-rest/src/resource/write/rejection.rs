@@ -1,36 +1,43 @@
-//! Finds the next attempt after the server has rejected a write: drops the unmanaged properties that were sent back, or
-//! adds the unchanged arguments that a partial body lacks.
+//! Changes the body for the next attempt, from the properties that the server's rejection names.
+//!
+//! | Rejection | Next attempt | Function |
+//! | --- | --- | --- |
+//! | "`created_at` is read-only", an unmanaged property that was sent back | Omits it | `follow_rejection` |
+//! | "`size` is required", an unchanged argument that a `PATCH` omitted | Has all arguments | `follow_rejection` |
+//! | "`region` is required", for which the state has no value | Has the value of a read | `follow_rejection` |
+//! | "Bad request" | Has all arguments, and no unmanaged property | `simplify_body` |
+//!
+//! The exchange's `PreRead` lists the unmanaged properties: requests have the *kept* ones, and omit the *withheld* ones.
 
 use super::Write;
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Body, Wire};
 use crate::exchange::{Refusal, Reply};
 use crate::failure::Rejection;
-use crate::resource::preserve::unmanaged;
-use crate::value::{is_zero, member, pointer};
+use crate::resource::preserve::{reads, repeat};
+use crate::value::{member, pointer};
 use crate::wire::request::kept::{Kept, Reason};
 use crate::wire::request::{Phase, carries, kind};
-use std::mem::replace;
 
-/// What the rejections of one write have led to.
+/// What the rejections of one write have led to so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Fallbacks {
     /// A partial body also has the unchanged arguments.
-    pub(crate) sends_all: bool,
-    /// A request with unmanaged properties has failed with 500.
-    has_failed: bool,
+    pub(super) sends_all_arguments: bool,
+    /// A request with unmanaged properties has failed with 500, and was repeated.
+    has_retried_500: bool,
 }
 
 impl Fallbacks {
     /// Those with which the server has accepted an earlier request of the operation.
-    pub(crate) fn as_accepted(write: Write<'_>) -> Self {
+    pub(super) fn as_accepted(write: Write<'_>) -> Self {
         let ledger = write.exchange.ledger();
-        let mut earlier = ledger.accepted();
+        let sends_all_arguments = ledger.accepted().any(|entry| {
+            entry.is_of(write.operation) && entry.adaptations.has(Adaptation::AllArguments)
+        });
         Self {
-            sends_all: earlier.any(|entry| {
-                entry.is_of(write.operation) && entry.adaptations.has(Adaptation::AllArguments)
-            }),
-            has_failed: false,
+            sends_all_arguments,
+            has_retried_500: false,
         }
     }
 }
@@ -38,63 +45,69 @@ impl Fallbacks {
 /// Drops or adds the properties that a rejection names. `None` if that gives no other request.
 pub(super) async fn follow_rejection(
     write: Write<'_>,
-    (reply, rejection): (&Reply, &Rejection),
+    reply: &Reply,
+    rejection: &Rejection,
     fallbacks: &mut Fallbacks,
 ) -> Option<Adaptation> {
-    let exchange = write.exchange;
     let Reply::Refused(failure, refusal @ (Refusal::Other | Refusal::Conflict)) = reply else {
         return None;
     };
     let is_conflict = *refusal == Refusal::Conflict;
-    let may_drop = is_conflict || exchange.is_main(write.operation);
-    if may_drop && exchange.pre_read().withhold_mentioned(rejection) {
+    let may_drop = is_conflict || write.is_main();
+    if may_drop && write.exchange.pre_read().withhold_mentioned(rejection) {
         return Some(Adaptation::DropNamedProperty);
     }
     if is_conflict || !failure.is_invalid_request() {
         return None;
     }
-    let mut unsent = left_unsent(write).into_iter();
-    if unsent.any(|attribute| is_mentioned(rejection, attribute))
-        && !replace(&mut fallbacks.sends_all, true)
-    {
+    let names_omitted = omitted_arguments(write)
+        .iter()
+        .any(|argument| is_mentioned(rejection, argument));
+    if names_omitted && !fallbacks.sends_all_arguments {
+        fallbacks.sends_all_arguments = true;
         return Some(Adaptation::AllArguments);
     }
-    let has_found = Box::pin(keep_demanded(write, rejection)).await;
-    has_found.then_some(Adaptation::AddDemanded)
+    let has_added = Box::pin(add_demanded(write, rejection)).await;
+    has_added.then_some(Adaptation::AddDemanded)
 }
 
-/// Handles a rejection that names arguments for which the state has no value: reads the server's values, and keeps
-/// them for the next attempt. Returns whether it found any.
-async fn keep_demanded(write: Write<'_>, rejection: &Rejection) -> bool {
-    let (exchange, update) = (write.exchange, write.operation);
-    let attributes = write.resource.declaration.attributes;
-    let sent = write.decision.sent_by(update);
-    let named = attributes.iter().filter(|attribute| {
-        let is_plain =
-            attribute.returned && matches!(attribute.wire, Wire::Same(_)) && !attribute.inline;
-        is_plain
-            && carries(update, attribute, Phase::Update)
+/// Reads the server's values of the omitted attributes that `rejection` names, and keeps them for the next attempt.
+/// Returns whether it found any.
+async fn add_demanded(write: Write<'_>, rejection: &Rejection) -> bool {
+    let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
+    let (arguments, decision) = (write.arguments, write.decision);
+    let sent = decision.sent_by(operation);
+    let named = resource.declaration.attributes.iter().filter(|attribute| {
+        can_copy_from_read(attribute)
+            && carries(operation, attribute, Phase::Update)
             && !sent.contains(&attribute.name)
             && is_mentioned(rejection, attribute)
     });
     let mut pointers = Vec::from_iter(named.map(pointer::in_request));
     pointers.retain(|pointer| !exchange.pre_read().was_demanded(pointer));
-    if pointers.is_empty() || kind(update) != Body::Changed {
+    if pointers.is_empty() || kind(operation) != Body::Changed {
         return false;
     }
-    let Ok(Some((_, current))) =
-        unmanaged::read_whole(write.resource, exchange, write.arguments).await
-    else {
+    let Ok(Some(read)) = reads::read_object(resource, exchange, arguments).await else {
         return false;
     };
-    let found = pointers.into_iter().filter_map(|pointer| {
-        let value = current.pointer(&pointer).filter(|value| !value.is_null())?;
-        Some(Kept::new(pointer, value.clone(), Reason::Demanded))
-    });
-    let found = Vec::from_iter(found.filter(|property| !property.is_masked()));
-    let has_any = !found.is_empty();
-    exchange.pre_read().keep(found);
+    let mut demanded = Vec::new();
+    for pointer in pointers {
+        if let Some(value) = read.json().pointer(&pointer)
+            && !value.is_null()
+        {
+            demanded.push(Kept::new(pointer, value.clone(), Reason::Demanded));
+        }
+    }
+    demanded.retain(|property| !property.is_masked());
+    let has_any = !demanded.is_empty();
+    exchange.pre_read().keep(demanded);
     has_any
+}
+
+/// Whether responses have the attribute in the same property as requests.
+fn can_copy_from_read(attribute: &Attribute) -> bool {
+    attribute.returned && matches!(attribute.wire, Wire::Same(_)) && !attribute.inline
 }
 
 /// After a rejection that names no property to drop or add, switches to the plainest body: all arguments, and no
@@ -104,56 +117,69 @@ pub(crate) fn simplify_body(
     (reply, rejection): (&Reply, &Rejection),
     fallbacks: &mut Fallbacks,
 ) -> bool {
-    let (exchange, operation) = (write.exchange, write.operation);
-    let (Reply::Refused(failure, refusal), true) = (reply, exchange.is_main(operation)) else {
+    let exchange = write.exchange;
+    let Reply::Refused(failure, refusal) = reply else {
         return false;
     };
-    let sent = write.decision.sent_by(operation);
-    let mut arguments = write.resource.declaration.attributes.iter();
-    let may_lack = failure.is_invalid_request()
-        && !left_unsent(write).is_empty()
-        && !arguments
-            .any(|argument| sent.contains(&argument.name) && is_mentioned(rejection, argument));
-    // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
-    let has_failed = failure.status() == Some(500) && !exchange.pre_read().kept().is_empty();
-    if has_failed && !exchange.is_doubtful() && !replace(&mut fallbacks.has_failed, true) {
+    if !write.is_main() {
+        return false;
+    }
+    let may_lack_arguments = failure.is_invalid_request()
+        && !omitted_arguments(write).is_empty()
+        && !names_sent_argument(write, rejection);
+
+    // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause, so the
+    // request is repeated first, unless the client has retried it already.
+    let is_500_with_unmanaged =
+        failure.status() == Some(500) && !exchange.pre_read().kept().is_empty();
+    if is_500_with_unmanaged && !exchange.is_doubtful() && !fallbacks.has_retried_500 {
+        fallbacks.has_retried_500 = true;
         return true;
     }
+
     let is_about_body =
         *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
-    let drops = (is_about_body || has_failed) && exchange.pre_read().withhold_all();
-    let adds = may_lack && !replace(&mut fallbacks.sends_all, true);
-    if drops {
+    let drops_unmanaged =
+        (is_about_body || is_500_with_unmanaged) && exchange.pre_read().withhold_all();
+    if drops_unmanaged {
         exchange.adapt(Adaptation::DropUnmanaged);
     }
-    if adds {
+    let adds_arguments = may_lack_arguments && !fallbacks.sends_all_arguments;
+    if adds_arguments {
+        fallbacks.sends_all_arguments = true;
         exchange.adapt(Adaptation::AllArguments);
     }
-    drops || adds
+    drops_unmanaged || adds_arguments
 }
 
-/// The arguments with a value that a partial body leaves out.
-pub(super) fn left_unsent(write: Write<'_>) -> Vec<&'static Attribute> {
+/// The arguments with a value that a partial update omits. None if the document limits the properties of a request.
+pub(super) fn omitted_arguments(write: Write<'_>) -> Vec<&'static Attribute> {
     let (update, content) = (write.operation, write.decision.content());
-    if kind(update) != Body::Changed
-        || content.phase == Phase::Create
-        || write.resource.options.max_properties.is_some()
-    {
+    let is_partial_update = kind(update) == Body::Changed && content.phase == Phase::Update;
+    if !is_partial_update || write.resource.options.max_properties.is_some() {
         return Vec::new();
     }
-    let attributes = write.resource.declaration.attributes;
     let sent = write.decision.sent_by(update);
-    let unsent = attributes.iter().filter(|one| {
-        let has_value =
-            !member(content.config, one.name).is_null() || !is_zero(member(content.plan, one.name));
-        one.is_argument()
-            && !one.write_only
-            && has_value
-            && !member(content.plan, one.name).is_unknown()
-            && carries(update, one, Phase::Update)
-            && !sent.contains(&one.name)
-    });
-    unsent.collect()
+    let omitted = write
+        .resource
+        .declaration
+        .attributes
+        .iter()
+        .filter(|attribute| {
+            attribute.is_argument()
+                && !attribute.write_only
+                && repeat::has_value(content, attribute)
+                && !member(content.plan, attribute.name).is_unknown()
+                && carries(update, attribute, Phase::Update)
+                && !sent.contains(&attribute.name)
+        });
+    omitted.collect()
+}
+
+fn names_sent_argument(write: Write<'_>, rejection: &Rejection) -> bool {
+    let sent = write.decision.sent_by(write.operation);
+    let mut attributes = write.resource.declaration.attributes.iter();
+    attributes.any(|attribute| sent.contains(&attribute.name) && is_mentioned(rejection, attribute))
 }
 
 /// Whether `rejection` mentions the attribute's property.

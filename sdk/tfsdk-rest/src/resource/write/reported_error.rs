@@ -1,7 +1,15 @@
-//! Recognises an update that the server has refused in a successful response, such as a 200 with `success: false`.
+//! Recognises a write that the server has refused in a successful response. An *error property* is one that reports an
+//! error by itself, such as `"success": false`.
+//!
+//! | 200 response | A read afterwards | Result |
+//! | --- | --- | --- |
+//! | `{"success": false}` | Lacks the changes | Refused |
+//! | `{"success": false}` | Shows every change | Accepted |
+//! | `{"id": 1, "error": "disk full"}` | Has an `error` too, so the object keeps its last error | Accepted |
+//! | `{"name": "a", "status": "error"}`, and both are attributes | Not needed | Accepted |
 
-use super::Write;
-use crate::declaration::{Attribute, Resource};
+use super::{DESCEND, SKIP_MEMBERS, Write};
+use crate::declaration::Resource;
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::resource::concurrency::etag;
 use crate::resource::{RestResource, read};
@@ -14,34 +22,22 @@ use tfsdk::value::json::Json;
 
 /// `reply`, or a refusal if it reports an error and no read proves that the server has applied `write`.
 pub(super) async fn unless_refused(write: Write<'_>, reply: Reply) -> Reply {
-    let is_done = |current: &Value| {
-        let (operation, decision) = (write.operation, write.decision);
-        let mut has_unread = false;
-        decision.walk(&mut |attribute, chain, step| {
-            let is_sent =
-                step.effect(attribute).is_change() && carries(operation, chain[0], decision.phase);
-            has_unread |= is_sent && (!attribute.returned || may_be_secret(attribute));
-            is_sent
-        });
-        !has_unread && etag::is_applied(write.resource, operation, decision.content(), current)
+    let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
+    let (arguments, decision) = (write.arguments, write.decision);
+    let is_applied = |current: &Value| {
+        !has_unreadable_change(write)
+            && etag::is_applied(resource, operation, decision.content(), current)
     };
-    refusal_unless(
-        write.resource,
-        write.exchange,
-        write.arguments,
-        reply,
-        is_done,
-    )
-    .await
+    refusal_unless(resource, exchange, arguments, reply, is_applied).await
 }
 
-/// Like `unless_refused`, for a request after which `is_done` holds for the object `known`.
+/// `reply`, or a refusal if it reports an error, unless `is_applied` holds for a read of the object `known`.
 pub(crate) async fn refusal_unless(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
     reply: Reply,
-    is_done: impl Fn(&Value) -> bool,
+    is_applied: impl Fn(&Value) -> bool,
 ) -> Reply {
     let declaration = resource.declaration;
     let Reply::Accepted(accepted) = &reply else {
@@ -53,37 +49,58 @@ pub(crate) async fn refusal_unless(
     // The state does not get what these reads find, so it must not get their `ETag` either.
     let etag = resource.private.etag();
     let is_harmless = Box::pin(async {
-        is_part_of_object(declaration, exchange, known, report).await
-            || matches!(read::fetch(declaration, exchange, known).await, Ok(Some(found)) if is_done(&found.value))
+        if is_error_of_object(declaration, exchange, known, report).await {
+            return true;
+        }
+        let found = read::fetch(declaration, exchange, known).await;
+        matches!(found, Ok(Some(found)) if is_applied(&found.value))
     })
     .await;
     resource.private.get().etag = etag;
-    match is_harmless {
-        true => reply,
-        false => Reply::Refused(exchange.refusal_in_success(accepted), Refusal::Other),
+    if is_harmless {
+        return reply;
     }
+    Reply::Refused(exchange.refusal_in_success(accepted), Refusal::Other)
 }
 
-/// The body, if it reports an error by other properties than the attributes of the object that it is.
+/// Whether `write` changes a value that no read can confirm, such as a password.
+fn has_unreadable_change(write: Write<'_>) -> bool {
+    let mut is_found = false;
+    write.decision.walk(&mut |attribute, chain, step| {
+        if !step.effect(attribute).is_change()
+            || !carries(write.operation, chain[0], write.decision.phase)
+        {
+            return SKIP_MEMBERS;
+        }
+        is_found |= !attribute.returned || may_be_secret(attribute);
+        DESCEND
+    });
+    is_found
+}
+
+/// The body of the response, if it reports an error.
 fn error_report(declaration: &'static Resource, accepted: &Accepted) -> Option<Json> {
     let mut body = parse_quietly(accepted.response.report())?;
     if accepted.response.status == 202 || reports_success(&body) || !reports_error(&body) {
         return None;
     }
-    let declared = declaration.attributes.iter();
-    let declared = declared.filter(|one| !one.inline && projection::read(one, &body).is_some());
-    let (signs, others): (Vec<&Attribute>, Vec<&Attribute>) =
-        declared.partition(|one| is_sign(&body, &pointer::of_attribute(one)));
+    let mut returned = Vec::from_iter(declaration.attributes);
+    returned.retain(|attribute| !attribute.inline && projection::read(attribute, &body).is_some());
+    let (error_properties, others): (Vec<String>, Vec<String>) = returned
+        .into_iter()
+        .map(pointer::of_attribute)
+        .partition(|place| is_error_property(&body, place));
+    // With other attributes beside it, an attribute such as `status` describes the object and not the request.
     if !others.is_empty() {
-        for sign in signs {
-            pointer::remove(&mut body, &pointer::of_attribute(sign));
+        for place in &error_properties {
+            pointer::remove(&mut body, place);
         }
     }
     reports_error(&body).then_some(body)
 }
 
-/// Whether a read has the same signs of an error as `report`, as an object does that keeps its last error.
-async fn is_part_of_object(
+/// Whether a read has all the error properties of `report` too.
+async fn is_error_of_object(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
@@ -97,9 +114,9 @@ async fn is_part_of_object(
     };
     let body = parse_quietly(accepted.response.report()).unwrap_or_default();
     for object in unwrap(&body, read.unwraps).into_iter().chain([&body]) {
-        let names = object.as_object().into_iter().flat_map(|all| all.keys());
-        for place in names.map(|name| format!("/{}", pointer::escape(name))) {
-            if is_sign(object, &place) {
+        for (name, _) in object.as_object().into_iter().flatten() {
+            let place = format!("/{}", pointer::escape(name));
+            if is_error_property(object, &place) {
                 pointer::remove(&mut report, &place);
             }
         }
@@ -107,8 +124,7 @@ async fn is_part_of_object(
     !reports_error(&report)
 }
 
-/// Whether the property of `object` at `place` reports an error by itself.
-fn is_sign(object: &Json, place: &str) -> bool {
+fn is_error_property(object: &Json, place: &str) -> bool {
     let value = object.pointer(place).cloned().unwrap_or_default();
     reports_error(&pointer::wrap(place, value))
 }

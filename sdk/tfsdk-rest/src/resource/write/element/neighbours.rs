@@ -1,93 +1,56 @@
-//! The rest of an element's parent: which of its properties a body leaves out, and what the write has done to them and
-//! to the element's siblings.
+//! Compares the parent before and after the write of an element, and records in the ledger what the rest of it has lost.
+//! Also says whether that parent confirms the removal of the element.
+//!
+//! ```text
+//! before  {"note": "keep", "rules": [{"port": 22, "log": true}]}
+//! after   {"note": "",     "rules": [{"port": 22}, {"port": 443}]}    lost: `note` and `rules/*/log`
+//! ```
 
-use crate::client::observe::Adaptation;
+use super::omitted::Omitted;
+use super::parent::Parent;
 use crate::convergence::losses::{Evidence, Losses};
-use crate::declaration::{Element, Operation, Resource};
+use crate::declaration::Resource;
 use crate::exchange::Accepted;
-use crate::failure::Rejection;
 use crate::resource::concurrency::shared_object;
 use crate::resource::waiting::consistency;
-use crate::resource::write::{Write, element};
+use crate::resource::write::Write;
 use crate::value::pointer;
 use crate::wire::response::parse_quietly;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::value::json::Json;
 
-/// A server may name one property in each rejection, and each costs a read and a write.
-const MAX_REJECTIONS: usize = 6;
-
-/// The top-level properties of the parent that its `PATCH` lacks. Some erase what they lack, so these are as few as the
-/// server allows.
-#[derive(Debug, Default)]
-pub(crate) struct Omitted {
-    rejected: BTreeSet<String>,
-    rejections: usize,
-    /// Those that no rejection has named.
-    rest: BTreeSet<String>,
-}
-
-impl Omitted {
-    pub(crate) fn contains(&self, name: &str) -> bool {
-        self.rejected.contains(name) || self.rest.contains(name)
-    }
-
-    /// Leaves out those of the `others` that `rejection` names, and all if that has not helped. `None` if the rejection
-    /// is not about them.
-    pub(crate) fn follow(
-        &mut self,
-        rejection: &Rejection,
-        mut others: Vec<String>,
-    ) -> Option<Adaptation> {
-        others.retain(|name| !self.contains(name));
-        let mut named = others.clone();
-        named.retain(|name| rejection.mentions(name));
-        if !named.is_empty() && self.rejections < MAX_REJECTIONS {
-            self.rejected.extend(named);
-            self.rejections += 1;
-            return Some(Adaptation::DropNamedProperty);
-        }
-        if self.rejections == 0 || others.is_empty() {
-            return None;
-        }
-        self.rest.extend(others);
-        Some(Adaptation::OnlyCollection)
-    }
-}
-
 /// An accepted write of a parent.
-pub(crate) struct ParentWrite<'a> {
-    pub read: &'static Operation,
-    pub element: &'a Element,
-    /// The parent without its masks, before and after the element was changed in it.
-    pub before: &'a Json,
-    pub intended: &'a Json,
+pub(super) struct ParentWrite<'a> {
+    pub parent: &'a Parent,
+    /// The parent without its masks, after the element was changed in it.
+    pub edited: &'a Json,
     pub omitted: &'a Omitted,
-    /// Whether `before` has values as this run has sent them, and not as the server has stored them.
-    pub was_stale: bool,
 }
 
-/// Records what the parent and the siblings have lost. The parent is read unless it was `returned` whole. That must
-/// happen before another resource of this run may write it.
-pub(super) async fn compare_parent(
+/// Reads the parent, unless the response has `returned` it without a loss. That must happen before another resource of
+/// this run may write it.
+pub(super) async fn note_losses(
     write: Write<'_>,
-    parent: &ParentWrite<'_>,
+    written: &ParentWrite<'_>,
     returned: Option<&Json>,
 ) {
     let declaration = write.resource.declaration;
-    if losses_of_parent(declaration, parent, returned.unwrap_or(&Json::Null)).is_empty() {
+    if written
+        .losses(declaration, returned.unwrap_or(&Json::Null))
+        .is_empty()
+    {
         return;
     }
     let mut retries = consistency::read_retries(declaration, write.exchange);
-    let mut after = read_written_parent(write, parent).await;
-    // Only a body without some properties makes a loss likely enough to wait for.
-    while after.is_none() && !parent.omitted.rest.is_empty() && retries.pause().await {
-        after = read_written_parent(write, parent).await;
+    let mut after = read_again(write, written.parent).await;
+    let is_loss_likely = !written.omitted.unnamed.is_empty();
+    while after.is_none() && is_loss_likely && retries.pause().await {
+        after = read_again(write, written.parent).await;
     }
     if let Some(after) = after {
-        let paths = losses_of_parent(declaration, parent, &after);
+        let paths = written.losses(declaration, &after);
         write.exchange.ledger().add_side_effects(paths);
-        if parent.is_removal_shown_by(&after) {
+        if written.is_removal_shown_by(&after) {
             write.exchange.ledger().confirm_removal();
         }
     }
@@ -106,107 +69,103 @@ pub(crate) fn shows_removal(write: Write<'_>, accepted: &Accepted) -> bool {
         return false;
     };
     let collection = parent.pointer(&pointer::of(element.at));
-    let has_collection = matches!(collection, Some(Json::Array(_) | Json::Object(_)));
-    let edits = shared_object::recent_edits(write);
-    has_collection && !edits.iter().any(|recorded| recorded.edit.apply(parent))
+    matches!(collection, Some(Json::Array(_) | Json::Object(_)))
+        && !lacks_recent_edits(write, parent)
 }
 
 /// `None` if the read fails, or lags behind a write of this run.
-async fn read_written_parent(write: Write<'_>, parent: &ParentWrite<'_>) -> Option<Json> {
+async fn read_again(write: Write<'_>, parent: &Parent) -> Option<Json> {
     let reply = write
         .exchange
-        .call(parent.read, write.arguments, None)
+        .call(parent.collection.read, write.arguments, None)
         .await;
     let accepted = reply.ok()?.accepted().ok()?;
-    let mut after = element::parent_in(write, (parent.read, parent.element), &accepted).ok()?;
+    let mut after = parent.collection.parent_in_read(write, &accepted).ok()?;
+    if lacks_recent_edits(write, &mut after) {
+        return None;
+    }
+    Some(after)
+}
+
+/// An edit applies only to a parent that lacks it.
+fn lacks_recent_edits(write: Write<'_>, parent: &mut Json) -> bool {
     let edits = shared_object::recent_edits(write);
-    let lags = edits.iter().any(|recorded| recorded.edit.apply(&mut after));
-    (!lags).then_some(after)
-}
-
-fn losses_of_parent(
-    declaration: &'static Resource,
-    parent: &ParentWrite<'_>,
-    after: &Json,
-) -> BTreeSet<String> {
-    let mut losses = Losses::beside(parent.before, parent.intended);
-    losses.removes_element =
-        parent.by_key(parent.intended).len() < parent.by_key(parent.before).len();
-    let at = pointer::of(parent.element.at);
-    let mut rest = if at.is_empty() {
-        Json::Null
-    } else {
-        parent.before.clone()
-    };
-    pointer::remove(&mut rest, &at);
-    for (name, _) in rest.as_object().into_iter().flatten() {
-        if parent.omitted.rest.contains(name) {
-            losses.property("", name, [&rest, after], Evidence::MayBeReset);
-        } else if !parent.was_stale {
-            losses.property("", name, [&rest, after], Evidence::None);
-        }
-    }
-    if !parent.was_stale {
-        compare_siblings(declaration, parent, after, &mut losses);
-    }
-    losses.paths
-}
-
-fn compare_siblings(
-    declaration: &'static Resource,
-    parent: &ParentWrite<'_>,
-    after: &Json,
-    losses: &mut Losses,
-) {
-    let path = format!("{}/*", parent.element.at);
-    let path = path.trim_start_matches('/');
-    let [before, intended, after] =
-        [parent.before, parent.intended, after].map(|object| parent.by_key(object));
-    for (key, old) in &before {
-        if intended.get(key) != Some(old) {
-            continue;
-        }
-        match (
-            old.as_slice(),
-            after.get(key).map_or(&[][..], Vec::as_slice),
-        ) {
-            (&[old], &[new]) => {
-                losses.sibling(&format!("{path}/"), declaration.attributes, [old, new])
-            }
-            (old, new) if new.len() < old.len() => {
-                losses.paths.insert(path.to_owned());
-            }
-            _ => {}
-        }
-    }
+    edits.iter().any(|recorded| recorded.edit.apply(parent))
 }
 
 impl ParentWrite<'_> {
-    /// Whether the write removes an element that `after` lacks.
-    fn is_removal_shown_by(&self, after: &Json) -> bool {
-        let [before, intended, after] =
-            [self.before, self.intended, after].map(|object| self.by_key(object));
-        before
-            .keys()
-            .any(|key| !intended.contains_key(key) && !after.contains_key(key))
+    /// The paths of the values that `after` has lost.
+    fn losses(&self, declaration: &'static Resource, after: &Json) -> BTreeSet<String> {
+        let before = &self.parent.without_masks;
+        let mut losses = Losses::beside(before, self.edited);
+        losses.removes_element = self.by_key(self.edited).len() < self.by_key(before).len();
+        // A stale parent has values as they were sent, which the server may have normalised since.
+        let is_comparable = !self.parent.was_stale;
+        let rest = self.rest_of_parent();
+        for (name, _) in rest.as_object().into_iter().flatten() {
+            if self.omitted.unnamed.contains(name) {
+                losses.property("", name, [&rest, after], Evidence::MayBeReset);
+            } else if is_comparable {
+                losses.property("", name, [&rest, after], Evidence::None);
+            }
+        }
+        if is_comparable {
+            self.compare_siblings(declaration, after, &mut losses);
+        }
+        losses.paths
     }
 
-    /// The elements of `parent`. Those of others may share a key, or have none.
+    /// The parent before the write, without the collection.
+    fn rest_of_parent(&self) -> Json {
+        let place = self.parent.collection.pointer();
+        if place.is_empty() {
+            return Json::Null;
+        }
+        let mut rest = self.parent.without_masks.clone();
+        pointer::remove(&mut rest, &place);
+        rest
+    }
+
+    fn compare_siblings(&self, declaration: &'static Resource, after: &Json, losses: &mut Losses) {
+        let path = format!("{}/*", self.parent.collection.element.at);
+        let path = path.trim_start_matches('/');
+        let (edited, after) = (self.by_key(self.edited), self.by_key(after));
+        for (key, old) in &self.by_key(&self.parent.without_masks) {
+            let is_changed_on_purpose = edited.get(key) != Some(old);
+            if is_changed_on_purpose {
+                continue;
+            }
+            let new = after.get(key).map_or(&[][..], Vec::as_slice);
+            if let (&[old], &[new]) = (old.as_slice(), new) {
+                losses.sibling(&format!("{path}/"), declaration.attributes, [old, new]);
+            } else if new.len() < old.len() {
+                losses.paths.insert(path.to_owned());
+            }
+        }
+    }
+
+    /// Whether the write removes an element that `after` lacks.
+    fn is_removal_shown_by(&self, after: &Json) -> bool {
+        let (edited, after) = (self.by_key(self.edited), self.by_key(after));
+        let before = self.by_key(&self.parent.without_masks);
+        before
+            .keys()
+            .any(|key| !edited.contains_key(key) && !after.contains_key(key))
+    }
+
+    /// The elements of `parent`. Those that Terraform does not manage may share a key, or have none.
     fn by_key<'j>(&self, parent: &'j Json) -> BTreeMap<String, Vec<&'j Json>> {
-        let collection = parent
-            .pointer(&pointer::of(self.element.at))
-            .unwrap_or(&Json::Null);
+        let collection = self.parent.collection;
+        let json = parent.pointer(&collection.pointer()).unwrap_or(&Json::Null);
         let mut found = BTreeMap::<String, Vec<&Json>>::new();
-        for (key, entry) in collection.as_object().into_iter().flatten() {
+        for (key, entry) in json.as_object().into_iter().flatten() {
             if !entry.is_null() {
                 found.insert(key.clone(), vec![entry]);
             }
         }
-        for element in collection.as_array().unwrap_or_default() {
-            let parts = self
-                .read
-                .among
-                .iter()
+        for element in json.as_array().unwrap_or_default() {
+            let key_properties = collection.read.among.iter();
+            let parts = key_properties
                 .filter_map(|(property, _)| element.pointer(&pointer::of(property)).cloned());
             let key = element
                 .scalar_text()

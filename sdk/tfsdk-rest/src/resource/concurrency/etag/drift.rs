@@ -1,0 +1,101 @@
+//! Compares the current object with the prior state and the plan, to tell who has changed it.
+//!
+//! | An update of `name` from `a` to `b` finds | Meaning |
+//! | --- | --- |
+//! | `a` | Nobody has changed it |
+//! | `b` | The write was applied |
+//! | `c` | Someone else has changed it |
+
+use crate::convergence::{Against, compare};
+use crate::declaration::{Operation, Resource};
+use crate::exchange::{Exchange, check_types};
+use crate::failure::Failure;
+use crate::resource::ownership::shared_collections;
+use crate::resource::state::settle;
+use crate::resource::{RestResource, read};
+use crate::value::{at, changed};
+use crate::wire;
+use crate::wire::request::{Content, Phase, carries};
+use tfsdk::Value;
+
+/// Reads the object, which also stores its ETag. `None` if it does not exist.
+pub(super) async fn read_current(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    arguments: &Value,
+) -> Result<Option<Value>, Failure> {
+    let Some(found) = read::fetch(declaration, exchange, arguments).await? else {
+        return Ok(None);
+    };
+    check_types(exchange, &found)?;
+    Ok(Some(found.value))
+}
+
+/// A sentence that names the arguments which have neither their prior nor their planned value; `None` if there are none.
+pub(super) fn describe_changes_of_others(
+    resource: &RestResource,
+    content: Content<'_>,
+    current: &Value,
+) -> Option<String> {
+    let unlike_plan = drifted_arguments(resource, content.plan, current);
+    let mut names = drifted_arguments(resource, content.prior, current);
+    let identity = wire::identity(resource.declaration);
+    names.retain(|name| unlike_plan.contains(name) && !identity.contains(name));
+    if names.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "Changed outside Terraform: `{}`.",
+        names.join("`, `")
+    ))
+}
+
+/// Whether `current` shows every change that `update` sends, and at least one.
+pub(crate) fn is_applied(
+    resource: &RestResource,
+    update: &Operation,
+    content: Content<'_>,
+    current: &Value,
+) -> bool {
+    let mut sent = Vec::from_iter(resource.declaration.attributes);
+    sent.retain(|attribute| {
+        carries(update, attribute, Phase::Update)
+            && changed(
+                attribute,
+                at(content.plan, attribute.name),
+                at(content.prior, attribute.name),
+            )
+    });
+    let unlike_prior = drifted_arguments(resource, content.prior, current);
+    let unlike_plan = drifted_arguments(resource, content.plan, current);
+    sent.iter()
+        .any(|attribute| unlike_prior.contains(&attribute.name))
+        && !sent
+            .iter()
+            .any(|attribute| unlike_plan.contains(&attribute.name))
+}
+
+/// The top-level arguments in which `current` differs from `expected`.
+fn drifted_arguments(
+    resource: &RestResource,
+    expected: &Value,
+    current: &Value,
+) -> Vec<&'static str> {
+    let attributes = resource.declaration.attributes;
+    // `expected` may have a value as it is configured, which a refresh restores, or as the server has filled it in.
+    let refreshed = settle::refreshed(resource, expected, current.clone());
+    let mut own_part = current.clone();
+    shared_collections::take_foreign(resource.declaration, &[expected], &mut own_part);
+    let as_stored = compare(attributes, expected, &own_part, Against::State).value;
+    let drifted = attributes.iter().filter(|attribute| {
+        let differs_in = |object| {
+            changed(
+                attribute,
+                at(expected, attribute.name),
+                at(object, attribute.name),
+            )
+        };
+        differs_in(&as_stored) && differs_in(&refreshed)
+    });
+    drifted.map(|attribute| attribute.name).collect()
+}

@@ -1,0 +1,161 @@
+//! Keeps the writes of one run from undoing each other where several resources read one object and write it back: a
+//! parent and its elements, or the owners of a shared collection. They write in turn, and each applies the others' latest
+//! *edits* to its read, which may lag behind them.
+//!
+//! ```text
+//! rule a  GET {"rules": []}  PUT {"rules": [a]}       records the edit "add a"
+//! rule b  GET {"rules": []}  PUT {"rules": [a, b]}    the read lacks that edit, so it is applied first
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which object is shared, and whose turn is it? | This file |
+//! | Which edits has an accepted request made? | `record` |
+//! | Which secrets in the elements of other resources can a write not send back? | `secrets` |
+
+mod record;
+mod secrets;
+
+pub(crate) use record::{record_member, record_update};
+pub(crate) use secrets::{unseen_secrets_of_other_types, without_secrets_of_elements};
+
+use super::lock::{self, Lock};
+use crate::client::edits::Recorded;
+use crate::declaration::{Element, Operation, Resource};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::lookup::in_list::in_path;
+use crate::resource::waiting::consistency;
+use crate::resource::write::Write;
+use crate::resource::{RestResource, members};
+use crate::value::{at, untyped};
+use crate::wire;
+use crate::wire::request::{Request, path};
+use tfsdk::Value;
+
+/// Waits until no other resource of this process writes the object. `None` if it is not shared.
+pub(crate) async fn take_turn(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Option<Lock>, Failure> {
+    let Some(object) = shared_name(resource, exchange, known) else {
+        return Ok(None);
+    };
+    if let Some(lock) = lock::try_acquire(&object) {
+        return Ok(Some(lock));
+    }
+    let lock = lock::acquire(&object, exchange.context);
+    match resource.writing() {
+        // The holder may be waiting for the running writes of its siblings, so this one must not count as running.
+        Some(writing) => writing.standing_by(lock).await.map(Some),
+        None => lock.await.map(Some),
+    }
+}
+
+/// Like `take_turn`, for all requests of an update. An element takes its turn for each write of its parent instead.
+pub(crate) async fn take_turn_for_update(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Option<Lock>, Failure> {
+    match resource.declaration.binding.element {
+        None => take_turn(resource, exchange, known).await,
+        Some(_) => Ok(None),
+    }
+}
+
+/// The edits of this run that a read for `write` may still lack.
+pub(crate) fn recent_edits(write: Write<'_>) -> Vec<Recorded> {
+    let Some(object) = shared_name(write.resource, write.exchange, write.arguments) else {
+        return Vec::new();
+    };
+    let lag = consistency::lag(write.resource.declaration, write.exchange);
+    write.exchange.client.edits.within(&object, lag)
+}
+
+/// The name under which all resources know the object that `known` is or belongs to: the URL of its read. `None` if no
+/// other request of this run may write it.
+pub(crate) fn shared_name(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Option<String> {
+    let declaration = resource.declaration;
+    let read = declaration.binding.read.as_ref()?;
+    if !is_shared(resource, read) {
+        return None;
+    }
+    let path = Request::path_of(read, exchange.source(known)).ok()?;
+    let mut name = exchange.client.base_url(read)? + &path;
+    // A read such as `GET /pet?id=1` has the same path for many objects. The key of an element is not its parent's.
+    if declaration.binding.element.is_none() {
+        for key in wire::identity(declaration) {
+            if !in_path(declaration, read).contains(&key) {
+                name += &untyped::json(at(known, key))
+                    .unwrap_or_default()
+                    .to_string();
+            }
+        }
+    }
+    Some(name)
+}
+
+fn is_shared(resource: &RestResource, read: &Operation) -> bool {
+    let declaration = resource.declaration;
+    if declaration.binding.element.is_some() {
+        return true;
+    }
+    let is_read_from_list = !read.among.is_empty();
+    if is_read_from_list {
+        return false;
+    }
+    !declaration.binding.owns_listed.is_empty()
+        || declaration
+            .attributes
+            .iter()
+            .any(|attribute| members::has_members(declaration, attribute))
+        || !element_types(resource).is_empty()
+}
+
+/// A resource type whose objects are elements of a shared object.
+struct ElementType {
+    declaration: &'static Resource,
+    element: &'static Element,
+}
+
+/// The provider's types that are elements of the object that `resource` reads.
+fn element_types(resource: &RestResource) -> Vec<ElementType> {
+    let provider = resource.client.as_ref().and_then(|client| client.provider);
+    let (Some(provider), Some(own_read)) = (provider, &resource.declaration.binding.read) else {
+        return Vec::new();
+    };
+    let mut types = Vec::new();
+    for &declaration in provider.resources {
+        if let (Some(element), Some(read)) =
+            (declaration.binding.element, &declaration.binding.read)
+            && has_same_path(own_read, read)
+        {
+            types.push(ElementType {
+                declaration,
+                element,
+            });
+        }
+    }
+    types
+}
+
+/// Whether both operations have one path, apart from the names of its parameters.
+fn has_same_path(left: &Operation, right: &Operation) -> bool {
+    let shape = |operation: &Operation| {
+        let segments = path::segments(operation.path);
+        Vec::from_iter(segments.map(|segment| {
+            if segment.starts_with('{') {
+                "{}"
+            } else {
+                segment
+            }
+        }))
+    };
+    left.server == right.server && shape(left) == shape(right)
+}

@@ -1,0 +1,109 @@
+//! Begins a repair with another way to clear each removed value that the server has kept.
+//!
+//! | The update has sent | The server still has | The repair sends |
+//! | --- | --- | --- |
+//! | `"note": null` | `"note": "shy"` | `"note": ""` |
+//! | `"tags": {"a": 1}` | `"tags": {"a": 1, "b": 2}` | `"tags": {"a": 1, "b": null}` |
+//! | `"tags": null` | `"tags": {"b": 2}` | `"tags": {}`, and in a second round `"tags": {"b": null}` |
+
+use super::goal::Goal;
+use super::{Repair, Round};
+use crate::client::observe::Adaptation;
+use crate::convergence::own_part;
+use crate::declaration::{Attribute, Operation};
+use crate::resource::ownership::shared_collections;
+use crate::resource::state::settle::{Observed, Written};
+use crate::resource::update::decide;
+use crate::resource::write;
+use crate::value::{at, member, put_into};
+use crate::wire::request::kept::is_subset;
+use crate::wire::request::{View, with_nulls};
+use tfsdk::Value;
+
+/// The values of one attribute.
+struct Values<'a> {
+    /// What the last request had.
+    tried: &'a Value,
+    prior: &'a Value,
+    /// What the server has now.
+    stored: &'a Value,
+}
+
+pub(super) fn clear_kept(
+    written: Written<'_>,
+    observed: &Observed,
+    goal: &Goal,
+    operation: &'static Operation,
+    round: Round,
+) -> Repair {
+    let declaration = written.resource.declaration;
+    let (content, memory) = (written.content, written.resource.memory());
+    let removal = decide::removal_by(declaration, operation, &memory, content.prior);
+    let wanted = with_emptied_shared_maps(written, goal, operation);
+    let second_choice = removal.second(&wanted, &goal.refreshed);
+    let tried = match round {
+        Round::First => removal.first(&wanted),
+        Round::Second => second_choice.clone(),
+    };
+    let mut prior = content.prior.clone();
+    own_part(declaration.attributes, &memory, content.plan, &mut prior);
+
+    let mut repair = Repair::new(operation, written.decision.keeping(second_choice));
+    for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
+    {
+        // If Terraform manages only a subset of a JSON document, a refresh hides the keys that the plan lacks.
+        let has_subset = is_subset(attribute) || attribute.kind.has(is_subset);
+        let stored = if has_subset {
+            &observed.stored
+        } else {
+            &goal.refreshed
+        };
+        let values = Values {
+            tried: member(&tried, attribute.name),
+            prior: member(&prior, attribute.name),
+            stored: member(stored, attribute.name),
+        };
+        clear_again(&mut repair, attribute, values);
+    }
+    repair
+}
+
+/// Adds `attribute` to the repair if a way to clear it is left that differs from the one that was tried.
+fn clear_again(repair: &mut Repair, attribute: &Attribute, values: Values<'_>) {
+    let second_choice = member(repair.decision.content().plan, attribute.name).clone();
+    let with_null_keys = with_nulls(
+        &attribute.kind,
+        [&second_choice, values.prior, values.stored],
+    );
+    // A merge patch has such nulls by itself.
+    let can_null_keys =
+        View::of(repair.operation) != View::Merge && with_null_keys != second_choice;
+    let (value, adaptation) = if second_choice != *values.tried {
+        // A server that replaces values would store the nulls, so it must first have kept the keys without them.
+        repair.may_need_nulls |= can_null_keys;
+        (second_choice, Adaptation::ClearKept)
+    } else if can_null_keys {
+        (with_null_keys, Adaptation::NullKeys)
+    } else {
+        return;
+    };
+    repair.decision.clear(attribute.name, value);
+    repair.decision.assume(attribute.name, values.prior.clone());
+    repair.kept.push(attribute.name);
+    repair.adaptations.insert(adaptation);
+}
+
+/// The goal with an empty map for each removed one that is shared, since null would also remove the keys of others.
+fn with_emptied_shared_maps(written: Written<'_>, goal: &Goal, operation: &Operation) -> Value {
+    let declaration = written.resource.declaration;
+    let mut wanted = goal.restored.clone();
+    for (name, _) in shared_collections::shared_in(declaration, operation, written.decision) {
+        let is_listed = declaration.binding.owns_listed.contains(&name);
+        let is_removed = at(&wanted, name).is_null() && !at(written.content.prior, name).is_null();
+        if is_listed && is_removed && at(&goal.refreshed, name).as_map().is_some() {
+            let empty = Value::Map(Default::default());
+            put_into(declaration.attributes, &mut wanted, name, empty);
+        }
+    }
+    wanted
+}

@@ -1,0 +1,115 @@
+//! Works out what the object should have after a write, from the plan and from the object itself. That is not quite the
+//! plan, because the server chooses some values.
+//!
+//! | Attribute | Plan | Object | `target` | `restored` |
+//! | --- | --- | --- | --- | --- |
+//! | `note`, configured | `"shy"` | `""` | `"shy"` | `"shy"` |
+//! | `zone`, chosen by the server | `"a"` | `"b"` | `"b"` | `"b"` |
+//! | `region`, which the server once filled in, and the state does not show | Null | Null | Null | `"eu"` |
+//! | `verified`, an unconfigured flag that the server has *lowered* | `true` | `false` | `false` | Not `true` |
+
+use crate::convergence::findings::Mismatch;
+use crate::convergence::plan::follow_server;
+use crate::convergence::{Against, Difference, compare, replace_lowered, restore_blanked};
+use crate::resource::state::settle::{self, Observed, Written};
+use crate::resource::update::decide;
+use crate::value::{member, put};
+use tfsdk::Value;
+
+pub(super) struct Goal {
+    /// The state that a refresh would give now.
+    pub refreshed: Value,
+    /// The plan, with the values that it leaves to the server as they are now.
+    pub target: Value,
+    /// The target, with the values that the server once filled in and has now lost.
+    pub restored: Value,
+    /// Between the target and the refreshed state.
+    pub differences: Vec<Difference>,
+    pub has_lowered_flag: bool,
+}
+
+impl Goal {
+    /// `None` if the object has all that it should have.
+    pub(super) fn if_missed(written: Written<'_>, observed: &Observed) -> Option<Self> {
+        let (declaration, content) = (written.resource.declaration, written.content);
+        let (attributes, memory) = (declaration.attributes, written.resource.memory());
+        let derived = decide::derived_attributes(declaration, &memory, content);
+        let is_as_planned = observed.compared.differences.is_empty();
+        let has_servers_values = memory.has_values() || derived.names().next().is_some();
+        if is_as_planned && !has_servers_values {
+            return None;
+        }
+        let refreshed = settle::as_refreshed(declaration, content.plan, observed);
+        let with_removals = written.decision.with_removals(content.plan);
+        let compared = compare(attributes, &with_removals, &refreshed, Against::Plan);
+
+        let mut target = compared.value;
+        accept_added_elements(written, observed, &refreshed, &mut target);
+        follow_server(attributes, [content.config, &refreshed], &mut target);
+        let write = (content, &observed.stored);
+        let mut lowered = replace_lowered(attributes, write, &Value::Bool(false), &mut target);
+
+        let mut restored = target.clone();
+        restore_blanked(
+            attributes,
+            &memory,
+            [content.prior, &observed.stored],
+            &mut restored,
+        );
+        lowered.extend(replace_lowered(
+            attributes,
+            write,
+            &Value::Null,
+            &mut restored,
+        ));
+        derived.restore_blanked(&mut restored);
+
+        if is_as_planned && compared.differences.is_empty() && restored == target {
+            return None;
+        }
+        Some(Self {
+            differences: compare(attributes, &target, &refreshed, Against::Plan).differences,
+            has_lowered_flag: !lowered.is_empty(),
+            refreshed,
+            target,
+            restored,
+        })
+    }
+
+    /// Whether the top-level attribute is not as it should be.
+    pub(super) fn is_missed(&self, name: &str) -> bool {
+        self.has_lost_filled(name)
+            || self
+                .differences
+                .iter()
+                .any(|difference| difference.is_in(name))
+    }
+
+    /// Whether it has lost a value that the server once filled in.
+    pub(super) fn has_lost_filled(&self, name: &str) -> bool {
+        member(&self.restored, name) != member(&self.target, name)
+    }
+
+    pub(super) fn has_mismatch(&self, name: &str, mismatch: Mismatch) -> bool {
+        let mut differences = self.differences.iter();
+        differences.any(|difference| difference.is_in(name) && difference.mismatch == mismatch)
+    }
+}
+
+/// Only a plan that shows them may remove the elements that the server has added.
+fn accept_added_elements(
+    written: Written<'_>,
+    observed: &Observed,
+    refreshed: &Value,
+    target: &mut Value,
+) {
+    for attribute in written.resource.declaration.attributes {
+        if observed.compared.learned.has_additions(attribute) {
+            put(
+                target,
+                attribute.name,
+                member(refreshed, attribute.name).clone(),
+            );
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Warns of unplanned changes if an update has ended without the comparison of `unplanned`: it has failed or was
+//! interrupted, or the resource has no read.
+//!
+//! | Function | Evidence | Example |
+//! | --- | --- | --- |
+//! | `warn_of_overwritten` | The baseline and the ledger | Someone had changed `note`, and a `PUT` had the planned value |
+//! | `warn_of_rounded` | One more read | 1500 MB have become 1000, and the attribute says 1 GB for both |
+//! | `warn_of_reset` | The last response | It has another `color`, which is not configured |
+
+use super::unplanned::{hidden_by_conversions, warn_of_each};
+use crate::convergence::unconfigured;
+use crate::convergence::unplanned::{self, Sides};
+use crate::exchange::Exchange;
+use crate::exchange::ledger::Entry;
+use crate::resource::preserve::before;
+use crate::resource::state::settle;
+use crate::resource::{RestResource, read};
+use crate::value::{member, projection};
+use crate::wire::request::{Content, View};
+use crate::wire::response;
+use std::collections::BTreeSet;
+use tfsdk::{Diagnostics, Value};
+
+/// Names the changes of others for which the requests had the planned values.
+pub(crate) fn warn_of_overwritten(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    content: Content<'_>,
+    diagnostics: &mut Diagnostics,
+) {
+    let before = before::before_writes(resource, exchange);
+    let replaced = replaced_attributes(exchange);
+    let mut arguments = Vec::from_iter(before::readable_arguments(resource.declaration));
+    arguments
+        .retain(|argument| before.has_drifted(argument.name) && replaced.contains(argument.name));
+    // In place of a read: the object if the server has applied the requests, which kept the unconfigured values.
+    let mut expected = content.plan.clone();
+    if let Some(changes_of_others) = exchange.concurrent_changes().unconfigured() {
+        changes_of_others.put_into(&mut expected);
+    }
+    let sides = Sides {
+        plan: content.plan,
+        prior: content.prior,
+        refreshed: &before.state,
+        before: &before.state,
+        after: &expected,
+    };
+    let overwritten = unplanned::find(resource.declaration.attributes, &arguments, content, sides);
+    for address in overwritten.keys() {
+        diagnostics.warning(
+            format!("The update may have overwritten `{address}`"),
+            format!(
+                "The read before the update showed that `{address}` had changed since the plan, and no read shows \
+                 what the update has left of that change. Check the value in the API."
+            ),
+        );
+    }
+}
+
+/// The top-level attributes in the requests so far. A merge patch has only the changes, and overwrites nothing else.
+fn replaced_attributes(exchange: &Exchange<'_>) -> BTreeSet<&'static str> {
+    let ledger = exchange.ledger();
+    let replacing = ledger
+        .entries()
+        .iter()
+        .filter(|entry| View::of(entry.operation) != View::Merge);
+    replacing
+        .flat_map(Entry::names)
+        .chain(ledger.edited_collections())
+        .collect()
+}
+
+/// Reads the object for the changes that a conversion would hide from every later plan.
+pub(crate) async fn warn_of_rounded(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    diagnostics: &mut Diagnostics,
+) {
+    let has_baseline = exchange.pre_read().baseline().is_some();
+    if exchange.transforms.is_none() || !has_baseline || was_compared(exchange) {
+        return;
+    }
+    // The state does not get this read, so it must not get its ETag.
+    let etag = resource.private.etag();
+    let read = read::fetch_main(resource.declaration, exchange, known).await;
+    resource.private.get().etag = etag;
+    if let Ok(Some(_)) = read {
+        warn_of_each(
+            exchange,
+            hidden_by_conversions(resource.declaration, exchange),
+            diagnostics,
+        );
+    }
+}
+
+/// Names the unconfigured values that the last response shows as changed.
+pub(crate) fn warn_of_reset(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    content: Content<'_>,
+    diagnostics: &mut Diagnostics,
+) {
+    let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
+    if was_compared(exchange) {
+        return;
+    }
+    let Some(json) = exchange.last_json() else {
+        return;
+    };
+    let before = before::before_writes(resource, exchange);
+    let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
+    arguments.retain(|argument| {
+        let is_in_response = !before::is_from_further_read(declaration, argument)
+            && projection::read(argument, &json).is_some();
+        is_in_response
+            && member(content.plan, argument.name) == member(content.prior, argument.name)
+    });
+    let returned = response::decode(attributes, &json, "").value;
+    let after = settle::managed_part(declaration, content.prior, returned);
+    let changes = unconfigured::find(
+        attributes,
+        &arguments,
+        [content.config, &before.stored, &after],
+    );
+    warn_of_each(exchange, changes, diagnostics);
+}
+
+/// Whether the update has come as far as `unplanned`, which has then given these warnings.
+fn was_compared(exchange: &Exchange<'_>) -> bool {
+    exchange.concurrent_changes().is_reported()
+}

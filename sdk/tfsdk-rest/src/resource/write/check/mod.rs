@@ -1,0 +1,88 @@
+//! Warns of what the requests of an update cannot do, from the decision and the declared operations. Nothing here sends a
+//! request. This file has the checks of a plan. An apply repeats some of them.
+//!
+//! | Question | Module | Example |
+//! | --- | --- | --- |
+//! | Does some request carry each change? | `uncarried` | `region` changes, and no update has it |
+//! | May a request erase a secret? | `omitted_secrets` | A `PUT` lacks the `password` that an import could not read |
+
+mod omitted_secrets;
+mod uncarried;
+
+pub(crate) use omitted_secrets::{note_left_out, secrets_at_risk, warn_of_ignored_secrets};
+pub(crate) use uncarried::{can_update, check_updatable_at_all, warn_of_fixed, warn_of_uncarried};
+
+use super::{FollowUp, follow_ups, in_body};
+use crate::convergence::expect_new_secrets;
+use crate::declaration::{Method, Operation, Resource, When};
+use crate::resource::plan::write_only_versions;
+use crate::resource::update::{decide, unconfirmed};
+use crate::resource::{RestResource, switches};
+use crate::value::member;
+use crate::wire::request::{Content, Decision};
+use tfsdk::Value;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+
+/// Warns of what the update cannot do, and plans the secrets that a follow-up may renew as unknown.
+pub(crate) fn check_planned_update(
+    resource: &RestResource,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let (declaration, diagnostics) = (resource.declaration, &mut response.diagnostics);
+    let unchanged = write_only_versions::unchanged(declaration, &response.plan, request.prior);
+    let planned = Content {
+        unchanged: &unchanged,
+        ..Content::update(request.config, &response.plan, request.prior)
+    };
+    let mut decision = decide::decide(resource, planned, Default::default());
+    unconfirmed::warn_of_unconfirmed_values(resource, &decision, diagnostics);
+    if response.plan == *request.prior {
+        return;
+    }
+    decide::add_unconfirmed(resource, &mut decision);
+    uncarried::warn_of_fixed_changes(resource, &decision, diagnostics);
+    omitted_secrets::warn_of_secrets_at_risk(resource, &decision, planned, diagnostics);
+    omitted_secrets::warn_of_masked_entries(resource, &decision, diagnostics);
+    if may_renew_secrets(resource, &decision, request.config) {
+        expect_new_secrets(declaration, request.config, &mut response.plan);
+    }
+}
+
+/// Whether the update may send a switch, or an action such as `POST /keys/{id}/rotate`.
+fn may_renew_secrets(resource: &RestResource, decision: &Decision, config: &Value) -> bool {
+    let declaration = resource.declaration;
+    let due = decide::update_requests(resource, decision).follow_ups;
+    switches::plan::may_switch(resource, config, &due)
+        || follow_ups::follow_ups(resource, When::Update).any(|operation| {
+            is_action(declaration, operation) && may_be_sent(declaration, operation, &due, config)
+        })
+}
+
+/// A request that merely sets a readable value issues no secret. Planning one as unknown would update all who use it.
+fn is_action(declaration: &'static Resource, follow_up: &Operation) -> bool {
+    follow_up.method == Method::Post
+        || in_body(declaration, follow_up).all(|attribute| !attribute.returned)
+}
+
+/// Whether `follow_up` is `due`, or may be once the unknown values of `config` are known.
+fn may_be_sent(
+    declaration: &'static Resource,
+    follow_up: &Operation,
+    due: &[FollowUp],
+    config: &Value,
+) -> bool {
+    if due
+        .iter()
+        .any(|request| std::ptr::eq(request.operation, follow_up))
+    {
+        return true;
+    }
+    let attributes = Vec::from_iter(in_body(declaration, follow_up));
+    if attributes.is_empty() {
+        return !config.is_wholly_known();
+    }
+    attributes
+        .iter()
+        .any(|attribute| !member(config, attribute.name).is_wholly_known())
+}

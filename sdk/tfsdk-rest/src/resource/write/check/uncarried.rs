@@ -1,0 +1,268 @@
+//! Finds the changes that would reach the state, but not the API, because no request carries them.
+//!
+//! | When | Looks at | Example | Result |
+//! | --- | --- | --- | --- |
+//! | In the plan | The declared operations | No update has `region` | A warning |
+//! | Before an update | The same, if the resource has no update at all | Reads return `region` | An error |
+//! | After a write | The ledger | An expression has dropped `password` | A warning |
+//!
+//! After a write, `state::settle` checks the values that reads show. So only the unreadable ones are checked here.
+
+use crate::convergence;
+use crate::declaration::{Attribute, Kind, Method, Operation, Sent, When};
+use crate::exchange::Exchange;
+use crate::exchange::ledger::Ledger;
+use crate::failure::Failure;
+use crate::resource::write::follow_ups::follow_ups;
+use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, is_unreadable};
+use crate::resource::{RestResource, members, switches};
+use crate::value::is_zero;
+use crate::value::secrets::may_be_secret;
+use crate::wire;
+use crate::wire::request::{Decision, Phase, address, misses_change};
+use tfsdk::{AttributePath, Diagnostics, Value};
+
+type Chain = Vec<&'static Attribute>;
+
+pub(super) fn warn_of_fixed_changes(
+    resource: &RestResource,
+    decision: &Decision,
+    diagnostics: &mut Diagnostics,
+) {
+    for chain in uncarried_changes(resource, decision, |chain| can_update(resource, chain)) {
+        warn_of_fixed(&chain, diagnostics);
+    }
+}
+
+/// Fails before any request if a readable value changes, and the resource has no update.
+pub(crate) fn check_updatable_at_all(
+    resource: &RestResource,
+    decision: &Decision,
+) -> Result<(), Failure> {
+    if resource.declaration.binding.update.is_some() {
+        return Ok(());
+    }
+    let fixed = uncarried_changes(resource, decision, |chain| {
+        is_unreadable(chain) || can_update(resource, chain)
+    });
+    if fixed.is_empty() {
+        return Ok(());
+    }
+    let names = Vec::from_iter(fixed.iter().map(|chain| address(chain))).join("` and `");
+    Err(Failure::new(format!(
+        "The API cannot update objects of this resource type, so `{names}` cannot be changed in place. \
+         Replace the object with `terraform apply -replace`."
+    )))
+}
+
+/// After a write, warns of outdated secrets, and of each unreadable change that no accepted request has carried.
+pub(crate) fn warn_of_uncarried(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    decision: &Decision,
+    diagnostics: &mut Diagnostics,
+) {
+    let declaration = resource.declaration;
+    warn_of_outdated_secrets(exchange, diagnostics);
+    let is_hidden_argument = |attribute: &Attribute| {
+        attribute.is_argument() && (attribute.sensitive || is_unreadable(&[attribute]))
+    };
+    if declaration.binding.read.is_some()
+        && !Kind::Object(declaration.attributes).has(is_hidden_argument)
+    {
+        return;
+    }
+    let ledger = exchange.ledger().clone();
+    let is_accounted_for = |chain: &[&Attribute]| {
+        is_checked_by_read(resource, &ledger, chain)
+            || is_first_value_of_trigger(resource, chain, decision.phase)
+            || switches::belongs_to_switch(resource, chain, decision.phase)
+            || ledger
+                .accepted()
+                .any(|entry| write::had(declaration, entry, chain))
+    };
+    for chain in uncarried_changes(resource, decision, is_accounted_for) {
+        let detail = "The state has the planned value, but no request had it, and no read shows it. Set it outside \
+                      Terraform, or report this to the provider's maintainer.";
+        warn(&chain, "was not sent to the API", detail, diagnostics);
+    }
+}
+
+fn is_checked_by_read(resource: &RestResource, ledger: &Ledger, chain: &[&Attribute]) -> bool {
+    // A mask in the read would hide that an expression has dropped a secret.
+    let is_dropped = ledger
+        .accepted()
+        .any(|entry| entry.decision.rewritten.dropped.contains(&address(chain)));
+    resource.declaration.binding.read.is_some() && !is_unreadable(chain) && !is_dropped
+}
+
+/// A value such as the month of a key's rotation triggers an action when it changes. A create need not send it.
+fn is_first_value_of_trigger(resource: &RestResource, chain: &[&Attribute], phase: Phase) -> bool {
+    let is_triggered = |operation: &Operation| {
+        operation.method == Method::Post
+            && write::takes(resource.declaration, operation, chain, Phase::Update)
+    };
+    phase == Phase::Create
+        && !may_be_secret(chain[0])
+        && follow_ups(resource, When::Update).any(is_triggered)
+}
+
+/// Whether any request of an update can send the last attribute of `chain`.
+pub(crate) fn can_update(resource: &RestResource, chain: &[&Attribute]) -> bool {
+    !carriers(resource, chain, Phase::Update).is_empty()
+        || switches::belongs_to_switch(resource, chain, Phase::Update)
+}
+
+/// The main operation and the follow-ups of `phase` that can send the last attribute of `chain`.
+fn carriers(
+    resource: &RestResource,
+    chain: &[&Attribute],
+    phase: Phase,
+) -> Vec<&'static Operation> {
+    let declaration = resource.declaration;
+    let (main, when) = match phase {
+        Phase::Create => (&declaration.binding.create, When::Create),
+        Phase::Update => (&declaration.binding.update, When::Update),
+    };
+    let main = main
+        .iter()
+        .filter(|main| write::takes(declaration, main, chain, phase));
+    let further = follow_ups(resource, when)
+        .filter(|follow_up| write::takes(declaration, follow_up, chain, Phase::Update));
+    main.chain(further).collect()
+}
+
+/// The outermost changes for which `is_carried` fails, except those that need no request.
+fn uncarried_changes(
+    resource: &RestResource,
+    decision: &Decision,
+    is_carried: impl Fn(&[&Attribute]) -> bool,
+) -> Vec<Chain> {
+    let mut found: Vec<Chain> = Vec::new();
+    decision.walk(&mut |attribute, chain, step| {
+        if !step.effect(attribute).is_change() {
+            return SKIP_MEMBERS;
+        }
+        // A body may have only the first element of a list, while the second changes.
+        let is_carried_in_part = || {
+            let carriers = carriers(resource, chain, step.phase);
+            !carriers.is_empty()
+                && carriers
+                    .iter()
+                    .all(|carrier| misses_change(carrier, &address(chain), step))
+        };
+        if is_carried(chain) && !(is_unreadable(chain) && is_carried_in_part()) {
+            return DESCEND;
+        }
+        let needs_no_request = step.phase == Phase::Update
+            && changes_only_state(resource, chain, step.prior, step.wanted);
+        // The elements of a collection share an address.
+        let is_found_already = found
+            .iter()
+            .any(|earlier| address(earlier) == address(chain));
+        if !is_found_already && !needs_no_request && is_for_the_api(resource, chain) {
+            found.push(chain.to_vec());
+        }
+        SKIP_MEMBERS
+    });
+    found
+}
+
+/// Whether an update from `prior` to `wanted` may leave the object as it is.
+fn changes_only_state(
+    resource: &RestResource,
+    chain: &[&Attribute],
+    prior: &Value,
+    wanted: &Value,
+) -> bool {
+    // The plan has found that a create-only value does not really change, and cannot see a write-only one.
+    if chain
+        .iter()
+        .any(|attribute| attribute.replaces || attribute.write_only)
+    {
+        return true;
+    }
+    let is_zero_removed = wanted.is_null() && is_zero(prior);
+    if is_zero_removed || is_option_of_create(resource, chain) {
+        return true;
+    }
+    // If Terraform has not created the object, that may have the configured value already.
+    let record = resource.private.get();
+    let was_never_known = !record.created && prior.is_null() && is_unreadable(chain);
+    let attribute = chain[chain.len() - 1];
+    let was_imported_as_mask =
+        record.was_imported() && convergence::is_unread(attribute, prior, wanted);
+    was_never_known || was_imported_as_mask
+}
+
+/// Whether it only says how to create the object, as `auto_init` does for a repository, so that a later change means
+/// nothing. Such an argument replaces the object unless the mapping says otherwise.
+fn is_option_of_create(resource: &RestResource, chain: &[&Attribute]) -> bool {
+    let declaration = resource.declaration;
+    let mut query = declaration
+        .binding
+        .create
+        .iter()
+        .flat_map(|create| create.query);
+    let is_sent_by_create = chain
+        .iter()
+        .any(|attribute| attribute.sent == Sent::OnCreate)
+        || query.any(|(_, argument)| argument.source() == Some(chain[0].name))
+        || follow_ups(resource, When::Create)
+            .any(|follow_up| write::takes(declaration, follow_up, chain, Phase::Update));
+    let has_secret = chain.iter().any(|attribute| may_be_secret(attribute))
+        || chain[chain.len() - 1].kind.has(may_be_secret);
+    is_sent_by_create && is_unreadable(chain) && !can_update(resource, chain) && !has_secret
+}
+
+/// Whether the API is meant to store the value from a create or an update.
+fn is_for_the_api(resource: &RestResource, chain: &[&Attribute]) -> bool {
+    let declaration = resource.declaration;
+    let binding = declaration.binding;
+    let mut writes = binding
+        .create
+        .iter()
+        .chain(follow_ups(resource, When::Create))
+        .chain(follow_ups(resource, When::Update));
+    let is_only_for_hooks = chain.iter().any(|attribute| attribute.sent == Sent::Never)
+        && is_unreadable(chain)
+        && !writes.any(|operation| write::takes(declaration, operation, chain, Phase::Update));
+    // As `force` in `DELETE /pets/1?force=true`.
+    let is_for_read_or_delete = binding
+        .read
+        .iter()
+        .chain(&binding.delete)
+        .any(|operation| write::is_parameter(declaration, operation, chain));
+    !is_only_for_hooks
+        && !is_for_read_or_delete
+        && !wire::identity(declaration).contains(&address(chain).as_str())
+        && !members::has_members(declaration, chain[0])
+}
+
+fn warn_of_outdated_secrets(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
+    let outdated = exchange.ledger().take_outdated_secrets();
+    for secret in outdated {
+        let detail = format!(
+            "The response to a follow-up request has a mask for `{secret}` that does not fit the value in the \
+             state. If the request has renewed it, get the new value from the API."
+        );
+        diagnostics.warning(
+            format!("A secret in the state may be outdated: `{secret}`"),
+            detail,
+        );
+    }
+}
+
+pub(crate) fn warn_of_fixed(chain: &[&Attribute], diagnostics: &mut Diagnostics) {
+    let detail = "No update of this object can send it, so its new value only changes the state. Restore the value, or \
+                  replace the object with `terraform apply -replace`.";
+    warn(chain, "cannot be updated", detail, diagnostics);
+}
+
+fn warn(chain: &[&Attribute], problem: &str, detail: &str, diagnostics: &mut Diagnostics) {
+    diagnostics.attribute_warning(
+        AttributePath::root().attribute(chain[0].name),
+        format!("A value {problem}"),
+        format!("`{}` {problem}. {detail}", address(chain)),
+    );
+}

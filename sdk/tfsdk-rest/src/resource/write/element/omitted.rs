@@ -1,0 +1,53 @@
+//! Decides from the rejections which top-level properties the `PATCH` of an element's parent omits. Some servers erase
+//! what a body lacks, so these are as few as the server allows.
+//!
+//! ```text
+//! {"id": 1, "name": "a", "rules": […]}  400 "id is read-only"
+//! {"name": "a", "rules": […]}           400 "invalid"
+//! {"rules": […]}                        200
+//! ```
+
+use crate::client::observe::Adaptation;
+use crate::failure::Rejection;
+use std::collections::BTreeSet;
+
+/// A server may name one property in each rejection, and each costs a read and a write.
+const MAX_REJECTIONS: usize = 6;
+
+#[derive(Debug, Default)]
+pub(super) struct Omitted {
+    /// The properties that a rejection has named: `id` above.
+    named: BTreeSet<String>,
+    /// The number of such rejections.
+    rejections: usize,
+    /// The properties that were omitted as a last resort, and that the server may reset: `name` above.
+    pub unnamed: BTreeSet<String>,
+}
+
+impl Omitted {
+    pub(super) fn contains(&self, name: &str) -> bool {
+        self.named.contains(name) || self.unnamed.contains(name)
+    }
+
+    /// Omits more of the parent's `properties` beside the collection. `None` if that cannot help.
+    pub(super) fn follow(
+        &mut self,
+        rejection: &Rejection,
+        mut properties: Vec<String>,
+    ) -> Option<Adaptation> {
+        properties.retain(|name| !self.contains(name));
+        let mut named = properties.clone();
+        named.retain(|name| rejection.mentions(name));
+        if !named.is_empty() && self.rejections < MAX_REJECTIONS {
+            self.named.extend(named);
+            self.rejections += 1;
+            return Some(Adaptation::DropNamedProperty);
+        }
+        // If the server has never named such a property, it probably rejects the element itself.
+        if self.rejections == 0 || properties.is_empty() {
+            return None;
+        }
+        self.unnamed.extend(properties);
+        Some(Adaptation::OnlyCollection)
+    }
+}

@@ -1,0 +1,96 @@
+//! Records the secrets that the write of a parent may have erased, because the provider does not know their values.
+//! `side_effects::erased` warns of them.
+//!
+//! ```text
+//! GET       {"users": [{"name": "ann", "key": "****"}]}
+//! PUT       {"users": [{"name": "ann"}, {"name": "bob", "key": "s3cret"}]}
+//! response  {"users": [{"name": "ann"}, {"name": "bob", "key": "****"}]}      ann has lost her key
+//! ```
+
+use super::Intent;
+use super::parent::Parent;
+use crate::declaration::Kind;
+use crate::resource::concurrency::shared_object;
+use crate::resource::lookup::find;
+use crate::resource::ownership::shared_collections;
+use crate::resource::write::Write;
+use crate::value::decode_quietly;
+use crate::wire::request::{Content, Masks, Phase, is_merge_patch, unseen_secrets};
+use tfsdk::value::json::Json;
+
+/// `body` was sent, and may have been applied. `returned` is the parent in the response.
+pub(super) fn note_erased(
+    write: Write<'_>,
+    parent: &Parent,
+    intent: Intent,
+    body: &Json,
+    returned: Option<&Json>,
+) {
+    let declaration = write.resource.declaration;
+    let (masks, before) = (&parent.masks, &parent.with_masks);
+    let mut erased = match returned {
+        Some(after) => masks.erased(before, after),
+        // Any secret that was left out may be gone.
+        None => masks.erased(before, &masks.strip(before)),
+    };
+    if replaces_siblings(write, parent, intent, body) {
+        // No read shows these secrets even as masks, so nothing can prove that they remain.
+        erased.extend(unseen_secrets(
+            declaration.attributes,
+            before,
+            parent.collection.element.at,
+        ));
+    }
+    if let Some(after) = returned {
+        let mut overwritten = masks.overwritten(before, after);
+        overwritten.extend(masks_sent_as_values(write, parent, after));
+        overwritten.retain(|path| {
+            shared_collections::is_in_foreign_element(declaration, path, write.arguments)
+        });
+        erased.extend(overwritten);
+    }
+    erased.extend(shared_object::unseen_secrets_of_other_types(
+        write.resource,
+        body,
+    ));
+    write.exchange.omitted_secrets().add_paths(erased);
+}
+
+fn replaces_siblings(write: Write<'_>, parent: &Parent, intent: Intent, body: &Json) -> bool {
+    let own_elements = match intent {
+        Intent::Put => 1,
+        Intent::Remove => 0,
+    };
+    let has_siblings = parent.collection.elements(body).len() > own_elements;
+    let merges_entries =
+        is_merge_patch(write.operation) && parent.collection.read.entries.is_some();
+    has_siblings && !merges_entries
+}
+
+/// If a new element's secret `s3cret` is returned as `x9f2`, such strings in its siblings were masks too, although they
+/// looked like values and were sent back. Returns their paths.
+fn masks_sent_as_values(write: Write<'_>, parent: &Parent, returned: &Json) -> Vec<String> {
+    // An expression could explain the difference too.
+    if write.decision.phase != Phase::Create || write.exchange.transforms.is_some() {
+        return Vec::new();
+    }
+    let attributes = write.resource.declaration.attributes;
+    let key =
+        find::criteria(attributes, parent.collection.read, write.arguments).unwrap_or_default();
+    let has_key = |element: &&Json| !key.is_empty() && key.iter().all(|part| part.is_in(element));
+    let Some(created) = parent
+        .collection
+        .elements(returned)
+        .into_iter()
+        .find(has_key)
+    else {
+        return Vec::new();
+    };
+    let configured = Content::unchanged(write.decision.content().config);
+    let masks = Masks::of(
+        attributes,
+        configured,
+        &decode_quietly(&Kind::Object(attributes), created),
+    );
+    masks.erased(&parent.without_masks, &masks.strip(&parent.without_masks))
+}

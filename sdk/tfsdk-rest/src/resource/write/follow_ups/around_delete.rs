@@ -1,0 +1,108 @@
+//! Sends the requests that the mapping declares before and after a delete.
+//!
+//! | When | Example | If it fails |
+//! | --- | --- | --- |
+//! | `before_delete` | `POST /disks/1/detach` | The object is not deleted |
+//! | `delete` | `DELETE /trash/1` | The others are still sent, because no later run retries them |
+
+use super::{await_follow_up, follow_ups, requests_around};
+use crate::declaration::{Method, Step, When};
+use crate::exchange::poll::WaitFailure;
+use crate::exchange::{Exchange, Reply};
+use crate::failure::Failure;
+use crate::resource::switches::{self, Switching};
+use crate::resource::write::{self, Write, acceptance, current, reported_error};
+use crate::resource::{RestResource, read};
+use crate::wire::request::Content;
+use tfsdk::Value;
+
+/// Sends the requests that precede a delete. Returns the prior state with the values that they have switched.
+pub(crate) async fn before_delete(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    content: Content<'_>,
+) -> Result<Value, Failure> {
+    let decision = write::decision(resource.declaration, content);
+    let mut switching = Switching::new(resource, exchange, &decision);
+    for operation in requests_around(resource.declaration, When::BeforeDelete) {
+        let write = Write::new(resource, exchange, operation, known, &decision);
+        let outcome = match switches::switch_of(resource, operation) {
+            Some(switch) => switching.prepare_delete(switch, &mut known.clone()).await,
+            None => send_and_wait(write, When::BeforeDelete).await,
+        };
+        outcome.map_err(|failure| {
+            failure.and(
+                "This request must succeed before the deletion, so the object was not deleted.",
+            )
+        })?;
+    }
+    let mut state = content.prior.clone();
+    switching.keep_in(&mut state);
+    Ok(state)
+}
+
+/// Sends all requests that follow a delete, and returns the first failure.
+pub(crate) async fn after_delete(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    content: Content<'_>,
+) -> Result<(), Failure> {
+    let mut outcome = Ok(());
+    for operation in follow_ups(resource, When::Delete) {
+        let decision = write::decision(resource.declaration, content);
+        let write = Write::new(resource, exchange, operation, known, &decision);
+        let sent = send_and_wait(write, When::Delete).await;
+        outcome = outcome.and(sent);
+    }
+    outcome.map_err(|failure| {
+        failure.and(
+            "The object was deleted, but this follow-up request failed. The next plan \
+             removes the resource from the state and does not retry the request, so complete \
+             that step in the API yourself.",
+        )
+    })
+}
+
+async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
+    let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
+    let mut reply = current::send_onto(write, None).await?;
+    if resource.options.has_exact_writes {
+        // No read can show that such a request was applied.
+        let is_applied = |_: &Value| false;
+        reply = Box::pin(reported_error::refusal_unless(
+            resource, exchange, known, reply, is_applied,
+        ))
+        .await;
+    }
+    let reply = Ok(reply);
+    acceptance::record_write(write, &reply, false);
+    let accepted = match reply? {
+        Reply::Gone(_) if is_404_success(write, when) => return Ok(()),
+        Reply::Gone(failure) => return fail_unless_object_is_gone(write, failure).await,
+        reply => reply.accepted()?,
+    };
+    let waited = await_follow_up(resource, exchange, Step::Delete, &accepted, known);
+    waited.await.map_err(WaitFailure::failure)
+}
+
+/// Whether a 404 means that nothing is left to do. That of `POST /disks/1/backup` may be about the backup's vault.
+/// Mappings without `exact_writes` rely on every 404 being a success.
+fn is_404_success(write: Write<'_>, when: When) -> bool {
+    !write.resource.options.has_exact_writes
+        || when == When::Delete
+        || write.operation.method == Method::Delete
+        || !write.operation.gone.is_empty()
+}
+
+async fn fail_unless_object_is_gone(write: Write<'_>, failure: Failure) -> Result<(), Failure> {
+    let read = read::fetch_main(write.resource.declaration, write.exchange, write.arguments);
+    match Box::pin(read).await? {
+        None => Ok(()),
+        Some(_) => Err(failure.for_maintainer(
+            "if this response means that nothing is left to do, add 404 to the request's `gone` in the \
+             mapping.",
+        )),
+    }
+}
