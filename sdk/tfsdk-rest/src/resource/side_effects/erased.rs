@@ -7,7 +7,8 @@
 //! GET  {"name": "b", "owner": "ann", "pin": ""}        warns of `pin`
 //! ```
 
-use super::{hidden_losses, losses};
+use super::masked::Masked;
+use super::{AfterWrites, hidden_losses, losses};
 use crate::declaration::{Kind, Resource};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
@@ -16,26 +17,12 @@ use crate::resource::ownership::shared_collections::is_in_foreign_element;
 use crate::resource::preserve::reads;
 use crate::resource::update::shown;
 use crate::resource::write::DESCEND;
-use crate::value::{at, decode_quietly, is_zero, member, pointer};
+use crate::value::{at, decode_quietly, is_zero, pointer};
 use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{Content, Decision, Effect, Masks, address};
+use crate::wire::request::{Content, Decision, Effect, address};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
-
-/// What the requests could not send back.
-struct Omitted {
-    withheld: Vec<Kept>,
-    /// The paths that single requests have reported, and that no read can check.
-    paths: BTreeSet<String>,
-    masked: Option<Masked>,
-}
-
-/// An object with masks, as it was read before the write.
-struct Masked {
-    masks: Masks,
-    object: Json,
-}
 
 /// Gives that warning, and then those of `losses`.
 pub(crate) async fn warn_of_erased(
@@ -45,182 +32,71 @@ pub(crate) async fn warn_of_erased(
     decision: &Decision,
     diagnostics: &mut Diagnostics,
 ) {
-    let (declaration, content) = (resource.declaration, decision.content());
-    exchange.warn_of_starred(diagnostics);
-    exchange.warn_of_rehashed(diagnostics);
-    let Omitted {
-        mut withheld,
-        mut paths,
-        masked,
-    } = take_omitted(declaration, exchange, decision);
-
-    // If this read fails, every withheld property counts as lost.
-    let needs_read = !withheld.is_empty() || masked.is_some();
-    if needs_read
-        && let Some(after) = Box::pin(read_written(resource, exchange, known, decision)).await
-    {
-        if let Some(masked) = &masked {
-            paths.extend(lost_secrets(
-                declaration,
-                exchange,
-                masked,
-                &after,
-                content.prior,
-            ));
-        }
-        let unmanaged_after = kept::of(declaration.attributes, content, &after);
-        withheld.retain(|property| {
-            is_lost(
-                declaration,
-                exchange,
-                content,
-                property,
-                &after,
-                &unmanaged_after,
-            )
-        });
-    }
-    let mut names = Vec::from_iter(
-        withheld
-            .iter()
-            .map(|property| property.pointer[1..].to_owned()),
-    );
-
-    let mut hidden = Box::pin(hidden_losses::hidden_losses(
-        resource, exchange, known, decision,
-    ))
-    .await;
-    hidden.retain(|path| {
-        names
-            .iter()
-            .chain(&paths)
-            .all(|other| last_step(other) != last_step(path))
-    });
-    paths.extend(hidden);
-    if !paths.is_empty() {
-        forget_removed(declaration, decision, &mut paths);
-    }
-    paths.retain(|path| !names.contains(path));
-    names.extend(paths);
-
-    warn(exchange, &names.join("`, `"), diagnostics);
-    let named = BTreeSet::from_iter(names);
-    Box::pin(losses::warn_of_losses(
+    let rpc = AfterWrites {
         resource,
         exchange,
         known,
         decision,
-        &named,
-        diagnostics,
-    ))
-    .await;
-}
-
-fn take_omitted(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-) -> Omitted {
-    let mut withheld = exchange.pre_read().take_withheld();
-    // `owner` is meant to change if the plan changes `owner_id`.
-    withheld
-        .retain(|property| !property.expands_changed(declaration.attributes, decision.content()));
-    let paths = exchange.omitted_secrets().take_paths();
-    let recorded = exchange.omitted_secrets().take_masked();
-    let masked = match recorded {
-        Some((masks, object)) => Some(Masked { masks, object }),
-        None => baseline_if_state_has_masks(declaration, exchange, decision),
     };
-    // The last response saves a read if it still has every mask.
-    let masked = masked.filter(|masked| {
-        let response = exchange.last_json();
-        response.is_none_or(|after| !masked.masks.erased(&masked.object, &after).is_empty())
-    });
-    Omitted {
-        withheld,
-        paths,
-        masked,
-    }
+    exchange.warn_of_starred(diagnostics);
+    exchange.warn_of_rehashed(diagnostics);
+    let paths = erased_paths(rpc).await;
+    warn(exchange, &paths.join("`, `"), diagnostics);
+    let named = BTreeSet::from_iter(paths);
+    Box::pin(losses::warn_of_losses(rpc, &named, diagnostics)).await;
 }
 
-/// `None` unless a request has replaced a secret for which the state has only a mask, as after an import.
-fn baseline_if_state_has_masks(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-) -> Option<Masked> {
-    // The write of an element checks all masks of its parent.
-    if declaration.binding.element.is_some() {
-        return None;
+/// The paths of the lost withheld properties, and then those of secrets and of the parts that conversions hide.
+async fn erased_paths(rpc: AfterWrites<'_>) -> Vec<String> {
+    let (declaration, content) = (rpc.resource.declaration, rpc.decision.content());
+    let attributes = declaration.attributes;
+    let mut withheld = rpc.exchange.pre_read().take_withheld();
+    // `owner` is meant to change if the plan changes `owner_id`.
+    withheld.retain(|property| !property.expands_changed(attributes, content));
+    // Single requests have reported these, and no read can check them.
+    let mut others = rpc.exchange.omitted_secrets().take_paths();
+    let masked = Masked::take_unchecked(rpc);
+
+    // If this read fails, every withheld property counts as lost.
+    let needs_read = !withheld.is_empty() || masked.is_some();
+    if needs_read && let Some(after) = Box::pin(read_written(rpc)).await {
+        if let Some(masked) = &masked {
+            others.extend(masked.lost_in(&after, rpc));
+        }
+        let unmanaged_after = kept::of(attributes, content, &after);
+        withheld.retain(|property| is_lost(rpc, property, &after, &unmanaged_after));
     }
-    let baseline = exchange.pre_read().baseline()?;
-    let (content, mut without_masks) = (decision.content(), decision.clone());
-    without_masks.omit_masks(content.config);
-    let has_mask = |name| member(content.plan, name) != member(without_masks.content().plan, name);
-    let ledger = exchange.ledger().clone();
-    let mut replaced = ledger
-        .entries()
-        .iter()
-        .flat_map(|entry| entry.decision.replaced_by(entry.operation));
-    if !replaced.any(|attribute| has_mask(attribute.name)) {
-        return None;
+    let path_of = |property: &Kept| property.pointer[1..].to_owned();
+    let mut paths = Vec::from_iter(withheld.iter().map(path_of));
+
+    let mut hidden = Box::pin(hidden_losses::hidden_losses(rpc)).await;
+    let found = Vec::from_iter(paths.iter().chain(&others).map(|path| last_step(path)));
+    hidden.retain(|path| !found.contains(&last_step(path)));
+    others.extend(hidden);
+    if !others.is_empty() {
+        forget_removed(declaration, rpc.decision, &mut others);
     }
-    Some(Masked {
-        masks: Masks::of(declaration.attributes, content, &baseline.value),
-        object: baseline.captured.json.clone(),
-    })
+    others.retain(|path| !paths.contains(path));
+    paths.extend(others);
+    paths
 }
 
 /// Reads the object's JSON until it shows the write. If the write changed nothing that reads return, a stale read
 /// looks like a fresh one, so the last of a few reads is taken.
-async fn read_written(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    decision: &Decision,
-) -> Option<Json> {
-    let mut retries = Retries::new(exchange, None);
+async fn read_written(rpc: AfterWrites<'_>) -> Option<Json> {
+    let mut retries = Retries::new(rpc.exchange, None);
     loop {
-        let read = reads::read_object(resource, exchange, known).await.ok()??;
-        if shown::shows_update(resource, decision, &read.value) || !retries.pause().await {
+        let read = reads::read_object(rpc.resource, rpc.exchange, rpc.known);
+        let read = read.await.ok()??;
+        if shown::shows_update(rpc.resource, rpc.decision, &read.value) || !retries.pause().await {
             return Some(read.captured.json);
         }
     }
 }
 
-/// The paths of the masks that `after` has lost.
-fn lost_secrets(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    masked: &Masked,
-    after: &Json,
-    prior: &Value,
-) -> Vec<String> {
-    let masks = &masked.masks;
-    let masked_paths = |json: Json| masks.erased(&json, &masks.strip(&json));
-    // The edits of this run may have added secrets of the resource itself to the read. That a later read lacks those
-    // too proves nothing.
-    let caught_up = exchange.omitted_secrets().take_caught_up();
-    let [as_read, with_edits] = caught_up.unwrap_or_default().map(masked_paths);
-    let is_own_edit = |path: &String| {
-        with_edits.contains(path)
-            && !as_read.contains(path)
-            && !is_in_foreign_element(declaration, path, prior)
-    };
-    let mut lost = masks.erased(&masked.object, after);
-    lost.retain(|path| !is_own_edit(path));
-    lost
-}
-
 /// Whether the object `after` the write has lost the withheld `property`.
-fn is_lost(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    content: Content<'_>,
-    property: &Kept,
-    after: &Json,
-    unmanaged_after: &[Kept],
-) -> bool {
+fn is_lost(rpc: AfterWrites<'_>, property: &Kept, after: &Json, unmanaged_after: &[Kept]) -> bool {
+    let (declaration, content) = (rpc.resource.declaration, rpc.decision.content());
     let raw = after.pointer(&property.pointer).unwrap_or(&Json::Null);
     if let Reason::Reference(key) = property.reason {
         return key.has_lost([&property.value, raw], |[old, new]| {
@@ -232,7 +108,7 @@ fn is_lost(
         .find(|new| new.pointer == property.pointer)
     {
         // The server computes a property that it rejects in requests, and still returns.
-        Some(_) if exchange.pre_read().was_rejected(&property.pointer) => return false,
+        Some(_) if rpc.exchange.pre_read().was_rejected(&property.pointer) => return false,
         Some(new) => &new.value,
         None if *raw == property.value => return false,
         None => &Json::Null,

@@ -8,16 +8,14 @@
 //! ```
 
 use super::erased::is_erased;
-use super::unplanned;
+use super::{AfterWrites, unplanned};
 use crate::exchange::Exchange;
-use crate::resource::RestResource;
 use crate::resource::members::adoption;
 use crate::resource::preserve::reads;
 use crate::value::hidden::{Change, Difference};
 use crate::value::pointer;
-use crate::wire::request::{Decision, Phase};
+use crate::wire::request::Phase;
 use std::collections::BTreeSet;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{fold, secret, stamp};
 
@@ -42,32 +40,23 @@ struct Loss {
 
 /// The paths of the lost properties. Rounded values and lost elements go to the ledger instead, because they are named
 /// even if the plan removes their attribute.
-pub(super) async fn hidden_losses(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    decision: &Decision,
-) -> Vec<String> {
-    let Some(writes) = Writes::with_conversions(resource, exchange, decision) else {
+pub(super) async fn hidden_losses(rpc: AfterWrites<'_>) -> Vec<String> {
+    let Some(writes) = Writes::with_conversions(rpc) else {
         return Vec::new();
     };
     let mut properties = Vec::new();
-    for Loss { change, path } in confirmed_losses(resource, exchange, known, &writes).await {
+    for Loss { change, path } in confirmed_losses(rpc, &writes).await {
         match change {
             Change::Overwritten | Change::PropertyRemoved => properties.push(path),
-            _ => exchange.ledger().add_side_effects([path]),
+            _ => rpc.exchange.ledger().add_side_effects([path]),
         }
     }
     properties
 }
 
 /// The response to a write may omit anything, so a read confirms the losses that it suggests.
-async fn confirmed_losses(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    writes: &Writes,
-) -> Vec<Loss> {
+async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<Loss> {
+    let exchange = rpc.exchange;
     let mut suspected = Vec::new();
     if let Some(response) = exchange.last_captured().and_then(|last| last.original) {
         suspected = losses_in(exchange, writes, &response);
@@ -75,7 +64,7 @@ async fn confirmed_losses(
             return suspected;
         }
     }
-    match reads::read_object(resource, exchange, known).await {
+    match reads::read_object(rpc.resource, exchange, rpc.known).await {
         Ok(Some(read)) => losses_in(
             exchange,
             writes,
@@ -106,11 +95,8 @@ fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<Loss
 
 impl Writes {
     /// `None` unless an existing object with expressions was read and then written.
-    fn with_conversions(
-        resource: &RestResource,
-        exchange: &Exchange<'_>,
-        decision: &Decision,
-    ) -> Option<Self> {
+    fn with_conversions(rpc: AfterWrites<'_>) -> Option<Self> {
+        let (resource, exchange, decision) = (rpc.resource, rpc.exchange, rpc.decision);
         let sent = exchange.pre_read().sent_back.take_properties();
         let has_full_body = exchange.pre_read().sent_back.has_full_body;
         let has_baseline = exchange.pre_read().baseline().is_some();

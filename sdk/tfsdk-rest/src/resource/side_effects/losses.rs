@@ -6,13 +6,13 @@
 //! | An element of others, in a collection under `own: listed` | `["ours", "theirs"]` | `["ours"]` |
 //! | An element of others that an addition has taken over | `{"name": "a", "size": 1}` | `{"name": "a", "size": 2}` |
 
+use super::AfterWrites;
 use super::unplanned::warn_without_values;
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Takeover;
-use crate::resource::RestResource;
 use crate::resource::members::adoption;
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::{before, reads, unmanaged};
@@ -34,26 +34,22 @@ enum Source {
 
 /// Warns of the lost unmanaged properties and of the losses in the ledger, unless another warning has `named` them.
 pub(super) async fn warn_of_losses(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    decision: &Decision,
+    rpc: AfterWrites<'_>,
     named: &BTreeSet<String>,
     diagnostics: &mut Diagnostics,
 ) {
+    let exchange = rpc.exchange;
     let mut paths = exchange.ledger().take_side_effects();
     let is_read = exchange.pre_read().is_read_since_write();
-    let lost_in =
-        |after: &Json, source| lost_unmanaged(resource, exchange, decision, after, source);
     let last = exchange.last_json().unwrap_or_default();
     if is_read {
-        paths.extend(lost_in(&last, Source::Read));
+        paths.extend(lost_unmanaged(rpc, &last, Source::Read));
     } else {
-        let suspected = lost_in(&last, Source::ResponseToWrite);
+        let suspected = lost_unmanaged(rpc, &last, Source::ResponseToWrite);
         if suspected.iter().any(|path| !is_named(path, named))
-            && let Ok(Some(read)) = reads::read_object(resource, exchange, known).await
+            && let Ok(Some(read)) = reads::read_object(rpc.resource, exchange, rpc.known).await
         {
-            paths.extend(lost_in(read.json(), Source::Read));
+            paths.extend(lost_unmanaged(rpc, read.json(), Source::Read));
         }
     }
     for path in paths.iter().filter(|path| !is_named(path, named)) {
@@ -68,13 +64,8 @@ fn is_named(path: &str, named: &BTreeSet<String>) -> bool {
     properties.any(|property| path.split('/').any(|step| step == property))
 }
 
-fn lost_unmanaged(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-    after: &Json,
-    source: Source,
-) -> BTreeSet<String> {
+fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSet<String> {
+    let (resource, exchange, decision) = (rpc.resource, rpc.exchange, rpc.decision);
     let attributes = resource.declaration.attributes;
     let Some(baseline) = exchange.pre_read().baseline() else {
         return BTreeSet::new();

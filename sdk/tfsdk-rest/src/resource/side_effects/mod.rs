@@ -11,6 +11,7 @@
 //! | What can still be said if the update has ended without that comparison? | `after_failure` |
 //! | Was the read before the write missing or outdated? | `unchecked` |
 //! | Which values are lost that a request could not send back? | `erased` |
+//! | Which of those are secrets that reads mask? | `masked` |
 //! | Which other unmanaged properties, or elements of others, are lost? | `losses` |
 //! | What has changed in the parts of the object that a conversion hides? | `hidden_losses` |
 //! | Which secrets were sent again, although the plan did not change them? | `resent_secrets` |
@@ -19,6 +20,22 @@ pub(crate) mod after_failure;
 pub(crate) mod erased;
 mod hidden_losses;
 pub(crate) mod losses;
+mod masked;
 pub(crate) mod resent_secrets;
 pub(crate) mod unchecked;
 pub(crate) mod unplanned;
+
+use super::RestResource;
+use crate::exchange::Exchange;
+use crate::wire::request::Decision;
+use tfsdk::Value;
+
+/// An RPC that has sent its writes, whether they have succeeded or not.
+#[derive(Clone, Copy)]
+struct AfterWrites<'a> {
+    resource: &'a RestResource,
+    exchange: &'a Exchange<'a>,
+    /// The state so far, by which the object is read.
+    known: &'a Value,
+    decision: &'a Decision,
+}

@@ -60,7 +60,7 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
 }
 
 /// The prior state without the values of others. It has the planned value of a create-only argument that the server
-/// stores already, as when the configuration goes from `"EU"` to `"eu"`.
+/// stores already, as after an import that could not know how the configuration spells it.
 fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Content<'_>) -> Value {
     let mut prior = planned.prior.clone();
     own_part(declaration.attributes, memory, planned.plan, &mut prior);

@@ -1,0 +1,77 @@
+//! Finds the secrets that a write has erased because it could not send back their masks.
+//!
+//! | Before the write | After it | Result |
+//! | --- | --- | --- |
+//! | `"pin": "****"` | `"pin": "****"` | The secret remains |
+//! | `"pin": "****"` | `"pin": ""`, or no `pin` | It is lost |
+
+use super::AfterWrites;
+use crate::resource::ownership::shared_collections::is_in_foreign_element;
+use crate::value::member;
+use crate::wire::request::Masks;
+use tfsdk::value::json::Json;
+
+/// An object with masks, as it was read before the write.
+pub(super) struct Masked {
+    masks: Masks,
+    object: Json,
+}
+
+impl Masked {
+    /// The object if a read must check its masks. The last response saves that read if it still has them all.
+    pub(super) fn take_unchecked(rpc: AfterWrites<'_>) -> Option<Self> {
+        let recorded = rpc.exchange.omitted_secrets().take_masked();
+        let masked = match recorded {
+            Some((masks, object)) => Self { masks, object },
+            None => Self::baseline_if_state_has_masks(rpc)?,
+        };
+        if let Some(response) = rpc.exchange.last_json()
+            && masked.masks.erased(&masked.object, &response).is_empty()
+        {
+            return None;
+        }
+        Some(masked)
+    }
+
+    /// `None` unless a request has replaced a secret for which the state has only a mask, as after an import.
+    fn baseline_if_state_has_masks(rpc: AfterWrites<'_>) -> Option<Self> {
+        let (declaration, content) = (rpc.resource.declaration, rpc.decision.content());
+        // The write of an element checks all masks of its parent.
+        if declaration.binding.element.is_some() {
+            return None;
+        }
+        let baseline = rpc.exchange.pre_read().baseline()?;
+        let mut without_masks = rpc.decision.clone();
+        without_masks.omit_masks(content.config);
+        let has_mask =
+            |name| member(content.plan, name) != member(without_masks.content().plan, name);
+        let ledger = rpc.exchange.ledger().clone();
+        let entries = ledger.entries().iter();
+        let mut replaced = entries.flat_map(|entry| entry.decision.replaced_by(entry.operation));
+        if !replaced.any(|attribute| has_mask(attribute.name)) {
+            return None;
+        }
+        Some(Self {
+            masks: Masks::of(declaration.attributes, content, &baseline.value),
+            object: baseline.captured.json.clone(),
+        })
+    }
+
+    /// The paths of the masks that `after` has lost.
+    pub(super) fn lost_in(&self, after: &Json, rpc: AfterWrites<'_>) -> Vec<String> {
+        let (declaration, prior) = (rpc.resource.declaration, rpc.decision.content().prior);
+        let masked_paths = |json: Json| self.masks.erased(&json, &self.masks.strip(&json));
+        // The edits of this run may have added secrets of the resource itself to the read. That a later read lacks
+        // those too proves nothing.
+        let caught_up = rpc.exchange.omitted_secrets().take_caught_up();
+        let [as_read, with_edits] = caught_up.unwrap_or_default().map(masked_paths);
+        let is_own_edit = |path: &String| {
+            with_edits.contains(path)
+                && !as_read.contains(path)
+                && !is_in_foreign_element(declaration, path, prior)
+        };
+        let mut lost = self.masks.erased(&self.object, after);
+        lost.retain(|path| !is_own_edit(path));
+        lost
+    }
+}
