@@ -20,10 +20,8 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
                 "UNCHECKED GROUPS OPERATIONS",
             ),
             ("lower/lifecycle/hooks.rs", "ATTRIBUTE_HOOKS"),
-            (
-                "lower/locked/entry.rs",
-                "RECORDED WRITE_KEYS RESHAPING REQUEST_KEYS STEPS",
-            ),
+            ("lower/locked/entry/changed.rs", "RESHAPING REQUEST_KEYS"),
+            ("lower/locked/entry/digests.rs", "RECORDED WRITE_KEYS STEPS"),
             ("replay/references.rs", "HOOKS"),
         ],
     ),

@@ -149,7 +149,7 @@ pub(crate) fn lower_part(
     let calls = Calls::new(api);
     let rules = rules::Rules::new(api, mapping);
     let pinned = previous.map(|previous| previous::Pinned::new(api, previous.model));
-    let locked = locked::Locked::new(api, mapping, previous);
+    let locked = locked::Lock::new(api, mapping, previous);
     let objects = Rc::new(Objects::new(pinned.unwrap_or_default()));
     let context = Context {
         api,
@@ -190,7 +190,7 @@ pub(crate) fn lower_part(
     provider.skipped.dedup();
     report(api, mapping, &rules, &provider, sink);
     if let Some(previous) = previous {
-        locked::removed::report(api, mapping, previous, &provider, sink);
+        locked::api_changes::report(api, mapping, previous, &provider, sink);
         if !previous.is_preview && !sink.has_errors() {
             locked::spelling::other_keys::report(api, mapping, previous, &provider, sink);
         }

@@ -13,7 +13,7 @@ use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation, Trial};
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral};
-use crate::lower::locked::Locked;
+use crate::lower::locked::Lock;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
@@ -60,7 +60,7 @@ const BUDGET: usize = 20_000;
 /// selected ones, and `empty` is the provider before any type was added.
 pub fn report(
     context: Context<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     proposals: &[Proposal],
     empty: &Provider,
     sink: &mut Sink,
@@ -341,7 +341,7 @@ impl Variations<'_> {
         if context.mapping.resources.contains_key(&name) {
             let proposal = self.proposals.iter().find(|proposal| proposal.name == name);
             let proposal = proposal.ok_or(Invalid::Meaning)?;
-            let unlocked = &Locked::default();
+            let unlocked = &Lock::default();
             proposals::add(context, unlocked, proposal, &mut provider, used, sink);
         }
         let named = named_sources::claim(context, &mut self.proposals.to_vec(), sink);

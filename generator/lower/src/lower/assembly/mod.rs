@@ -36,7 +36,7 @@ use crate::lower::context::relatives::Relatives;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
 use crate::lower::lint::unused_operations;
-use crate::lower::locked::{self, Locked};
+use crate::lower::locked::{self, Lock};
 use crate::lower::operation::needed_parameters;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::{authentication, path_defaults};
@@ -61,7 +61,7 @@ pub(crate) struct Part<'a> {
 /// Adds all generated types, and lists every other operation under `skipped`. With `only`, it adds just that part.
 pub(super) fn add_types(
     context: Context<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     provider: &mut Provider,
     only: Option<Part<'_>>,
     sink: &mut Sink,
@@ -178,7 +178,7 @@ fn screened(context: Context<'_>, mut proposals: Vec<Proposal>, sink: &mut Sink)
 /// Adds the types of all proposals, and returns the names of the resources that were split off by variant.
 fn add_proposals(
     context: Context<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     proposals: &[Proposal],
     provider: &mut Provider,
     used: &mut [bool],

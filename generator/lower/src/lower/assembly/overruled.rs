@@ -7,7 +7,7 @@ use crate::infer::Proposal;
 use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
-use crate::lower::locked::Locked;
+use crate::lower::locked::Lock;
 use crate::lower::reference::operation_index;
 use crate::model::Provider;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use std::rc::Rc;
 /// their read operation yet. `all_inferred` are all proposals before the lock was applied.
 pub fn lower(
     context: Context<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     all_inferred: Vec<Proposal>,
     overruled: &[Proposal],
     empty: &Provider,
@@ -55,7 +55,7 @@ fn lower_unlocked(
     for proposal in proposals::select(context, all_inferred, &mut vec![None; count], sink) {
         let mut creates = overruled.iter().filter_map(|other| other.create);
         if creates.any(|create| proposal.create == Some(create)) {
-            let unlocked = &Locked::default();
+            let unlocked = &Lock::default();
             proposals::add(context, unlocked, &proposal, &mut inferred, used, sink);
         }
     }

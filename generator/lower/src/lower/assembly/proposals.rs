@@ -11,7 +11,7 @@ use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
-use crate::lower::locked::{self, Locked};
+use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::renaming;
 use crate::lower::released::same_schema::{self, Update};
 use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
@@ -35,7 +35,7 @@ pub fn select(
 /// Adds the types of one proposal. Returns the names of resources that were split off by variant.
 pub fn add(
     context: Context<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     proposal: &Proposal,
     provider: &mut Provider,
     used: &mut [bool],
@@ -207,7 +207,7 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
 /// recorded as a candidate, which the user can confirm.
 fn lower_if_confident(
     subject: Subject<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Result<Resource, String> {

@@ -7,7 +7,7 @@ use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
 use crate::lower::data_source;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::locked::{self, Locked};
+use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::{documentation, renaming};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
@@ -22,7 +22,7 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 /// Adds the resources and data sources, and returns their names. `None` if the mapping asks for no split.
 pub fn lower(
     subject: Subject<'_>,
-    locked: &Locked<'_>,
+    locked: &Lock<'_>,
     provider: &mut Provider,
     sink: &mut Sink,
 ) -> Option<Vec<String>> {

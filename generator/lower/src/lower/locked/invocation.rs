@@ -1,185 +1,225 @@
-//! Keeps the attributes of actions and ephemeral resources compatible with the previous model (the lock).
+//! Keeps the attributes of actions and ephemeral resources compatible with the lock. The mapping names their operations,
+//! so only attributes are merged, and only while the operation and its envelopes are the locked ones.
+//!
+//! ```text
+//! locked      action `restart`    POST /servers/{id}/restart    disks: list
+//! inferred    action `restart`    POST /servers/{id}/restart    disks: set, force: optional
+//! merged                                                        disks: list, force: optional
+//! ```
 
-use super::attribute::{Merge, hidden, moved_properties};
+use super::attribute::{
+    MappingControl, Merge, Renames, RequestNeeds, TypeMapping, Usage, moved_properties,
+};
 use super::body::Body;
-use super::entry::Digests;
-use super::fit::{Fit, Followed, Verdict};
+use super::entry::{Changed, Digests};
+use super::fit::{Concessions, Fit, Invocation, Verdict};
 use super::index::is_same_call;
 use super::place::Place;
-use super::spelling::wire;
-use super::{Locked, without_prefix};
+use super::spelling::parameters;
+use super::{Lock, without_prefix};
 use crate::compare::equivalence;
 use crate::lower::context::Context;
 use crate::mapping::ResourceMapping;
-use crate::model::{Attributes, Expires, Operation, PlanRule, Presence, Provider, Reason};
-use crate::source::Position;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::model::{
+    Action, Attributes, Ephemeral, Expires, Operation, PlanRule, Presence, Provider,
+};
+use std::collections::BTreeSet;
 
 /// Merges the locked attributes into each action and ephemeral resource that differs, and stores the version that
-/// inference gave in `locked.inferred`.
-pub fn keep(context: Context<'_>, locked: &Locked<'_>, provider: &mut Provider) {
-    let mut actions = std::mem::take(&mut provider.actions);
-    for (type_name, new) in &mut actions {
-        let name = without_prefix(provider, type_name);
-        let is_same =
-            |old: &crate::model::Action| equivalence::attributes(&old.arguments, &new.arguments);
-        let Some(old) = locked.differing(name, |model| &model.actions, is_same) else {
-            continue;
-        };
-        let own = context.mapping.actions.get(name);
-        let entry = own.map(|own| (&own.operation.position, &own.about));
-        let former = Former {
-            call: &old.call,
-            attributes: &old.arguments,
-            reasons: &old.reasons,
-            entry,
-            name,
-        };
-        let inferred = new.clone();
-        if former
-            .merge(context, locked, &mut [&mut new.call], &mut new.arguments)
-            .is_some()
-        {
-            if !equivalence::attributes(&new.arguments, &inferred.arguments) {
-                without_computed(&mut new.arguments);
-            }
-            locked
-                .inferred
+/// inference gave in `lock.inferred`.
+pub fn keep(context: Context<'_>, lock: &Lock<'_>, provider: &mut Provider) {
+    for (type_name, action) in &mut provider.actions {
+        let name = without_prefix(&provider.name, type_name);
+        if let Some(merged) = merged_action(context, lock, name, action) {
+            let inferred = std::mem::replace(action, merged);
+            lock.inferred
                 .borrow_mut()
                 .actions
                 .insert(name.to_owned(), inferred);
         }
     }
-    provider.actions = actions;
-    let mut ephemeral = std::mem::take(&mut provider.ephemeral);
-    for (type_name, new) in &mut ephemeral {
-        let name = without_prefix(provider, type_name);
-        let is_same = |old: &crate::model::Ephemeral| {
-            equivalence::attributes(&old.attributes, &new.attributes)
-        };
-        let Some(old) = locked.differing(name, |model| &model.ephemeral, is_same) else {
-            continue;
-        };
-        let entry = context
-            .mapping
-            .ephemeral
-            .get(name)
-            .map(|own| (&own.position, &own.about));
-        let former = Former {
-            call: &old.open,
-            attributes: &old.attributes,
-            reasons: &old.reasons,
-            entry,
-            name,
-        };
-        let inferred = new.clone();
-        let mut calls = Vec::from_iter(
-            [&mut new.open]
-                .into_iter()
-                .chain(&mut new.renew)
-                .chain(&mut new.close),
-        );
-        if let Some(mut renames) = former.merge(context, locked, &mut calls, &mut new.attributes) {
-            if let Some(Expires::At(name) | Expires::In(name)) = &mut new.expires {
-                *name = renames.remove(name).unwrap_or(name.clone());
-            }
-            locked
-                .inferred
+    for (type_name, ephemeral) in &mut provider.ephemeral {
+        let name = without_prefix(&provider.name, type_name);
+        if let Some(merged) = merged_ephemeral(context, lock, name, ephemeral) {
+            let inferred = std::mem::replace(ephemeral, merged);
+            lock.inferred
                 .borrow_mut()
                 .ephemeral
                 .insert(name.to_owned(), inferred);
         }
     }
-    provider.ephemeral = ephemeral;
+}
+
+fn merged_action(
+    context: Context<'_>,
+    lock: &Lock<'_>,
+    name: &str,
+    inferred: &Action,
+) -> Option<Action> {
+    let is_same = |locked: &Action| equivalence::attributes(&locked.arguments, &inferred.arguments);
+    let locked = lock.differing(name, |model| &model.actions, is_same)?;
+    let entry = context.mapping.actions.get(name);
+    let digests = Digests::of_entry(context, entry.map(|entry| &entry.operation.position));
+    let locked = LockedInvocation {
+        context,
+        lock,
+        name,
+        call: &locked.call,
+        attributes: &locked.arguments,
+        entry: entry.map(|entry| &entry.about),
+        changed: digests.changed_since(&locked.reasons),
+    };
+    let (arguments, renames) = locked.merge(&inferred.call, &inferred.arguments)?;
+    let mut merged = Action {
+        arguments,
+        ..inferred.clone()
+    };
+    renames.apply_to(&mut merged.call);
+    if !equivalence::attributes(&merged.arguments, &inferred.arguments) {
+        drop_computed(&mut merged.arguments);
+    }
+    Some(merged)
 }
 
 /// An action returns nothing, so the server fills in no argument.
-fn without_computed(arguments: &mut Attributes) {
-    for one in arguments.values_mut() {
-        if one.presence == Presence::OptionalComputed {
-            (one.presence, one.plan, one.reset) =
-                (Presence::Optional, PlanRule::AsConfigured, None);
+fn drop_computed(arguments: &mut Attributes) {
+    for argument in arguments.values_mut() {
+        if argument.presence == Presence::OptionalComputed {
+            argument.presence = Presence::Optional;
+            (argument.plan, argument.reset) = (PlanRule::AsConfigured, None);
         }
-        one.kind.object_mut().into_iter().for_each(without_computed);
+        if let Some(members) = argument.kind.object_mut() {
+            drop_computed(members);
+        }
     }
 }
 
-/// An action or ephemeral resource as the lock has it.
-struct Former<'a> {
-    call: &'a Operation,
-    attributes: &'a Attributes,
-    reasons: &'a [Reason],
-    entry: Option<(&'a Position, &'a ResourceMapping)>,
-    name: &'a str,
+fn merged_ephemeral(
+    context: Context<'_>,
+    lock: &Lock<'_>,
+    name: &str,
+    inferred: &Ephemeral,
+) -> Option<Ephemeral> {
+    let is_same =
+        |locked: &Ephemeral| equivalence::attributes(&locked.attributes, &inferred.attributes);
+    let locked = lock.differing(name, |model| &model.ephemeral, is_same)?;
+    let entry = context.mapping.ephemeral.get(name);
+    let digests = Digests::of_entry(context, entry.map(|entry| &entry.position));
+    let locked = LockedInvocation {
+        context,
+        lock,
+        name,
+        call: &locked.open,
+        attributes: &locked.attributes,
+        entry: entry.map(|entry| &entry.about),
+        changed: digests.changed_since(&locked.reasons),
+    };
+    let (attributes, renames) = locked.merge(&inferred.open, &inferred.attributes)?;
+    let mut merged = Ephemeral {
+        attributes,
+        ..inferred.clone()
+    };
+    renames.apply_to(&mut merged.open);
+    for call in merged.renew.iter_mut().chain(&mut merged.close) {
+        renames.apply_to(call);
+    }
+    if let Some(Expires::At(address) | Expires::In(address)) = &mut merged.expires
+        && let Some(renamed) = renames.get(address)
+    {
+        address.clone_from(renamed);
+    }
+    Some(merged)
 }
 
-impl Former<'_> {
-    /// Merges the locked attributes into `attributes`, renames them in `calls`, and returns the renames. Does nothing
-    /// if the first call has another operation or other envelopes than in the lock.
-    fn merge(
-        &self,
-        context: Context<'_>,
-        locked: &Locked<'_>,
-        calls: &mut [&mut Operation],
-        attributes: &mut Attributes,
-    ) -> Option<BTreeMap<String, String>> {
-        let (api, call) = (context.api, &**calls.first()?);
-        let has_envelopes = (&call.wraps, &call.unwraps) == (&self.call.wraps, &self.call.unwraps);
-        (has_envelopes && is_same_call(self.call, call)).then_some(())?;
-        let documented = locked.index.operation(api, call);
+/// An action or ephemeral resource of the lock, with the current document and mapping.
+struct LockedInvocation<'a> {
+    context: Context<'a>,
+    lock: &'a Lock<'a>,
+    name: &'a str,
+    call: &'a Operation,
+    attributes: &'a Attributes,
+    entry: Option<&'a ResourceMapping>,
+    changed: Changed,
+}
+
+impl LockedInvocation<'_> {
+    /// Merges the locked attributes with the `inferred` ones of `call`, until the result fits the document. `None` if it
+    /// never does, or if `call` has another operation or other envelopes than the lock.
+    fn merge(&self, call: &Operation, inferred: &Attributes) -> Option<(Attributes, Renames)> {
+        let has_same_envelopes = call.wraps == self.call.wraps && call.unwraps == self.call.unwraps;
+        if !has_same_envelopes || !is_same_call(self.call, call) {
+            return None;
+        }
+        let Self {
+            context: Context { api, .. },
+            lock,
+            ..
+        } = *self;
+        let documented = lock.index.operation(api, call);
         let place = Place {
             create: Body::request(api, documented, &call.wraps),
             read: Body::response(api, documented, &call.unwraps),
             ..Place::nowhere(api)
         };
-        let changed = Digests::of_entry(context, self.entry.map(|(position, _)| position))
-            .changed_since(self.reasons);
-        let hides = |address: &str| {
-            hidden(
-                context.mapping,
-                self.entry.map(|(_, own)| own),
-                self.name,
-                address,
-            )
+        let mut locked = self.attributes.clone();
+        parameters::respell(api, &lock.index, &mut self.call.clone(), &mut locked);
+        let fit = Fit {
+            api,
+            lock,
+            locked_attributes: &locked,
         };
-        let from_provider = changed
-            .has(&["provider.parameters"])
-            .then(|| call.path_parameters.values().cloned());
-        let opened = BTreeSet::from_iter(from_provider.into_iter().flatten());
-        let mut old = self.attributes.clone();
-        wire::parameters(api, &locked.index, [&mut self.call.clone()], &mut old);
-        let (fit, mut followed) = (
-            Fit {
-                api,
-                locked,
-                former: &old,
-            },
-            Followed::default(),
-        );
-        let (merged, merge) = loop {
-            let mut merge = Merge {
-                changed: Some(&changed),
-                opened: opened.clone(),
-                followed: followed.attributes.clone(),
-                moved: moved_properties(&old, attributes),
-                hides: Some(&hides),
+
+        let mut concessions = Concessions::default();
+        loop {
+            let merge = Merge {
+                usage: Usage::Configured,
+                mapping: self.mapping_control(call, moved_properties(&locked, inferred)),
+                requests: RequestNeeds::default(),
+                misfits: &concessions.attributes,
                 had_update: true,
-                ..Merge::default()
+                has_update: false,
             };
-            let (mut merged, mut renamed) =
-                (merge.attributes(&old, attributes, &place), call.clone());
-            renamed.rename_attributes(&|name| merge.renamed(name));
-            let misfits = fit.invocation((&renamed, &merged), (call, attributes));
-            match followed.settle(&misfits, &mut merged, None, attributes) {
-                Verdict::Fits => break (merged, merge),
+            let (mut merged, renames) = merge.attributes(&locked, inferred, &place);
+            let mut merged_call = call.clone();
+            renames.apply_to(&mut merged_call);
+            let misfits = fit.of_invocation(
+                Invocation {
+                    call: &merged_call,
+                    attributes: &merged,
+                },
+                Invocation {
+                    call,
+                    attributes: inferred,
+                },
+            );
+            match concessions.settle(&misfits, &mut merged, None, inferred) {
+                Verdict::Fits => return Some((merged, renames)),
                 Verdict::MergeAgain => {}
                 Verdict::Unfit => return None,
             }
-        };
-        *attributes = merged;
-        for call in calls {
-            call.rename_attributes(&|name| merge.renamed(name));
         }
-        Some(merge.renames)
+    }
+
+    fn mapping_control(
+        &self,
+        call: &Operation,
+        moved_properties: BTreeSet<String>,
+    ) -> MappingControl<'_> {
+        let mut decided = BTreeSet::new();
+        // A path parameter may have moved to the provider block, or back.
+        if self.changed.has("provider.parameters") {
+            decided.extend(call.path_parameters.values().cloned());
+        }
+        MappingControl {
+            of_type: TypeMapping {
+                mapping: self.context.mapping,
+                entry: self.entry,
+                name: self.name,
+            },
+            changed: &self.changed,
+            decided,
+            moved_properties,
+            deferred: BTreeSet::new(),
+        }
     }
 }

@@ -1,31 +1,48 @@
-//! Keeps regenerated types compatible with the previous model, the *lock* (`model.yaml`): a type stays as it is while
-//! the document allows that. The precedence is: the mapping, the lock, inference. No rule of inference knows about
-//! this.
+//! Keeps a regenerated provider compatible with the previous model, the *lock* (`model.yaml`): a type stays as it is while
+//! the document allows that. The mapping takes precedence over the lock, and the lock over inference.
 //!
-//! 1. `spelling` recognises the names that the document has only changed.
-//! 2. `operations` gives each proposal its locked operations, below the mapping's entry.
-//! 3. `resource` lowers the resource. If its envelopes differ, it lowers it again with the locked ones.
-//! 4. `resource::merge`, `attribute` and `data_source` pair the locked attributes with the inferred ones, and merge
-//!    them. `entry` and `attribute::stated` determine which decisions belong to the mapping.
-//! 5. `fit` checks the result against the document, and repeats the merge without the decisions that no longer work.
+//! ```text
+//! locked      team {title: string, tags: list}
+//! inferred    team {name: string, tags: set, colour: string}      `name` and `title` are the same property
+//! merged      team {title: string, tags: list, colour: string}
+//! ```
 //!
-//! `place` and [`crate::fit`] look things up in the document; the lock has no copy of the old one.
+//! | Question, in the order of a run | Modules |
+//! | --- | --- |
+//! | Which names has the document only respelled? | `spelling` |
+//! | Which operations does a resource keep? | `operations` |
+//! | Which mapping keys have changed, and so overrule the lock? | `entry` |
+//! | How is a type merged? | `resource`, `data_source`, `invocation` (actions and ephemeral resources) |
+//! | How are its attributes and requests merged? | `attribute`, `request`, `role` |
+//! | Does the document still have an attribute's property? | `place` |
+//! | Does the merged type fit the document? | `fit` |
+//! | Which changes of the API must the author hear of? | `api_changes` |
 //!
-//! A type that equals its locked form skips the merge, and the lock's descriptions are read only once a type differs. A
-//! merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would change.
+//! | Term | Meaning |
+//! | --- | --- |
+//! | locked, inferred, merged | As the lock has it; as the current document and mapping give it without a lock; the result |
+//! | type | A resource, data source, action or ephemeral resource. Its `name` is `team`, its `type_name` `acme_team` |
+//! | entry | A type's part of the mapping, such as `resources.team` |
+//! | address | The dotted Terraform path of an attribute, such as `disk.size`. Its `wire` is its property in responses |
+//! | call | A request of the model. The *documented* operation is its counterpart in the document |
+//! | envelope | The property around the object: a call's `wraps` in the request, its `unwraps` in the response |
+//! | key | The attributes that identify a resource's object (`Resource::import`) |
+//!
+//! The lock has no copy of the old document, so every check asks the current one. A type that equals its locked form skips
+//! the merge. A merge that fails [`crate::check`] gives way to inference. `evolve::offers` reports what `--update` would
+//! change.
 
+pub mod api_changes;
 mod attribute;
 pub mod data_source;
-mod demands;
 mod entry;
 mod fit;
 pub mod invocation;
-mod new_scopes;
 pub mod operations;
 mod place;
-pub mod removed;
 mod request;
 pub mod resource;
+mod role;
 pub mod spelling;
 
 pub use body::{Body, is_sent, request_location};
@@ -67,7 +84,7 @@ impl<'a> Previous<'a> {
 #[derive(Debug, Default)]
 pub struct Inferred {
     pub resources: BTreeMap<String, Resource>,
-    /// `None` if it gives none.
+    /// `None` for a data source that only the lock has.
     pub data_sources: BTreeMap<String, Option<DataSource>>,
     pub actions: BTreeMap<String, Action>,
     pub ephemeral: BTreeMap<String, Ephemeral>,
@@ -84,18 +101,19 @@ impl Inferred {
 
 /// The lock while a provider is lowered. The default keeps nothing.
 #[derive(Default)]
-pub struct Locked<'a> {
+pub struct Lock<'a> {
     previous: Option<Previous<'a>>,
     index: Index,
+    /// The types that differ from their locked form.
     contested: RefCell<BTreeSet<String>>,
     pub inferred: RefCell<Inferred>,
 }
 
-impl<'a> Locked<'a> {
+impl<'a> Lock<'a> {
     /// The lock is ignored if it was written for another mapping version.
     pub fn new(api: &Api, mapping: &Mapping, previous: Option<Previous<'a>>) -> Self {
         let version = mapping.version.unwrap_or_default().recorded();
-        let previous = previous.filter(|one| one.model.mapping_version == version);
+        let previous = previous.filter(|previous| previous.model.mapping_version == version);
         Self {
             index: previous.map(|_| Index::new(api)).unwrap_or_default(),
             previous,
@@ -116,9 +134,9 @@ impl<'a> Locked<'a> {
     /// Whether `--update` names the type, whose `name` has no prefix.
     fn is_updated(&self, name: &str) -> bool {
         self.previous.is_some_and(|previous| {
-            let full = format!("{}_{name}", previous.model.name);
+            let type_name = format!("{}_{name}", previous.model.name);
             let mut updates = previous.updates.iter();
-            updates.any(|one| one.is_empty() || one == name || *one == full)
+            updates.any(|update| update.is_empty() || update == name || *update == type_name)
         })
     }
 
@@ -129,18 +147,19 @@ impl<'a> Locked<'a> {
         types: fn(&Provider) -> &BTreeMap<String, T>,
         is_same: impl FnOnce(&T) -> bool,
     ) -> Option<&'a T> {
-        let previous = self.previous.filter(|_| !self.is_updated(name))?;
+        let previous = self.previous?;
         let type_name = format!("{}_{name}", previous.model.name);
-        let differs = !is_same(types(previous.model).get(&type_name)?);
-        self.contested
-            .borrow_mut()
-            .extend(differs.then(|| name.to_owned()));
-        differs.then(|| types(previous.whole()).get(&type_name))?
+        if self.is_updated(name) || is_same(types(previous.model).get(&type_name)?) {
+            return None;
+        }
+        self.contested.borrow_mut().insert(name.to_owned());
+        types(previous.whole()).get(&type_name)
     }
 }
 
-fn without_prefix<'n>(provider: &Provider, type_name: &'n str) -> &'n str {
-    let rest = type_name.strip_prefix(provider.name.as_str());
+/// `team` for the type `acme_team` of the provider `acme`.
+fn without_prefix<'n>(provider_name: &str, type_name: &'n str) -> &'n str {
+    let rest = type_name.strip_prefix(provider_name);
     rest.and_then(|rest| rest.strip_prefix('_'))
         .unwrap_or(type_name)
 }

@@ -1,11 +1,31 @@
-//! Looks up an attribute's property in all bodies of the current document. When inference disagrees with the previous
-//! model, this shows whether the API has changed or only the guess.
+//! Looks up an attribute's property in all bodies of the current document. When inference disagrees with the lock, this
+//! shows whether the API has changed or only the guess.
+//!
+//! ```text
+//! the place of `disk.size`    create     integer, required
+//!                             update     (absent), so `is_updatable` is false
+//!                             read       integer
+//!                             created    integer
+//! ```
 
 use super::body::{Body, is_sent, request_location};
 use super::index::Index;
 use crate::lower::schema::description;
 use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence, Resource};
 use crate::openapi::Api;
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Direction {
+    Request,
+    Response,
+}
+
+/// How a variant of the model is recognised among the schemas of a `oneOf`.
+#[derive(Clone, Copy, PartialEq)]
+enum VariantMatch {
+    BestOverlap,
+    AllMembers,
+}
 
 /// The schemas at one property path, in each body of a type.
 #[derive(Clone)]
@@ -36,11 +56,14 @@ impl<'a> Place<'a> {
             |call: &Operation| Body::request(api, index.operation(api, call), &call.wraps);
         let response =
             |call: &Operation| Body::response(api, index.operation(api, call), &call.unwraps);
-        let further = operations
+        let further_reads = operations
             .then
             .iter()
-            .filter(|one| !one.supplied().is_empty());
-        let reads = operations.read.iter().chain(further.map(|one| &one.call));
+            .filter(|follow_up| !follow_up.supplied().is_empty());
+        let reads = operations
+            .read
+            .iter()
+            .chain(further_reads.map(|follow_up| &follow_up.call));
         Self {
             api,
             create: request(&operations.create),
@@ -58,7 +81,7 @@ impl<'a> Place<'a> {
     ) -> Option<(&'m Attribute, Self)> {
         let (name, rest) = address.split_once('.').unwrap_or((address, ""));
         let attribute = attributes.get(name)?;
-        let place = self.of(attribute, true);
+        let place = self.of(attribute);
         match rest {
             "" => Some((attribute, place)),
             _ => place
@@ -72,54 +95,66 @@ impl<'a> Place<'a> {
         self.is_writable() || self.read.exists() || self.created.exists()
     }
 
-    fn map(&self, change: impl Fn(&Body, bool) -> Body) -> Self {
+    fn map(&self, change: impl Fn(&Body, Direction) -> Body) -> Self {
         Self {
             api: self.api,
-            create: change(&self.create, true),
-            update: change(&self.update, true),
-            read: change(&self.read, false),
-            created: change(&self.created, false),
+            create: change(&self.create, Direction::Request),
+            update: change(&self.update, Direction::Request),
+            read: change(&self.read, Direction::Response),
+            created: change(&self.created, Direction::Response),
         }
     }
 
-    /// Descends to a member of this object. With `is_paired`, a variant is known to still exist, so it may lack some
-    /// members.
-    pub fn of(&self, attribute: &Attribute, is_paired: bool) -> Self {
-        let api = self.api;
-        self.map(|body, is_request| match &attribute.kind {
-            _ if attribute.whole => body.clone(),
-            Kind::Object(members) if attribute.inline => {
-                body.variant(api, members, is_request, !is_paired)
-            }
-            _ if attribute.inline => body.clone(),
-            // A reference is sent with its id, which the schema of its target often marks as read-only.
-            _ if is_request && attribute.sent_at.contains("/{") => body.at(api, &attribute.sent_at),
-            _ if is_request => {
-                (body.at(api, request_location(attribute))).without(|one| one.read_only)
-            }
-            _ => body.at(api, &attribute.wire).without(|one| one.write_only),
+    /// The place of a member of this object. A variant is known to exist, so its schema may lack some of its members.
+    pub fn of(&self, attribute: &Attribute) -> Self {
+        self.map(|body, direction| {
+            self.member(body, direction, attribute, VariantMatch::BestOverlap)
         })
     }
 
-    /// Like [`Self::of`], but a free-form object has any member of the type of its values.
-    pub fn of_any(&self, attribute: &Attribute) -> Self {
-        let mut place = self.of(attribute, false);
-        let bodies = [
-            &mut place.create,
-            &mut place.update,
-            &mut place.read,
-            &mut place.created,
-        ];
-        for (own, outer) in
-            bodies
-                .into_iter()
-                .zip([&self.create, &self.update, &self.read, &self.created])
-        {
-            if outer.is_free_form() && !attribute.inline {
-                *own = outer.elements(self.api);
+    /// The place of a member that may be gone. A variant exists only if a schema has all its members.
+    pub fn of_unmatched(&self, attribute: &Attribute) -> Self {
+        self.map(|body, direction| {
+            self.member(body, direction, attribute, VariantMatch::AllMembers)
+        })
+    }
+
+    /// Like [`Self::of_unmatched`], but a free-form object has any member of the type of its values.
+    pub fn of_retained(&self, attribute: &Attribute) -> Self {
+        self.map(|body, direction| {
+            if body.is_free_form() && !attribute.inline {
+                return body.elements(self.api);
             }
+            self.member(body, direction, attribute, VariantMatch::AllMembers)
+        })
+    }
+
+    fn member(
+        &self,
+        object: &Body,
+        direction: Direction,
+        attribute: &Attribute,
+        variants: VariantMatch,
+    ) -> Body {
+        let (api, is_request) = (self.api, direction == Direction::Request);
+        match &attribute.kind {
+            _ if attribute.whole => object.clone(),
+            Kind::Object(members) if attribute.inline => object.variant(
+                api,
+                members,
+                is_request,
+                variants == VariantMatch::AllMembers,
+            ),
+            _ if attribute.inline => object.clone(),
+            _ if !is_request => object
+                .at(api, &attribute.wire)
+                .without(|schema| schema.write_only),
+            // A reference is sent with its id, which the schema of its target often marks as read-only.
+            _ if attribute.sent_at.contains("/{") => object.at(api, &attribute.sent_at),
+            _ => object
+                .at(api, request_location(attribute))
+                .without(|schema| schema.read_only),
         }
-        place
     }
 
     /// The place of the objects in a value of this type.
@@ -145,17 +180,17 @@ impl<'a> Place<'a> {
     }
 
     pub fn is_updatable(&self) -> bool {
-        self.update.schemas.iter().any(|one| !one.create_only)
+        self.update.schemas.iter().any(|schema| !schema.create_only)
     }
 
     pub fn has_default(&self) -> bool {
         let mut schemas = self.request().schemas.iter();
-        schemas.any(|one| one.default.is_some())
+        schemas.any(|schema| schema.default.is_some())
     }
 
     pub fn is_password(&self) -> bool {
         let mut schemas = self.request().schemas.iter().chain(&self.read.schemas);
-        schemas.any(|one| one.format == "password")
+        schemas.any(|schema| schema.format == "password")
     }
 
     pub fn accepts(&self, kind: &Kind) -> bool {
@@ -169,15 +204,17 @@ impl<'a> Place<'a> {
     /// Whether the document still accepts or returns the attribute's type here.
     pub fn allows(&self, attribute: &Attribute) -> bool {
         let kind = &attribute.kind;
-        match is_sent(attribute) {
-            true if attribute.presence == Presence::Constant => self.is_writable(),
-            true => self.accepts(kind),
-            false => self.returns(kind) || self.created.fits(self.api, kind, true),
+        if !is_sent(attribute) {
+            return self.returns(kind) || self.created.fits(self.api, kind, true);
+        }
+        match attribute.presence {
+            Presence::Constant => self.is_writable(),
+            _ => self.accepts(kind),
         }
     }
 
     pub fn description(&self) -> String {
         let schemas = self.request().schemas.iter().chain(&self.read.schemas);
-        description::first(schemas.map(|one| &one.description))
+        description::first(schemas.map(|schema| &schema.description))
     }
 }

@@ -78,7 +78,7 @@ pub fn complete(api: &Api, index: &Index, provider: &mut Provider) {
                         .map(|(text, added)| text + added)
                         .unwrap_or_default()
                 }
-                false => with_remarks(own, attribute, &place.of(attribute, true)),
+                false => with_remarks(own, attribute, &place.of(attribute)),
             };
             if !text.is_empty() && text != own {
                 resource.reasons.push(Reason::of(PageText {

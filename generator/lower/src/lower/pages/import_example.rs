@@ -36,7 +36,7 @@ fn of_key(api: &Api, index: &Index, resource: &Resource, name: &str) -> Option<S
     if attribute.sensitive || attribute.write_only {
         return None;
     }
-    let place = Place::of_resource(api, index, resource).of(attribute, true);
+    let place = Place::of_resource(api, index, resource).of(attribute);
     let mut schemas = place.read.schemas.iter().chain(&place.create.schemas);
     let of_property = schemas.find_map(|schema| word(schema.example.as_ref()?));
     of_property.or_else(|| {

@@ -14,7 +14,7 @@ use crate::lower::attribute::cache::Objects;
 use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::decided;
-use crate::lower::locked::Locked;
+use crate::lower::locked::Lock;
 use crate::mapping::{AttributeMapping, Mapping, Rule};
 use crate::model::Provider;
 use crate::source::{Position, Tree};
@@ -138,7 +138,7 @@ impl Trials<'_> {
             let used = &mut vec![false; context.api.operations.len()];
             proposals::add(
                 context,
-                &Locked::default(),
+                &Lock::default(),
                 self.proposal,
                 &mut provider,
                 used,

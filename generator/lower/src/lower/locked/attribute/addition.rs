@@ -1,116 +1,131 @@
-//! Adds a newly inferred attribute to a type of the previous model, so that existing configurations stay valid.
+//! Adds an attribute that only inference has to a locked object, so that existing configurations stay valid and send
+//! what they sent before.
+//!
+//! ```text
+//! inferred                                                added as
+//! colour: optional                                        optional
+//! region: required, although the create does not need it  optional
+//! owner_id, sent at `owner.id` like the locked `owner`    not added
+//! ```
 
-use super::{Merge, Scope, Usage, decisions, limits};
+use super::object::Scope;
+use super::pair::presence::leave_to_server;
+use super::{Merge, Usage, validators};
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::lower::locked::requirements;
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent};
-use std::collections::BTreeSet;
 
-impl Merge<'_> {
-    /// Adapts the new attribute so that it can join the `merged` ones. `None` if it would break existing
-    /// configurations.
-    pub(super) fn addition(
-        &self,
-        name: &str,
-        inferred: &Attribute,
-        [locked, merged]: [&AttributeMap; 2],
-        scope: &Scope,
-    ) -> Option<Attribute> {
-        let is_open = self.usage == Usage::Read
-            || self.is_open(&format!("{}{name}", scope.inferred_prefix))
-            || self.followed.contains(&format!("{}{name}", scope.prefix))
-            || inferred.is_mapped();
-        if is_open {
-            return Some(inferred.clone());
-        }
-        if self
-            .withheld
-            .contains(&format!("{}{name}", scope.inferred_prefix))
-        {
-            return None;
-        }
-        let mut added = inferred.clone();
-        if added.is_form() {
-            let members = added.kind.object_mut().filter(|_| !inferred.whole);
-            let is_sent_by_sibling =
-                |one: &Attribute| is_sent(one) && scope.outer.contains(&request_pointer(one));
-            if let Some(members) = members.filter(|all| all.values().any(is_sent_by_sibling)) {
-                members.retain(|_, one| !is_sent_by_sibling(one));
-                limits::drop_dangling(members);
-            }
-            return Some(added);
-        }
-        if is_sent(inferred) && !inferred.inline && is_taken(inferred, merged, &scope.outer) {
-            return None;
-        }
-        let place = scope.place.of(inferred, true);
-        let is_in_update_only = !scope.place.create.exists() && scope.place.update.exists();
-        if is_in_update_only
-            && is_sent(inferred)
-            && inferred.sent == Sent::OnCreate
-            && !scope.prefix.is_empty()
-        {
-            return None;
-        }
-        let is_optional = place.is_writable() && !place.is_required() && !scope.stated.presence;
-        match inferred.presence {
-            Presence::Constant if is_optional => return None,
-            Presence::Required if is_optional => decisions::leave_to_server(&mut added),
-            // `fit` sends it as a constant, so that users need not set it.
-            Presence::Required if is_evident_tag(inferred, locked, &scope.place) => return None,
-            _ if added.sensitive && added.is_enforced() => added.reset = None,
-            _ => {}
-        }
-        Some(added)
-    }
+/// The other members of the object that gains an attribute.
+#[derive(Clone, Copy)]
+pub struct Siblings<'a> {
+    pub locked: &'a AttributeMap,
+    /// Those that have been merged or added so far.
+    pub merged: &'a AttributeMap,
 }
 
-/// Whether the attribute only chooses a variant, and the `locked` attributes have chosen one already.
-fn is_evident_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_>) -> bool {
-    let mut all = requirements::of(place.api, &place.create);
-    all.len() > 1
-        && all
-            .iter()
-            .all(|one| one.has_tag(&attribute.request_property()))
-        && requirements::sort(
-            &mut all,
-            Vec::from_iter(locked.values().filter(|one| is_sent(one))).into_iter(),
-        )
-}
-
-/// Whether another attribute is sent at, above or below its request path.
-fn is_taken(attribute: &Attribute, object: &AttributeMap, outer: &BTreeSet<String>) -> bool {
-    let path = attribute.request_path();
-    let overlaps = |other: &Attribute| match &other.kind {
-        Kind::Object(members) if other.inline && !other.whole => {
-            is_taken(attribute, members, &BTreeSet::new())
-        }
-        _ if other.inline => false,
-        _ => {
-            let own = other.request_path();
-            own.starts_with(&path) || path.starts_with(&own)
-        }
-    };
-    outer.contains(&request_pointer(attribute))
-        || object.values().filter(|one| is_sent(one)).any(overlaps)
-}
-
-/// `name`, or the first of `name_2` and so on if a locked attribute has that.
-pub fn free_name(
+/// The attribute to add for the `inferred` one. `None` if it would break existing configurations.
+pub fn adapted(
+    merge: &Merge<'_>,
     name: &str,
-    merged: &AttributeMap,
-    locked: &AttributeMap,
-    inferred: &AttributeMap,
-) -> String {
-    if !merged.contains_key(name) {
-        return name.to_owned();
+    inferred: &Attribute,
+    siblings: Siblings<'_>,
+    scope: &Scope<'_>,
+) -> Option<Attribute> {
+    let inferred_address = scope.inferred_address(name);
+    let is_taken_as_inferred = merge.usage == Usage::Read
+        || merge.mapping.decides(&inferred_address)
+        || merge.misfits.contains(&scope.address(name))
+        || inferred.is_mapped();
+    if is_taken_as_inferred {
+        return Some(inferred.clone());
     }
-    let is_free = |other: &String| {
-        [merged, locked, inferred]
-            .iter()
-            .all(|all| !all.contains_key(other))
+    if merge.requests.unused.contains(&inferred_address) {
+        return None;
+    }
+    if inferred.is_form() {
+        return Some(without_duplicates(inferred, scope));
+    }
+    if is_already_sent(inferred, siblings.merged, scope) || could_never_be_sent(inferred, scope) {
+        return None;
+    }
+    with_harmless_presence(inferred, siblings.locked, scope)
+}
+
+/// The new `variant` without the members whose properties an existing attribute sends.
+fn without_duplicates(variant: &Attribute, scope: &Scope<'_>) -> Attribute {
+    let is_duplicate = |member: &Attribute| {
+        is_sent(member) && scope.sent_pointers.contains(&request_pointer(member))
     };
-    let mut numbered = (2_usize..).map(|number| format!("{name}_{number}"));
-    numbered.find(is_free).unwrap_or_default()
+    let mut added = variant.clone();
+    if !variant.whole
+        && let Some(members) = added.kind.object_mut()
+        && members.values().any(is_duplicate)
+    {
+        members.retain(|_, member| !is_duplicate(member));
+        validators::drop_dangling(members);
+    }
+    added
+}
+
+fn is_already_sent(attribute: &Attribute, siblings: &AttributeMap, scope: &Scope<'_>) -> bool {
+    if !is_sent(attribute) || attribute.inline {
+        return false;
+    }
+    scope.sent_pointers.contains(&request_pointer(attribute))
+        || overlaps(&attribute.request_path(), siblings)
+}
+
+/// Whether a member of `object` is sent at, above or below the request `path`.
+fn overlaps(path: &[String], object: &AttributeMap) -> bool {
+    let mut sent = object.values().filter(|member| is_sent(member));
+    sent.any(|member| match &member.kind {
+        Kind::Object(variant) if member.inline && !member.whole => overlaps(path, variant),
+        _ if member.inline => false,
+        _ => {
+            let member_path = member.request_path();
+            member_path.starts_with(path) || path.starts_with(&member_path)
+        }
+    })
+}
+
+/// Whether only the create takes the attribute, while only the update sends the nested object around it.
+fn could_never_be_sent(attribute: &Attribute, scope: &Scope<'_>) -> bool {
+    let is_object_update_only = !scope.place.create.exists() && scope.place.update.exists();
+    !scope.is_root()
+        && is_object_update_only
+        && is_sent(attribute)
+        && attribute.sent == Sent::OnCreate
+}
+
+/// The attribute with a presence that asks nothing of existing configurations, as far as the API allows that.
+fn with_harmless_presence(
+    inferred: &Attribute,
+    locked_siblings: &AttributeMap,
+    scope: &Scope<'_>,
+) -> Option<Attribute> {
+    let place = scope.place.of(inferred);
+    let may_be_omitted = place.is_writable() && !place.is_required() && !scope.mapped.presence;
+    let mut added = inferred.clone();
+    match inferred.presence {
+        Presence::Constant if may_be_omitted => return None,
+        Presence::Required if may_be_omitted => leave_to_server(&mut added),
+        // `fit::mend` sends it as a constant, so that users need not set it.
+        Presence::Required if is_implied_tag(inferred, locked_siblings, &scope.place) => {
+            return None;
+        }
+        // An existing object keeps a secret that its configuration does not have.
+        _ if added.sensitive && added.is_enforced() => added.reset = None,
+        _ => {}
+    }
+    Some(added)
+}
+
+/// Whether the attribute only selects a variant of the create's body, and the `locked` attributes imply which.
+fn is_implied_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_>) -> bool {
+    let mut variants = requirements::of(place.api, &place.create);
+    let property = attribute.request_property();
+    let is_tag = variants.len() > 1 && variants.iter().all(|variant| variant.has_tag(&property));
+    let sent = Vec::from_iter(locked.values().filter(|member| is_sent(member)));
+    is_tag && requirements::sort(&mut variants, sent.into_iter())
 }

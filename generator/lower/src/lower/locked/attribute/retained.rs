@@ -1,140 +1,138 @@
-//! Keeps an attribute of the previous model (the lock) whole, when inference now gives none for its property, or one of
-//! another type.
+//! Keeps a locked attribute whole when inference has none for its property, or one that cannot be merged with it.
+//!
+//! The attribute stays for as long as the document has its property with its type, and the mapping does not remove it.
+//!
+//! ```text
+//! locked      address {street, fax}
+//! inferred    (no attribute)
+//! document    address: {street}
+//! retained    address {street}
+//! ```
 
-use super::stated::{Hidden, Stated};
-use super::{Merge, Scope, Usage, limits};
+use super::mapping::{Hidden, MappedDecisions};
+use super::object::Scope;
+use super::reasons::marked_as_kept;
+use super::{Merge, Usage, validators};
 use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
-use crate::lower::locked::spelling::wire;
-use crate::model::{Attribute, AttributeMap, Fact, Presence, Sent};
+use crate::lower::locked::spelling::properties;
+use crate::model::{Attribute, AttributeMap, Presence, Sent};
 
-impl Merge<'_> {
-    /// Whether the mapping removes the attribute at `address`, or makes it sensitive.
-    pub fn hidden(&self, address: &str) -> Hidden {
-        self.hides.map_or(Hidden::Nothing, |hides| hides(address))
-    }
-
-    /// Retains a locked attribute that inference no longer gives, unless the mapping or the API has removed it.
-    pub(super) fn unpaired(
-        &self,
-        name: &str,
-        locked: &Attribute,
-        scope: &Scope,
-    ) -> Option<Attribute> {
-        let address = format!("{}{name}", scope.prefix);
-        let is_mapped = locked.is_mapped() && !self.deferred.contains(&address);
-        if self.followed.contains(&address) {
-            return None;
-        }
-        if self.fixed.contains(&address) {
-            return Some(as_locked(locked.clone()));
-        }
-        if self.is_open(&address) || is_mapped || self.moved.contains(&locked.request_property()) {
-            return None;
-        }
-        self.retained(&address, locked, &scope.place.of(locked, false))
-    }
-
-    /// The attribute without the members that the API has removed; `None` if it does not work any more.
-    pub(super) fn retained(
-        &self,
-        address: &str,
-        locked: &Attribute,
-        place: &Place,
-    ) -> Option<Attribute> {
-        let is_allowed = match self.usage {
-            Usage::Configured => place.allows(locked),
-            Usage::Read => locked.is_readable() && place.returns(&locked.kind),
-        };
-        let hidden = self.hidden(address);
-        let mut kept = (is_allowed && hidden != Hidden::Attribute).then(|| locked.clone())?;
-        if let Some(members) = kept.kind.object_mut() {
-            *members = self
-                .members(address, locked, &place.inside(&locked.kind))?
-                .into();
-        }
-        let gains_update = self.has_update && !self.had_update;
-        let is_create_only = is_sent(&kept) && kept.replaces && !place.update.exists();
-        if gains_update && is_create_only && kept.sent == Sent::Always {
-            kept.sent = Sent::OnCreate;
-        }
-        if hidden == Hidden::Value
-            || kept.kind.is_text() && place.is_password() && !kept.is_sensitivity_mapped()
-        {
-            (kept.sensitive, kept.example) = (true, None);
-        }
-        if kept.description.is_empty() && !kept.inline && kept.presence != Presence::Constant {
-            kept.description = place.description();
-        }
-        Some(as_locked(kept))
-    }
-
-    /// The locked members that still work; `None` if the API has removed them all.
-    fn members(&self, address: &str, locked: &Attribute, place: &Place) -> Option<AttributeMap> {
-        let members = wire::properties(locked.kind.object()?, &AttributeMap::default(), place);
-        let all = members.iter().filter_map(|(name, one)| {
-            // A discriminator need not be a property of its variant.
-            let kept = match one.presence == Presence::Constant && locked.inline {
-                true => one.clone(),
-                false => self.retained(&format!("{address}.{name}"), one, &place.of_any(one))?,
-            };
-            Some((name.clone(), kept))
-        });
-        let mut all = AttributeMap::from_iter(all);
-        limits::drop_dangling(&mut all);
-        (members.is_empty() || !all.is_empty()).then_some(all)
-    }
-}
-
-/// Applies the mapping's settings for the retyped `inferred` attribute to `kept`. `None` if they depend on the type.
-pub fn with_mapping(
-    mut kept: Attribute,
-    inferred: &Attribute,
-    stated: Stated,
+/// What remains of a locked attribute that matches no inferred one. `None` if the mapping or the API has removed it.
+pub fn unmatched(
+    merge: &Merge<'_>,
+    name: &str,
+    locked: &Attribute,
+    scope: &Scope<'_>,
 ) -> Option<Attribute> {
-    let before = Stated::of(&kept, &kept);
-    let is_argument = |one: &Attribute| one.presence.is_argument();
-    let has_presence =
-        is_argument(&kept) == is_argument(inferred) && kept.default == inferred.default;
-    if stated.limits && !before.limits
-        || stated.equality && !before.equality
-        || stated.presence && !has_presence
-    {
+    let address = scope.address(name);
+    if merge.misfits.contains(&address) {
         return None;
     }
-    if stated.presence {
+    if merge.requests.unchanged.contains(&address) {
+        return Some(marked_as_kept(locked.clone()));
+    }
+    if merge.mapping.explains_absence(&address, locked) {
+        return None;
+    }
+    if_working(merge, &address, locked, &scope.place.of_unmatched(locked))
+}
+
+/// The locked attribute without the members that the API has removed. `None` if the document does not have it at
+/// `place`, or the mapping hides it.
+pub fn if_working(
+    merge: &Merge<'_>,
+    address: &str,
+    locked: &Attribute,
+    place: &Place<'_>,
+) -> Option<Attribute> {
+    let is_documented = match merge.usage {
+        Usage::Configured => place.allows(locked),
+        Usage::Read => locked.is_readable() && place.returns(&locked.kind),
+    };
+    let hidden = merge.mapping.hidden(address);
+    if !is_documented || hidden == Hidden::Attribute {
+        return None;
+    }
+
+    let mut kept = locked.clone();
+    if let Some(members) = kept.kind.object_mut() {
+        *members = working_members(merge, address, locked, &place.inside(&locked.kind))?.into();
+    }
+    // An update that the resource has gained must not send what only the create takes.
+    let gains_update = merge.has_update && !merge.had_update;
+    let is_create_only = is_sent(&kept) && kept.replaces && !place.update.exists();
+    if gains_update && is_create_only && kept.sent == Sent::Always {
+        kept.sent = Sent::OnCreate;
+    }
+    let is_password = kept.kind.is_text() && place.is_password() && !kept.is_sensitivity_mapped();
+    if hidden == Hidden::Value || is_password {
+        (kept.sensitive, kept.example) = (true, None);
+    }
+    if kept.description.is_empty() && !kept.inline && kept.presence != Presence::Constant {
+        kept.description = place.description();
+    }
+    Some(marked_as_kept(kept))
+}
+
+/// The members of the `locked` object that still work. `None` if the API has removed them all.
+fn working_members(
+    merge: &Merge<'_>,
+    address: &str,
+    locked: &Attribute,
+    place: &Place<'_>,
+) -> Option<AttributeMap> {
+    let members = properties::respelled(locked.kind.object()?, &AttributeMap::default(), place);
+    let working = members.iter().filter_map(|(name, member)| {
+        // A discriminator need not be a property of its variant.
+        if locked.inline && member.presence == Presence::Constant {
+            return Some((name.clone(), member.clone()));
+        }
+        let place = place.of_retained(member);
+        let kept = if_working(merge, &format!("{address}.{name}"), member, &place)?;
+        Some((name.clone(), kept))
+    });
+    let mut working = AttributeMap::from_iter(working);
+    validators::drop_dangling(&mut working);
+    let has_lost_all = working.is_empty() && !members.is_empty();
+    (!has_lost_all).then_some(working)
+}
+
+/// Copies the mapping's settings from the `inferred` attribute to the one that is `kept` in its place. `None` if a
+/// setting cannot be copied, because it depends on the type.
+pub fn with_mapped_settings(
+    mut kept: Attribute,
+    inferred: &Attribute,
+    mapped: MappedDecisions,
+) -> Option<Attribute> {
+    if depends_on_type(&kept, inferred, mapped) {
+        return None;
+    }
+    if mapped.presence {
         (kept.presence, kept.plan, kept.clear) = (inferred.presence, inferred.plan, inferred.clear);
     }
-    if stated.replacement {
+    if mapped.replacement {
         kept.replaces = inferred.replaces;
     }
-    kept.sensitive = inferred.sensitive || kept.sensitive && !stated.secrecy;
+    let stays_sensitive = kept.sensitive && !mapped.sensitivity;
+    kept.sensitive = inferred.sensitive || stays_sensitive;
     if kept.is_mapped() || inferred.is_mapped() {
         kept.description.clone_from(&inferred.description);
-        kept.reasons.retain(|one| !one.is_mapped());
-        kept.reasons.extend(
-            inferred
-                .reasons
-                .iter()
-                .filter(|one| one.is_mapped())
-                .cloned(),
-        );
+        let of_mapping = inferred.reasons.iter().filter(|reason| reason.is_mapped());
+        kept.reasons.retain(|reason| !reason.is_mapped());
+        kept.reasons.extend(of_mapping.cloned());
     }
     kept.deprecated.clone_from(&inferred.deprecated);
     Some(kept)
 }
 
-/// Marks an attribute as taken from the lock. Its nested objects lose the names that deduplication gave them there.
-pub fn as_locked(mut attribute: Attribute) -> Attribute {
-    if let Some(members) = attribute.kind.object_mut() {
-        let all = members.iter();
-        *members = all
-            .map(|(name, one)| (name.clone(), as_locked(one.clone())))
-            .collect();
-    }
-    if !attribute.is(Fact::Kept) {
-        let because = "the lock keeps it, although inference would now decide otherwise";
-        attribute.reasons.push(Fact::Kept.because(because));
-    }
-    attribute
+/// Whether the mapping has a setting that `kept` lacks, and that was only applied to the type of `inferred`.
+fn depends_on_type(kept: &Attribute, inferred: &Attribute, mapped: MappedDecisions) -> bool {
+    let in_lock = MappedDecisions::of(kept, kept);
+    let has_new_validators = mapped.validators && !in_lock.validators;
+    let has_new_equality = mapped.equality && !in_lock.equality;
+    let is_set_alike = kept.presence.is_argument() == inferred.presence.is_argument()
+        && kept.default == inferred.default;
+    let has_new_presence = mapped.presence && !is_set_alike;
+    has_new_validators || has_new_equality || has_new_presence
 }

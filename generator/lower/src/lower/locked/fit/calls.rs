@@ -1,114 +1,122 @@
-//! Checks the parameters and envelopes of one operation.
+//! Checks one request of a merged type against its operation in the document.
+//!
+//! | Misfit | Example |
+//! | --- | --- |
+//! | The operation is gone, or asks for another key | `/users/{id}` has become `/users/{username}` |
+//! | It does not take a parameter that is sent | `?api-version=2021`, which the `enum` no longer has |
+//! | It requires a parameter that may be missing | `?region=` from an optional argument |
+//! | A body lacks the envelope | The response has no `data` |
 
-use super::{Check, Fault, Role, is_described};
+use crate::fit::{Check, Fault, Role, is_described};
+use crate::lower::locked::Lock;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::request::{accepts, parameters};
 use crate::lower::locked::spelling::paths;
-use crate::lower::locked::{Locked, Previous};
 use crate::lower::operation::parameter::{given, is_named, is_ours};
-use crate::model::{Kind, Operation, Presence};
-use crate::openapi;
+use crate::model::{Attribute, Kind, Operation, Presence};
+use crate::openapi::{self, Api};
 
-impl Check<'_> {
-    pub(super) fn operation(&mut self, locked: &Locked<'_>, role: Role, call: &Operation) {
-        self.role = role;
-        let Some(documented) = locked.index.operation(self.api, call) else {
-            return self.add(Fault::Call, "", &call.path);
-        };
-        let other_keys = |one: Previous<'_>| {
-            paths::other_keys(
-                self.api,
-                one.model,
-                (call, self.attributes),
-                &documented.path,
-            )
-        };
-        if locked
-            .previous
-            .map(other_keys)
-            .is_some_and(|all| !all.is_empty())
-        {
-            self.add(Fault::Call, "", &call.path);
-        }
-        self.sent_parameters(call, documented);
-        self.required_parameters(call, documented);
-        self.envelopes(call, documented);
-        self.request(
+pub fn check(check: &mut Check<'_>, lock: &Lock<'_>, role: Role, call: &Operation) {
+    let api = check.api;
+    check.role = role;
+    let Some(documented) = lock.index.operation(api, call) else {
+        return check.add(Fault::Call, "", &call.path);
+    };
+    if let Some(previous) = lock.previous
+        && !paths::other_keys(
+            api,
+            previous.model,
             call,
-            &Body::request(self.api, Some(documented), &call.wraps),
-        );
+            check.attributes,
+            &documented.path,
+        )
+        .is_empty()
+    {
+        check.add(Fault::Call, "", &call.path);
     }
-
-    fn sent_parameters(&mut self, call: &Operation, documented: &openapi::Operation) {
-        for (location, arguments) in parameters(call) {
-            for (name, value) in arguments {
-                let declared = (documented.parameters.iter())
-                    .find(|one| one.location == location && is_named(one, name));
-                let schema = Body::parameter(self.api, documented, name);
-                // A parameter's value is text, so any scalar is a string, and one value is a list of one.
-                let has_type = |kind: &Kind| {
-                    let is_text =
-                        *kind == Kind::String || schema.fits(self.api, &Kind::String, false);
-                    let either = schema.clone().join(schema.elements(self.api));
-                    !schema.exists() || is_text || either.fits(self.api, kind, false)
-                };
-                let fits = match (declared, value.attribute()) {
-                    // A media type or the mapping may be the source of a constant.
-                    (None, address) => address.is_none(),
-                    (Some(one), None) => accepts(self.api, one, value),
-                    (Some(_), Some(address)) => self
-                        .attributes
-                        .find(address)
-                        .is_none_or(|one| has_type(&one.kind)),
-                };
-                if !fits {
-                    self.add(Fault::Call, "", name);
-                }
-            }
-        }
+    sent_parameters(check, call, documented);
+    required_parameters(check, call, documented);
+    if !has_request_envelope(api, documented, &call.wraps) {
+        check.add(Fault::Call, "", &call.wraps);
     }
+    if !has_response_envelope(api, documented, &call.unwraps) {
+        check.add(Fault::Call, "", &call.unwraps);
+    }
+    check.request(call, &Body::request(api, Some(documented), &call.wraps));
+}
 
-    fn required_parameters(&mut self, call: &Operation, documented: &openapi::Operation) {
-        for (location, _) in parameters(call) {
-            for wanted in documented
+fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi::Operation) {
+    let api = check.api;
+    for (location, arguments) in parameters(call) {
+        for (name, value) in arguments {
+            let declared = documented
                 .parameters_in(location)
-                .filter(|one| one.required)
-            {
-                let is_paging = call.pages_by(&wanted.name);
-                match given(call, wanted).map(|value| value.attribute()) {
-                    None if !is_paging && !is_ours(self.api, wanted) => {
-                        self.add(Fault::Call, "", &wanted.name)
-                    }
-                    Some(Some(address))
-                        if (self.attributes.find(address)).is_some_and(|one| {
-                            one.presence == Presence::Optional && one.default.is_none()
-                        }) =>
-                    {
-                        self.add(Fault::Optional, address, &wanted.name);
-                    }
-                    _ => {}
+                .find(|parameter| is_named(parameter, name));
+            let fits = match (declared, value.attribute()) {
+                // A media type or the mapping may be the source of a constant.
+                (None, None) => true,
+                (None, Some(_)) => false,
+                (Some(parameter), None) => accepts(api, parameter, value),
+                (Some(_), Some(address)) => {
+                    let schema = Body::parameter(api, documented, name);
+                    let attribute = check.attributes.find(address);
+                    attribute.is_none_or(|attribute| takes_type(api, &schema, &attribute.kind))
                 }
+            };
+            if !fits {
+                check.add(Fault::Call, "", name);
             }
         }
     }
+}
 
-    fn envelopes(&mut self, call: &Operation, documented: &openapi::Operation) {
-        let (api, documented) = (self.api, Some(documented));
-        let (request, outer) = (
-            Body::request(api, documented, ""),
-            call.wraps.trim_start_matches('/').split('/').next(),
-        );
-        if !call.wraps.is_empty()
-            && is_described(&request)
-            && (!request.at(api, &call.wraps).exists()
-                || request.requires_other(api, |name| Some(name) == outer))
+/// A parameter's value is text, so any scalar is a string, and one value is a list of one.
+fn takes_type(api: &Api, parameter: &Body, kind: &Kind) -> bool {
+    if !parameter.exists() || *kind == Kind::String || parameter.fits(api, &Kind::String, false) {
+        return true;
+    }
+    let list_or_element = parameter.clone().join(parameter.elements(api));
+    list_or_element.fits(api, kind, false)
+}
+
+fn required_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi::Operation) {
+    let may_be_null = |attribute: &Attribute| {
+        attribute.presence == Presence::Optional && attribute.default.is_none()
+    };
+    for (location, _) in parameters(call) {
+        for parameter in documented
+            .parameters_in(location)
+            .filter(|parameter| parameter.required)
         {
-            self.add(Fault::Call, "", &call.wraps);
-        }
-        if is_described(&Body::response(api, documented, ""))
-            && !Body::response(api, documented, &call.unwraps).exists()
-        {
-            self.add(Fault::Call, "", &call.unwraps);
+            let Some(value) = given(call, parameter) else {
+                let is_sent_by_runtime =
+                    call.pages_by(&parameter.name) || is_ours(check.api, parameter);
+                if !is_sent_by_runtime {
+                    check.add(Fault::Call, "", &parameter.name);
+                }
+                continue;
+            };
+            if let Some(address) = value.attribute()
+                && check.attributes.find(address).is_some_and(may_be_null)
+            {
+                check.add(Fault::Optional, address, &parameter.name);
+            }
         }
     }
+}
+
+/// Whether the request has the `envelope` and requires nothing beside it, as far as the document describes it.
+fn has_request_envelope(api: &Api, documented: &openapi::Operation, envelope: &str) -> bool {
+    let request = Body::request(api, Some(documented), "");
+    if envelope.is_empty() || !is_described(&request) {
+        return true;
+    }
+    let outermost = envelope.trim_start_matches('/').split('/').next();
+    request.at(api, envelope).exists()
+        && !request.requires_other(api, |name| Some(name) == outermost)
+}
+
+fn has_response_envelope(api: &Api, documented: &openapi::Operation, envelope: &str) -> bool {
+    let response = |envelope| Body::response(api, Some(documented), envelope);
+    !is_described(&response("")) || response(envelope).exists()
 }

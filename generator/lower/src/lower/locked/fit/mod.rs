@@ -1,188 +1,152 @@
-//! Checks a type that has decisions of the lock against the current document, after the merge.
+//! Checks a merged type against the current document. A [`Misfit`] is something that the type sends or expects and the
+//! document does not allow. Only one that the inferred type lacks is the lock's fault, so the mapping still outranks the
+//! document.
 //!
-//! `calls` checks each operation's parameters and envelopes, and [`crate::fit`] what requests can send and what responses
-//! must have. Only a [`Misfit`] that the inferred type lacks is the lock's fault, so the mapping still outranks the document.
-//! `follow` mends it in place, or gives the decision back to inference for another merge.
+//! ```text
+//! merged      POST /teams    size: optional
+//! document    POST /teams    requires `size`
+//! misfit      Role::Create, Fault::Optional, at `size`
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Do the parameters and envelopes of a request fit? | `calls` |
+//! | Do the attributes fit its body? | [`crate::fit`] |
+//! | Does the key still identify the object? | `key` |
+//! | Can a misfit be repaired in place? | `mend` |
+//! | If not, which decision goes back to inference for another merge? | `concessions` |
 
 mod calls;
-mod follow;
+mod concessions;
+mod key;
+mod mend;
 
-pub use crate::fit::Role;
-pub use follow::{Followed, Verdict};
+pub use concessions::{Concessions, Verdict};
 
-use super::Locked;
 use super::place::Place;
-use crate::fit::{Check, Fault, Misfit, is_described};
-use crate::model::{AttributeMap, DataSource, Operation, Presence, Resource, Sent};
+use super::{Lock, role};
+use crate::fit::{Check, Fault, Misfit, Role};
+use crate::model::{AttributeMap, DataSource, Operation, Resource};
 use crate::openapi::Api;
 
 /// The document and the lock.
 #[derive(Clone, Copy)]
 pub struct Fit<'a> {
     pub api: &'a Api,
-    pub locked: &'a Locked<'a>,
-    /// The type's attributes in the lock.
-    pub former: &'a AttributeMap,
+    pub lock: &'a Lock<'a>,
+    pub locked_attributes: &'a AttributeMap,
+}
+
+/// The inferred versions of a resource. Their misfits are not the lock's fault.
+pub struct Baseline {
+    pub as_inferred: Resource,
+    pub with_locked_envelopes: Resource,
+}
+
+/// An action or an ephemeral resource.
+#[derive(Clone, Copy)]
+pub struct Invocation<'a> {
+    pub call: &'a Operation,
+    pub attributes: &'a AttributeMap,
 }
 
 impl<'a> Fit<'a> {
-    /// The misfits of `kept`, beside the resource as it is inferred without and with the locked envelopes.
-    pub fn resource(
-        self,
-        kept: &'a Resource,
-        [plain, enveloped]: [&'a Resource; 2],
-    ) -> Vec<Misfit> {
-        let mut found = self.of_resource(kept, Some(&enveloped.attributes));
-        if !found.is_empty() {
-            let mut known = self.of_resource(enveloped, None);
-            known.retain(|one| one.fault != Fault::Call);
-            known.extend(self.of_resource(plain, None));
-            found.retain(|one| !one.is_among(&known));
+    /// The misfits that the lock has caused in a resource.
+    pub fn of_resource(self, merged: &'a Resource, baseline: &'a Baseline) -> Vec<Misfit> {
+        let mut misfits =
+            self.all_of_resource(merged, Some(&baseline.with_locked_envelopes.attributes));
+        if misfits.is_empty() {
+            return misfits;
         }
-        found
+        let mut excused = self.all_of_resource(&baseline.with_locked_envelopes, None);
+        // Those may come from the locked envelopes.
+        excused.retain(|misfit| misfit.fault != Fault::Call);
+        excused.extend(self.all_of_resource(&baseline.as_inferred, None));
+        misfits.retain(|misfit| !misfit.is_among(&excused));
+        misfits
     }
 
-    /// Those of an action or an ephemeral resource, each given as its call and its attributes.
-    pub fn invocation(
-        self,
-        kept: (&Operation, &'a AttributeMap),
-        inferred: (&Operation, &'a AttributeMap),
-    ) -> Vec<Misfit> {
-        let misfits = |(call, attributes), inferred| {
-            let mut check = self.check(attributes, inferred);
-            check.operation(self.locked, Role::Create, call);
+    /// The misfits that the lock has caused in an action or an ephemeral resource.
+    pub fn of_invocation(self, merged: Invocation<'a>, inferred: Invocation<'a>) -> Vec<Misfit> {
+        let all_of = |invocation: Invocation<'a>, skipped| {
+            let mut check = self.check(invocation.attributes, skipped);
+            calls::check(&mut check, self.lock, Role::Create, invocation.call);
             check.found
         };
-        let (mut found, known) = (misfits(kept, Some(inferred.1)), misfits(inferred, None));
-        found.retain(|one| !one.is_among(&known));
-        found
+        let mut misfits = all_of(merged, Some(inferred.attributes));
+        let excused = all_of(inferred, None);
+        misfits.retain(|misfit| !misfit.is_among(&excused));
+        misfits
     }
 
-    /// Whether the requests of a data source work as they are. The merge drops the attributes that responses lack.
-    pub fn allows(self, kept: &'a DataSource, inferred: Option<&'a DataSource>) -> bool {
-        let misfits = |source: &'a DataSource| {
-            let mut check = self.check(&source.arguments, None);
-            check.operation(self.locked, Role::Read, &source.read);
-            source
-                .search
-                .iter()
-                .for_each(|one| check.operation(self.locked, Role::Find, &one.list));
-            // A search or the provider block supplies such an argument.
-            let is_supplied = |one: &Misfit| {
-                source.search.is_some() || source.from_provider.contains_key(&one.address)
-            };
-            check
-                .found
-                .retain(|one| one.fault != Fault::Optional || !is_supplied(one));
-            check.found
-        };
-        let known = inferred.map(misfits).unwrap_or_default();
-        misfits(kept).iter().all(|one| one.is_among(&known))
+    /// Whether the requests of a locked data source work as they are. The merge drops the attributes that responses lack.
+    pub fn allows_data_source(
+        self,
+        locked: &'a DataSource,
+        inferred: Option<&'a DataSource>,
+    ) -> bool {
+        let excused = inferred
+            .map(|source| self.all_of_data_source(source))
+            .unwrap_or_default();
+        self.all_of_data_source(locked)
+            .iter()
+            .all(|misfit| misfit.is_among(&excused))
     }
 
-    fn check(self, attributes: &'a AttributeMap, inferred: Option<&'a AttributeMap>) -> Check<'a> {
-        Check {
-            api: self.api,
-            former: self.former,
-            attributes,
-            inferred,
-            role: Role::Create,
-            found: Vec::new(),
-        }
-    }
-
-    fn of_resource(
+    fn all_of_resource(
         self,
         resource: &'a Resource,
-        inferred: Option<&'a AttributeMap>,
+        skipped: Option<&'a AttributeMap>,
     ) -> Vec<Misfit> {
-        let (mut check, all) = (
-            self.check(&resource.attributes, inferred),
-            &resource.operations,
-        );
         // The bodies of an element are those of its parent.
         if resource.element.is_some() {
             return Vec::new();
         }
-        let others = [
-            (Role::Read, &all.read),
-            (Role::Update, &all.update),
-            (Role::Delete, &all.delete),
-            (Role::Find, &resource.find),
-        ];
-        let others = others
-            .into_iter()
-            .filter_map(|(role, call)| Some((role, call.as_ref()?)));
-        let then = all.then.iter().map(|one| (Role::Then, &one.call));
-        for (role, call) in [(Role::Create, &all.create)]
-            .into_iter()
-            .chain(others)
-            .chain(then)
+        let mut check = self.check(&resource.attributes, skipped);
+        let find = resource.find.iter().map(|call| (Role::Find, call));
+        let follow_ups = resource
+            .operations
+            .then
+            .iter()
+            .map(|follow_up| (Role::Then, &follow_up.call));
+        for (role, call) in role::calls(&resource.operations)
+            .chain(find)
+            .chain(follow_ups)
         {
-            check.operation(self.locked, role, call);
+            calls::check(&mut check, self.lock, role, call);
         }
-        let place = Place::of_resource(self.api, &self.locked.index, resource);
+        let root = Place::of_resource(self.api, &self.lock.index, resource);
         check.role = Role::Read;
-        check.response(&place.read);
-        check.key(resource, &place);
+        check.response(&root.read);
+        key::check(&mut check, resource, &root);
         check.found
     }
-}
 
-impl Check<'_> {
-    /// Checks that a new object's key can be learnt, that it has what requests need and no more, and that the object can be found in a list.
-    fn key(&mut self, resource: &Resource, place: &Place<'_>) {
-        let is_told = resource.operations.create.told.is_some() || resource.find.is_some();
-        for name in resource
-            .import
-            .iter()
-            .filter(|_| !is_told && is_described(&place.created))
-        {
-            if let Some((key, own)) = place.find(&resource.attributes, name)
-                && key.presence == Presence::Computed
-                && key.is_readable()
-                && !own.created.exists()
-            {
-                self.add(Fault::Key, name, "");
-            }
+    fn all_of_data_source(self, source: &'a DataSource) -> Vec<Misfit> {
+        let mut check = self.check(&source.arguments, None);
+        calls::check(&mut check, self.lock, Role::Read, &source.read);
+        if let Some(search) = &source.search {
+            calls::check(&mut check, self.lock, Role::Find, &search.list);
         }
-        let (all, attributes) = (&resource.operations, &resource.attributes);
-        let calls = || {
-            [&all.create]
-                .into_iter()
-                .chain(&all.read)
-                .chain(&all.update)
-                .chain(&all.delete)
+        // An argument that the request requires may be optional if a search or the provider block supplies it.
+        let is_supplied = |address: &String| {
+            source.search.is_some() || source.from_provider.contains_key(address)
         };
-        for name in &resource.import {
-            let is_parameter = attributes
-                .find(name)
-                .is_some_and(|one| one.sent == Sent::Never && one.presence == Presence::Required);
-            if is_parameter
-                && calls().all(|call| {
-                    call.inputs().all(|one| one != name)
-                        && call.among.values().all(|one| one != name)
-                })
-            {
-                self.add(Fault::Key, name, name);
-            }
-        }
-        let inputs = all.read.iter().flat_map(Operation::inputs);
-        for name in inputs.filter(|name| {
-            resource.import.iter().all(|key| key != name) && self.former.find(name).is_none()
-        }) {
-            if attributes
-                .find(name)
-                .is_some_and(|one| one.presence == Presence::Required)
-            {
-                self.add(Fault::Key, name, name);
-            }
-        }
-        let matched = resource.operations.read.iter().flat_map(|read| &read.among);
-        for (property, name) in matched.filter(|_| is_described(&place.read)) {
-            if !place.read.at(self.api, property).exists() {
-                self.add(Fault::Key, name, property);
-            }
+        check
+            .found
+            .retain(|misfit| misfit.fault != Fault::Optional || !is_supplied(&misfit.address));
+        check.found
+    }
+
+    /// An empty check of `attributes`, which passes over those that equal one in `skipped`.
+    fn check(self, attributes: &'a AttributeMap, skipped: Option<&'a AttributeMap>) -> Check<'a> {
+        Check {
+            api: self.api,
+            former: self.locked_attributes,
+            attributes,
+            inferred: skipped,
+            role: Role::Create,
+            found: Vec::new(),
         }
     }
 }

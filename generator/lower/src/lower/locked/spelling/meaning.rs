@@ -1,12 +1,20 @@
-//! Whether a renamed parameter still takes the values that states hold: `{slug}` may become `{id_or_slug}`, but `{id}`
-//! not `{username}`.
+//! Decides whether a renamed parameter still takes the values that states hold. It does unless the two names clearly ask
+//! for different keys of the object that the parameter selects.
+//!
+//! | Old name | New name | Same values |
+//! | --- | --- | --- |
+//! | `{id}` | `{team_id}` | Yes: both ask for the key `id` |
+//! | `{slug}` | `{id_or_slug}` | Yes: the new name allows more |
+//! | `{id}` | `{team}` | Yes: the new name asks for no particular key |
+//! | `{id}` | `{uuid}` | Unless the object has both properties |
+//! | `{id}` | `{username}` | No |
 
 use crate::model::{Attribute, Kind};
 use crate::naming::{self, fold};
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
 
-/// The object that a parameter selects.
+/// The object that a parameter selects: a team for `/teams/{id}`.
 #[derive(Default)]
 pub struct Selected {
     pub noun: String,
@@ -14,70 +22,99 @@ pub struct Selected {
     pub properties: BTreeSet<String>,
 }
 
+/// The two names of a parameter or a property.
+#[derive(Clone, Copy)]
+pub struct Rename<'a> {
+    pub old: &'a str,
+    pub new: &'a str,
+    /// The locked attribute that has its value.
+    pub attribute: Option<&'a Attribute>,
+}
+
+/// Folded names of keys, such as `id` and `slug` for `{id_or_slug}`.
+type Keys = BTreeSet<String>;
+
 impl Selected {
-    /// Whether the name `new` asks for another key than `old` did, which `attribute` has filled.
-    pub fn is_other_key(&self, [old, new]: [&str; 2], attribute: Option<&Attribute>) -> bool {
-        let (named, Some(wanted)) = (self.keys(old), self.keys(new)) else {
+    /// Whether the new name asks for another key than states hold.
+    pub fn is_other_key(&self, rename: Rename<'_>) -> bool {
+        let Some(wanted) = self.keys(rename.new) else {
             return false;
         };
-        let held = attribute
-            .filter(|one| one.is_readable())
-            .and_then(|one| self.keys(&one.wire));
-        if [&named, &held]
-            .into_iter()
-            .flatten()
-            .any(|keys| keys.is_subset(&wanted))
-            || fold(old) == fold(new)
-        {
+        let by_old_name = self.keys(rename.old);
+        let by_property = match rename.attribute {
+            Some(attribute) if attribute.is_readable() => self.keys(&attribute.wire),
+            _ => None,
+        };
+        let is_still_allowed = by_old_name
+            .iter()
+            .chain(&by_property)
+            .any(|keys| keys.is_subset(&wanted));
+        if is_still_allowed || fold(rename.old) == fold(rename.new) {
             return false;
         }
-        let Some(stored) = held.or(named) else {
+        let Some(stored) = by_property.or(by_old_name) else {
             return false;
         };
-        let is_number = attribute.is_some_and(|one| one.kind == Kind::Integer);
-        let is_opaque = |key: &String| id::OPAQUE.contains(&key.as_str()) || key == "key";
-        let exists = |key: &String| self.properties.contains(key);
-        // Such a word may stand for any key, unless the object shows it to be another.
-        let is_generic = |key: &String| match stored.iter().all(is_opaque) {
-            true => {
-                !(exists(key) && stored.iter().any(exists) || is_number && key.ends_with("uid"))
-            }
-            false => !exists(key) && !self.properties.is_empty(),
+        !wanted
+            .iter()
+            .any(|key| self.may_mean(key, &stored, rename.attribute))
+    }
+
+    /// Whether `key` is a word such as `id`, which may stand for the `stored` key unless the object shows it to be another.
+    fn may_mean(&self, key: &String, stored: &Keys, attribute: Option<&Attribute>) -> bool {
+        let is_generic = |key: &String| id::OPAQUE.contains(&key.as_str()) || key == "key";
+        let is_property = |key: &String| self.properties.contains(key);
+        if !is_generic(key) {
+            return false;
+        }
+        if !stored.iter().all(is_generic) {
+            // `{slug}` may become `{id}` if the object is known to have no `id`.
+            return !self.properties.is_empty() && !is_property(key);
+        }
+        let has_both = is_property(key) && stored.iter().any(is_property);
+        let stores_number = attribute.is_some_and(|attribute| attribute.kind == Kind::Integer);
+        let wants_uuid_for_number = stores_number && key.ends_with("uid");
+        !has_both && !wants_uuid_for_number
+    }
+
+    /// Whether the object has a property with the new name in place of that of the attribute.
+    pub fn has_renamed_property(&self, rename: Rename<'_>) -> bool {
+        let Some(key) = rename.attribute else {
+            return false;
         };
-        !wanted.iter().any(|key| is_opaque(key) && is_generic(key))
-    }
-
-    /// Whether the object now has the property `new` in place of that of `key`.
-    pub fn has_renamed(&self, key: &Attribute, new: &str) -> bool {
         let has = |name: &str| self.properties.contains(&fold(name));
-        key.is_readable() && !key.wire.contains('/') && !has(&key.wire) && has(new)
+        key.is_readable() && !key.wire.contains('/') && !has(&key.wire) && has(rename.new)
     }
 
-    /// The keys that a name allows; `None` if it does not say, as `{team}` does not.
-    fn keys(&self, name: &str) -> Option<BTreeSet<String>> {
+    /// The keys that a name allows. `None` if it names none, as `{team}` does.
+    fn keys(&self, name: &str) -> Option<Keys> {
         let words = naming::words(name)?;
         words
             .split(|word| word == "or")
-            .map(|words| self.key(words))
+            .map(|alternative| self.key(alternative))
             .collect()
     }
 
+    /// `slug` for the words of `team_slug`.
     fn key(&self, words: &[String]) -> Option<String> {
         let noun = fold(&self.noun);
-        let length = (1..words.len()).find(|length| fold(&words[..*length].concat()) == noun);
-        let (own, last) = (
-            fold(&words[length.unwrap_or(0)..].concat()),
-            fold(words.last()?),
-        );
-        let is_key = [id::OPAQUE, id::NATURAL]
-            .iter()
-            .any(|all| all.contains(&last.as_str()));
-        match self.properties.contains(&own) {
-            true => Some(own),
-            false if is_key || last.ends_with("name") && self.properties.contains(&last) => {
-                Some(last)
-            }
-            false => last.ends_with("name").then(|| "name".to_owned()),
+        let noun_length = (1..words.len()).find(|length| fold(&words[..*length].concat()) == noun);
+        let without_noun = fold(&words[noun_length.unwrap_or(0)..].concat());
+        let last = fold(words.last()?);
+        if self.properties.contains(&without_noun) {
+            return Some(without_noun);
         }
+        if id::OPAQUE.contains(&last.as_str()) || id::NATURAL.contains(&last.as_str()) {
+            return Some(last);
+        }
+        if !last.ends_with("name") {
+            return None;
+        }
+        // `hostname` means the object's name, unless it is a property of its own.
+        Some(if self.properties.contains(&last) {
+            last
+        } else {
+            "name".to_owned()
+        })
     }
 }

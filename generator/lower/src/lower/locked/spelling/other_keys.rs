@@ -1,21 +1,30 @@
 //! Stops a regeneration if a resource's path now asks for another key, until the mapping says what becomes of the
-//! stored one.
+//! stored one: with `id` for the object's own key, or with `upgrades`.
+//!
+//! ```text
+//! error: `/users/{username}` takes `username` in place of `id`, so the stored `id` of `user` may no longer find its object
+//! ```
 
 use super::paths;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::locked::index::is_same_call;
+use crate::lower::locked::role::{self, Role};
 use crate::lower::locked::{Previous, without_prefix};
 use crate::mapping::Mapping;
-use crate::model::{Operation, Provider, Resource};
+use crate::model::{Provider, Reason, Resource};
 use crate::openapi::Api;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-/// A path parameter, before and after.
+/// A path parameter that asks for another key than in the lock.
 struct OtherKey<'a> {
-    call: &'a Operation,
-    parameters: [String; 2],
-    attributes: [&'a String; 2],
+    path: &'a str,
+    locked_parameter: String,
+    parameter: String,
+    locked_attribute: &'a String,
+    attribute: &'a String,
+    /// Whether it is the object's own key and states already have the new attribute, so that they need no upgrade.
+    is_settled_by_id: bool,
 }
 
 pub fn report(
@@ -25,105 +34,121 @@ pub fn report(
     provider: &Provider,
     sink: &mut Sink,
 ) {
-    for (type_name, old) in &previous.model.resources {
-        let name = without_prefix(previous.model, type_name);
-        let Some(new) = provider.resources.get(type_name) else {
+    for (type_name, locked) in &previous.model.resources {
+        let Some(resource) = provider.resources.get(type_name) else {
             continue;
         };
-        let name = new
-            .reasons
-            .iter()
-            .find_map(|one| one.split_entry())
-            .unwrap_or(name);
-        let entry = mapping.resources.get(name);
-        let has_upgrade =
-            entry.is_some_and(|one| one.state.upgrades.keys().any(|to| *to > old.schema_version));
-        let has_id = entry.is_some_and(|one| one.identity.id.is_some());
-        let mut all = find(api, previous.model, [old, new]);
-        all.retain(|one| !(has_id && one.is_own(old)));
-        if !all.is_empty() && !has_upgrade {
-            sink.push(error(name, old, &all));
+        let split_entry = resource.reasons.iter().find_map(Reason::split_entry);
+        let name = split_entry.unwrap_or(without_prefix(&previous.model.name, type_name));
+        let mut keys = find(api, previous.model, locked, resource);
+        if let Some(entry) = mapping.resources.get(name) {
+            let has_new_upgrade = entry
+                .state
+                .upgrades
+                .keys()
+                .any(|version| *version > locked.schema_version);
+            if has_new_upgrade {
+                continue;
+            }
+            if entry.identity.id.is_some() {
+                keys.retain(|key| !key.is_settled_by_id);
+            }
+        }
+        if !keys.is_empty() {
+            sink.push(error(name, locked, &keys));
         }
     }
 }
 
-impl OtherKey<'_> {
-    /// Whether it is the object's own key, and states already have the new one.
-    fn is_own(&self, old: &Resource) -> bool {
-        old.import.last() == Some(self.attributes[0])
-            && old.attributes.find(self.attributes[1]).is_some()
-    }
-}
-
-fn find<'a>(api: &Api, previous: &Provider, both: [&'a Resource; 2]) -> Vec<OtherKey<'a>> {
-    let [before, after] = both.map(|one| {
-        [
-            &one.operations.read,
-            &one.operations.update,
-            &one.operations.delete,
-        ]
-    });
-    let pairs = before
-        .into_iter()
-        .zip(after)
-        .filter_map(|(old, new)| old.as_ref().zip(new.as_ref()));
-    let mut found: Vec<OtherKey<'_>> = Vec::new();
-    for (old, new) in pairs.filter(|(old, new)| old.path != new.path && is_same_call(old, new)) {
-        for at in paths::other_keys(api, previous, (old, &both[0].attributes), &new.path) {
-            let parameters = [old, new].map(|one| infer::parameters(&one.path).swap_remove(at));
-            if let Some(attributes) = old
-                .path_parameters
-                .get(&parameters[0])
-                .zip(new.path_parameters.get(&parameters[1]))
-                && found.iter().all(|one| one.attributes[0] != attributes.0)
+/// The other keys in the read, update and delete, once for each locked attribute.
+fn find<'a>(
+    api: &Api,
+    previous: &Provider,
+    locked: &'a Resource,
+    resource: &'a Resource,
+) -> Vec<OtherKey<'a>> {
+    let mut keys: Vec<OtherKey<'_>> = Vec::new();
+    for (role, locked_call) in role::calls(&locked.operations) {
+        let Some(call) = role::call(&resource.operations, role) else {
+            continue;
+        };
+        let has_renamed_parameters =
+            locked_call.path != call.path && is_same_call(locked_call, call);
+        if role == Role::Create || !has_renamed_parameters {
+            continue;
+        }
+        for position in
+            paths::other_keys(api, previous, locked_call, &locked.attributes, &call.path)
+        {
+            let locked_parameter = infer::parameters(&locked_call.path).swap_remove(position);
+            let parameter = infer::parameters(&call.path).swap_remove(position);
+            if let Some(locked_attribute) = locked_call.path_parameters.get(&locked_parameter)
+                && let Some(attribute) = call.path_parameters.get(&parameter)
+                && keys
+                    .iter()
+                    .all(|key| key.locked_attribute != locked_attribute)
             {
-                found.push(OtherKey {
-                    call: new,
-                    parameters,
-                    attributes: attributes.into(),
+                let is_own_key = locked.import.last() == Some(locked_attribute);
+                keys.push(OtherKey {
+                    path: &call.path,
+                    locked_parameter,
+                    parameter,
+                    locked_attribute,
+                    attribute,
+                    is_settled_by_id: is_own_key && locked.attributes.find(attribute).is_some(),
                 });
             }
         }
     }
-    found
+    keys
 }
 
-fn error(name: &str, old: &Resource, all: &[OtherKey<'_>]) -> Diagnostic {
-    let first = all.iter().find(|one| !one.is_own(old)).unwrap_or(&all[0]);
-    let ([was, is], [from, to]) = (&first.parameters, first.attributes);
+fn error(name: &str, locked: &Resource, keys: &[OtherKey<'_>]) -> Diagnostic {
+    let need_upgrade = Vec::from_iter(keys.iter().filter(|key| !key.is_settled_by_id));
+    let (key, help) = match need_upgrade.first() {
+        Some(key) => (*key, help_with_upgrade(name, locked, &need_upgrade)),
+        None => (&keys[0], help_with_id(name, &keys[0])),
+    };
+    let OtherKey {
+        path,
+        parameter,
+        locked_parameter,
+        locked_attribute,
+        ..
+    } = key;
     let message = format!(
-        "`{}` takes `{is}` in place of `{was}`, so the stored `{from}` of `{name}` may no longer find its object",
-        first.call.path
+        "`{path}` takes `{parameter}` in place of `{locked_parameter}`, so the stored `{locked_attribute}` of `{name}` may no longer find its object"
     );
-    let line = |key: &str, value: Value| Suggestion::resource(name).set(key, value);
-    let upgrade = |key: &str, step: Value| {
-        line(
-            "upgrades",
-            Value::object([(old.schema_version.to_string(), Value::object([(key, step)]))]),
-        )
-    };
-    let keep = line("id", from.as_str().into());
-    let others = || {
-        all.iter()
-            .filter(|one| !one.is_own(old))
-            .map(|one| one.attributes)
-    };
-    let help = match first.is_own(old) {
-        true if from == to => format!(
-            "write {keep} if the API still takes that value, or name the attribute that it takes there"
-        ),
-        true => format!(
-            "write {} to use that attribute, or {keep} if the API still takes the old value",
-            line("id", to.as_str().into())
-        ),
-        false => format!(
-            "write {} if the API still takes the old value, or {} to discard it, after which users must import their objects again",
-            upgrade(
-                "move",
-                Value::object(others().map(|[from, to]| (from, to.as_str().into())))
-            ),
-            upgrade("drop", Value::list(others().map(|[from, _]| from.as_str()))),
-        ),
-    };
     Diagnostic::error(Code::UpgradeUnderivable, message).help(help)
+}
+
+fn help_with_id(name: &str, key: &OtherKey<'_>) -> String {
+    let line = |attribute: &str| Suggestion::resource(name).set("id", attribute);
+    let keep = line(key.locked_attribute);
+    if key.attribute == key.locked_attribute {
+        return format!(
+            "write {keep} if the API still takes that value, or name the attribute that it takes there"
+        );
+    }
+    let change = line(key.attribute);
+    format!("write {change} to use that attribute, or {keep} if the API still takes the old value")
+}
+
+fn help_with_upgrade(name: &str, locked: &Resource, keys: &[&OtherKey<'_>]) -> String {
+    let line = |migration: &str, value: Value| {
+        let upgrade = (
+            locked.schema_version.to_string(),
+            Value::object([(migration, value)]),
+        );
+        Suggestion::resource(name).set("upgrades", Value::object([upgrade]))
+    };
+    let moves = keys
+        .iter()
+        .map(|key| (key.locked_attribute, key.attribute.as_str().into()));
+    let drops = keys.iter().map(|key| key.locked_attribute.as_str());
+    format!(
+        "write {} if the API still takes the old value, or {} to discard it, after which users must import their objects again",
+        line("move", Value::object(moves)),
+        line("drop", Value::list(drops)),
+    )
 }

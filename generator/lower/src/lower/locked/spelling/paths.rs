@@ -6,21 +6,18 @@
 //! | `/teams/{id}` | `/teams/{team_id}` | `/teams/{id}` |
 //! | `/teams/{id}` | Also a new `/teams/{team_id}/keys` | `/teams/{id}/keys` |
 //! | `/users/{id}` | `/users/{username}`, which asks for another key | `/users/{username}` |
-//! | `/v2/teams` | `/{version}/teams`, with the default `v2` | `/v2/teams` |
 
-use super::meaning::Selected;
+use super::meaning::{Rename, Selected};
+use super::version_segment;
 use crate::infer;
 use crate::lower::locked::Body;
 use crate::lower::reference::operation_index;
 use crate::mapping::Mapping;
-use crate::model::{self, Attribute, AttributeMap, Provider};
+use crate::model::{self, AttributeMap, Provider};
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
-
-/// An operation of the lock, with the attributes of its type.
-type Locked<'a> = (&'a model::Operation, &'a AttributeMap);
 
 /// A parameter of a path of the document.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,7 +39,7 @@ struct Names {
 }
 
 pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
-    keep_versions(api, previous);
+    version_segment::restore(api, previous);
     let names = Names::of(api, previous);
     if names.match_the_document() {
         return;
@@ -52,44 +49,8 @@ pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
             rename(operation, &renames);
         }
     }
-    (api.operations).sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
-}
-
-/// Turns `/{version}/teams` into `/v2/teams`, if locked paths start with the parameter's default.
-fn keep_versions(api: &mut Api, previous: &Provider) {
-    let first_segments = BTreeSet::from_iter(
-        operation_index::calls(previous).filter_map(|(call, _)| call.path.split('/').nth(1)),
-    );
-    let has_leading_parameter = first_segments
-        .iter()
-        .any(|segment| segment.starts_with('{'));
-    if has_leading_parameter {
-        return;
-    }
-    let fill = |operation: &Operation| with_locked_version(api, operation, &first_segments);
-    let filled_paths = Vec::from_iter(api.operations.iter().map(fill));
-    for (operation, filled) in api.operations.iter_mut().zip(filled_paths) {
-        if let Some((index, path)) = filled {
-            operation.parameters.remove(index);
-            operation.path = path;
-        }
-    }
-}
-
-/// The index of the leading parameter, and the path with its default in its place.
-fn with_locked_version(
-    api: &Api,
-    operation: &Operation,
-    first_segments: &BTreeSet<&str>,
-) -> Option<(usize, String)> {
-    let (name, rest) = operation.path.strip_prefix("/{")?.split_once("}/")?;
-    let index = (operation.parameters.iter())
-        .position(|parameter| parameter.location == Location::Path && parameter.name == name)?;
-    let schema = api.schema(operation.parameters[index].schema.as_ref()?);
-    let default = schema.default.as_ref().or(schema.values.first())?;
-    let value = default.as_str()?;
-    let is_locked_version = first_segments.contains(value) && value.contains(char::is_numeric);
-    is_locked_version.then(|| (index, format!("/{value}/{rest}")))
+    api.operations
+        .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
 
 impl Names {
@@ -111,8 +72,11 @@ impl Names {
                 if is_ambiguous {
                     names.keep_documented(&operation.path);
                 } else {
-                    names.refuse_other_keys(api, previous, (call, attributes), &operation.path);
-                    names.add(&call.path, &operation.path);
+                    let path = &operation.path;
+                    let refused =
+                        renamed_positions(api, previous, call, attributes, path, needs_new_name);
+                    names.refuse(path, refused);
+                    names.add(&call.path, path);
                 }
             }
         }
@@ -124,15 +88,9 @@ impl Names {
             .insert(path.to_owned(), infer::parameters(path));
     }
 
-    fn refuse_other_keys(
-        &mut self,
-        api: &Api,
-        previous: &Provider,
-        locked: Locked<'_>,
-        path: &str,
-    ) {
+    fn refuse(&mut self, path: &str, positions: Vec<usize>) {
         let documented = parameters(path);
-        for position in renamed_positions(api, previous, locked, path, needs_new_name) {
+        for position in positions {
             self.refused.insert(documented[position].clone());
         }
     }
@@ -204,28 +162,36 @@ fn is_new_provider_argument(name: &str, mapping: &Mapping, previous: &Provider) 
 }
 
 /// Inference must see the new name if it asks for another key, or if the key's property has been renamed with it.
-fn needs_new_name(object: &Selected, [old, new]: [&str; 2], key: Option<&Attribute>) -> bool {
-    object.is_other_key([old, new], key) || key.is_some_and(|key| object.has_renamed(key, new))
+fn needs_new_name(object: &Selected, rename: Rename<'_>) -> bool {
+    object.is_other_key(rename) || object.has_renamed_property(rename)
 }
 
 /// The positions at which `path` asks for another key than the locked `call` did.
 pub fn other_keys(
     api: &Api,
     previous: &Provider,
-    call: (&model::Operation, &AttributeMap),
+    call: &model::Operation,
+    attributes: &AttributeMap,
     path: &str,
 ) -> Vec<usize> {
-    renamed_positions(api, previous, call, path, Selected::is_other_key)
+    renamed_positions(
+        api,
+        previous,
+        call,
+        attributes,
+        path,
+        Selected::is_other_key,
+    )
 }
 
-/// The positions of the renamed parameters that pass `test`. That gets the object which the parameter selects, the old
-/// and the new name, and the attribute that has filled it.
+/// The positions of the renamed parameters that pass `test`. `attributes` are those of the type of the locked `call`.
 fn renamed_positions(
     api: &Api,
     previous: &Provider,
-    (call, attributes): Locked<'_>,
+    call: &model::Operation,
+    attributes: &AttributeMap,
     path: &str,
-    test: fn(&Selected, [&str; 2], Option<&Attribute>) -> bool,
+    test: fn(&Selected, Rename<'_>) -> bool,
 ) -> Vec<usize> {
     let locked_names = infer::parameters(&call.path);
     let mut positions = Vec::new();
@@ -235,8 +201,15 @@ fn renamed_positions(
         }
         let object = selected(api, previous, &new.prefix);
         let address = call.path_parameters.get(old);
-        let key = address.and_then(|address| attributes.find(address));
-        if test(&object, [old.as_str(), new.name.as_str()], key) {
+        let attribute = address.and_then(|address| attributes.find(address));
+        if test(
+            &object,
+            Rename {
+                old,
+                new: &new.name,
+                attribute,
+            },
+        ) {
             positions.push(position);
         }
     }
@@ -248,7 +221,9 @@ fn selected(api: &Api, previous: &Provider, prefix: &str) -> Selected {
     let fixed = Template::new(prefix).prefix();
     let is_its_path =
         |path: &str| path.starts_with(fixed) && without_names(path).trim_end_matches('/') == prefix;
-    let read = (api.operations.iter())
+    let read = api
+        .operations
+        .iter()
         .find(|operation| operation.method == Method::Get && is_its_path(&operation.path));
     let locked_read = operation_index::calls(previous)
         .find(|(call, _)| call.method == model::Method::Get && is_its_path(&call.path));

@@ -1,0 +1,82 @@
+//! Reports the changes of the API since the lock was written that no merge can hide from users.
+//!
+//! | The API has | Diagnostic | Module |
+//! | --- | --- | --- |
+//! | Removed an operation of a resource | A note | This file |
+//! | Come to require a property that a request may lack | A warning | `new_requirements` |
+//! | Removed something that the mapping still names | The mapping's error, reworded | `stale_lines` |
+
+mod new_requirements;
+mod stale_lines;
+
+use super::index::{Index, is_same_call};
+use super::{Previous, role};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::Mapping;
+use crate::model::{Operation, Provider, Resource};
+use crate::openapi::Api;
+
+/// Adds the notes and warnings. If `sink` has errors, rewords those instead.
+pub fn report(
+    api: &Api,
+    mapping: &Mapping,
+    previous: Previous<'_>,
+    provider: &Provider,
+    sink: &mut Sink,
+) {
+    let index = &Index::new(api);
+    if sink.has_errors() {
+        stale_lines::StaleLines {
+            api,
+            index,
+            mapping,
+            previous,
+        }
+        .reword(sink);
+    } else {
+        new_requirements::report(api, index, previous.model, provider, sink);
+        note_removed_operations(index, previous.model, provider, sink);
+    }
+}
+
+fn note_removed_operations(
+    index: &Index,
+    previous: &Provider,
+    provider: &Provider,
+    sink: &mut Sink,
+) {
+    for (type_name, locked) in &previous.resources {
+        let is_still_called = |call: &Operation| {
+            let mut current = provider
+                .resources
+                .get(type_name)
+                .into_iter()
+                .flat_map(operations);
+            current.any(|(_, other)| is_same_call(other, call))
+        };
+        let lost = removed_operations(index, locked).filter(|(_, call)| !is_still_called(call));
+        let lost = Vec::from_iter(lost.map(|(key, call)| format!("its {key}, `{}`", call.call())));
+        if !lost.is_empty() {
+            let message = format!(
+                "an operation of `{type_name}` was removed from the API: {}",
+                lost.join("; ")
+            );
+            sink.push(Diagnostic::note(Code::BreakingChange, message));
+        }
+    }
+}
+
+/// Those [`operations`] of a locked resource that the document lacks.
+fn removed_operations<'a>(
+    index: &Index,
+    locked: &'a Resource,
+) -> impl Iterator<Item = (&'static str, &'a Operation)> {
+    operations(locked).filter(|(_, call)| index.all(call).is_empty())
+}
+
+/// The create, read, update, delete and list, each with its mapping key.
+fn operations(resource: &Resource) -> impl Iterator<Item = (&'static str, &Operation)> {
+    let lifecycle =
+        role::calls(&resource.operations).map(|(role, call)| (role::mapping_key(role), call));
+    lifecycle.chain(resource.operations.list.iter().map(|call| ("list", call)))
+}

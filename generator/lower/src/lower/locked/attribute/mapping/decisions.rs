@@ -1,0 +1,148 @@
+//! Derives from an attribute's mapping keys which decisions about it belong to the mapping. The lock keeps none of those.
+//!
+//! A key counts if the mapping has it, and also if it had it when the lock was written: removing a line must undo it.
+//!
+//! ```text
+//! keys in the lock      keys in the mapping      the mapping decides
+//! (none)                rename                   name
+//! validate              (none)                   validators
+//! (none)                sensitive                sensitivity, presence
+//! ```
+
+use crate::model::{Attribute, Fact, Presence, Reason};
+use std::collections::BTreeSet;
+
+/// For each decision about an attribute, whether the mapping makes it.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct MappedDecisions {
+    pub name: bool,
+    /// The type.
+    pub kind: bool,
+    pub list_or_set: bool,
+    /// The set of nested attributes, and every decision about them.
+    pub members: bool,
+    /// The property path in requests and responses, and which of them have it.
+    pub location: bool,
+    /// Required, optional or computed, with the default and the plan rule.
+    pub presence: bool,
+    pub replacement: bool,
+    pub sensitivity: bool,
+    pub equality: bool,
+    pub validators: bool,
+}
+
+impl MappedDecisions {
+    /// The decisions that a reshaping key of the type's entry, such as `variants`, may affect.
+    pub const RESHAPED: Self = Self {
+        name: false,
+        kind: true,
+        list_or_set: true,
+        members: false,
+        location: true,
+        presence: true,
+        replacement: true,
+        sensitivity: false,
+        equality: true,
+        validators: false,
+    };
+
+    const ALL: Self = Self {
+        name: true,
+        members: true,
+        sensitivity: true,
+        validators: true,
+        ..Self::RESHAPED
+    };
+
+    /// The decisions that the keys of the two attributes make.
+    pub fn of(locked: &Attribute, inferred: &Attribute) -> Self {
+        if has_other_origin(locked, inferred) {
+            return Self::ALL;
+        }
+        let locked_keys = BTreeSet::from_iter(locked.mapped_keys());
+        let current_keys = BTreeSet::from_iter(inferred.mapped_keys());
+        let mut mapped = Self::of_keys(locked_keys.union(&current_keys));
+        // Inference derives the presence from these, so adding or removing such a key may change it too.
+        let edited = Self::of_keys(locked_keys.symmetric_difference(&current_keys));
+        mapped.presence |= edited.kind || edited.replacement || edited.sensitivity;
+        mapped
+    }
+
+    fn of_keys<'k>(keys: impl Iterator<Item = &'k &'k str>) -> Self {
+        keys.map(|key| Self::of_key(key))
+            .fold(Self::default(), Self::or)
+    }
+
+    fn of_key(key: &str) -> Self {
+        let mut mapped = Self::default();
+        match key {
+            "description" | "deprecated" | "example" | "ignore" | "block" | "inferred" => {}
+            "rename" => mapped.name = true,
+            "from" | "to" => (mapped.location, mapped.kind) = (true, true),
+            "read" => (mapped.location, mapped.presence) = (true, true),
+            "type" => (mapped.kind, mapped.equality) = (true, true),
+            "order" | "own" => (mapped.list_or_set, mapped.equality) = (true, true),
+            "required" | "optional" | "default" | "clear" | "stable" | "volatile" => {
+                mapped.presence = true;
+            }
+            "computed" => (mapped.presence, mapped.replacement) = (true, true),
+            "replace" => mapped.replacement = true,
+            "sensitive" => mapped.sensitivity = true,
+            "equal" => mapped.equality = true,
+            "validate" => mapped.validators = true,
+            _ => mapped = Self::ALL,
+        }
+        mapped
+    }
+
+    /// The decisions that either has.
+    pub fn or(self, other: Self) -> Self {
+        Self {
+            name: self.name || other.name,
+            kind: self.kind || other.kind,
+            list_or_set: self.list_or_set || other.list_or_set,
+            members: self.members || other.members,
+            location: self.location || other.location,
+            presence: self.presence || other.presence,
+            replacement: self.replacement || other.replacement,
+            sensitivity: self.sensitivity || other.sensitivity,
+            equality: self.equality || other.equality,
+            validators: self.validators || other.validators,
+        }
+    }
+
+    pub fn has_any(self) -> bool {
+        self != Self::default()
+    }
+
+    /// What the members of an object inherit from these decisions about it: `computed` applies to all of them.
+    pub fn for_members(self, locked: &Attribute, inferred: &Attribute) -> Self {
+        let is_either_computed = [locked.presence, inferred.presence].contains(&Presence::Computed);
+        let is_inherited = self.presence && is_either_computed;
+        Self {
+            presence: is_inherited,
+            replacement: is_inherited,
+            validators: is_inherited,
+            ..Self::default()
+        }
+    }
+}
+
+/// Whether the two may have been lowered from different schemas or by different rules, so that any decision may differ.
+fn has_other_origin(locked: &Attribute, inferred: &Attribute) -> bool {
+    // A vendor extension that was added or removed is a change of the API.
+    let has_other_extensions = !extension_reasons(locked).eq(extension_reasons(inferred));
+    let has_other_conventions = locked.is(Fact::KeepsInferred) != inferred.is(Fact::KeepsInferred);
+    let has_mapped_schema = |attribute: &Attribute| {
+        attribute.is(Fact::MappedSchema) || attribute.is(Fact::MappedReference)
+    };
+    has_other_extensions
+        || has_other_conventions
+        || has_mapped_schema(locked)
+        || has_mapped_schema(inferred)
+}
+
+fn extension_reasons(attribute: &Attribute) -> impl Iterator<Item = &Reason> {
+    let reasons = attribute.reasons.iter();
+    reasons.filter(|reason| reason.extension().is_some())
+}

@@ -1,0 +1,84 @@
+//! Reads from the mapping whether it hides an attribute or its value.
+//!
+//! Lowering applies the mapping only to inferred attributes. For one that only the lock has, the merge must look here.
+//!
+//! ```text
+//! attributes: {fax: {ignore: true}}          Hidden::Attribute
+//! attributes: {pin: {sensitive: true}}       Hidden::Value
+//! ```
+
+use crate::lower::overrides::renaming;
+use crate::mapping::{AttributeMapping, Mapping, ResourceMapping};
+
+/// What the mapping hides of an attribute, from the least to the most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Hidden {
+    Nothing,
+    /// It is sensitive.
+    Value,
+    /// It is not in the schema, or its value is not read from responses.
+    Attribute,
+}
+
+impl Hidden {
+    fn by(settings: &AttributeMapping) -> Self {
+        let is_unread = settings.write_only == Some(true) || settings.returned == Some(false);
+        if settings.ignore || settings.hide || is_unread {
+            Self::Attribute
+        } else if settings.sensitive == Some(true) {
+            Self::Value
+        } else {
+            Self::Nothing
+        }
+    }
+}
+
+/// The mapping, as it applies to one type.
+#[derive(Clone, Copy)]
+pub struct TypeMapping<'a> {
+    pub mapping: &'a Mapping,
+    pub entry: Option<&'a ResourceMapping>,
+    /// The type's name without the provider's prefix.
+    pub name: &'a str,
+}
+
+impl TypeMapping<'_> {
+    /// The most that any entry or rule hides at `address`.
+    pub fn hidden(self, address: &str) -> Hidden {
+        self.hidden_by_entry(address)
+            .max(self.hidden_by_rules(address))
+    }
+
+    fn hidden_by_entry(self, address: &str) -> Hidden {
+        let Some(entry) = self.entry else {
+            return Hidden::Nothing;
+        };
+        let mut hidden = Hidden::Nothing;
+        for (key, settings) in &entry.attributes {
+            if renaming::followed(key, entry) == address {
+                hidden = hidden.max(Hidden::by(settings));
+            }
+        }
+        hidden
+    }
+
+    fn hidden_by_rules(self, address: &str) -> Hidden {
+        // A data source may have the entry of a resource with another name.
+        let entry_name = self.entry.map(|entry| entry.position.pointer.last());
+        let mut hidden = Hidden::Nothing;
+        for rule in &self.mapping.rules {
+            // Only inferred attributes have the schemas that `where` tests.
+            let can_apply = rule.conditions.is_empty() || rule.settings.ignore;
+            let mut names = [Some(self.name), entry_name.as_deref()]
+                .into_iter()
+                .flatten();
+            if can_apply
+                && names.any(|name| rule.matches_resource(name))
+                && rule.matches_attribute(address)
+            {
+                hidden = hidden.max(Hidden::by(&rule.settings));
+            }
+        }
+        hidden
+    }
+}

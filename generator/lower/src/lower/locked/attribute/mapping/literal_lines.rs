@@ -1,0 +1,107 @@
+//! Keeps the meaning that an unchanged `from` or `undocumented` had when the lock was written.
+//!
+//! Up to release 0.1.5, such a line was taken literally: it described the whole attribute by the properties that it
+//! names. Later releases edit the inferred attribute instead. The lock shows which meaning its users have, and
+//! `--update` offers the other.
+//!
+//! ```text
+//! size: {from: actual_size}        requests take `size`, and `actual_size` is read-only
+//!
+//! literal meaning    `size` is computed from `actual_size`
+//! edited meaning     `size` is an argument that is read back from `actual_size`
+//! ```
+
+use crate::compare::equivalence;
+use crate::lower::locked::body::{is_sent, request_pointer};
+use crate::lower::overrides::settings::make_computed;
+use crate::model::{Attribute, AttributeMap, Attributes, Fact, Presence, Resource};
+
+/// Like [`keep`]. If that makes an argument computed which a request must `always` send, the request sends the locked
+/// attribute for the same property instead.
+pub fn keep_in_resource(locked: &Resource, resource: &mut Resource) {
+    let edited = resource.attributes.clone();
+    keep(&locked.attributes, &mut resource.attributes);
+    for call in resource.operations.steps_mut().into_iter().flatten() {
+        for name in &mut call.always {
+            if let Some(argument) = edited.get(name)
+                && let Some(literal) = resource.attributes.get(name)
+                && is_sent(argument)
+                && !is_sent(literal)
+                && let Some(substitute) = sent_at(&locked.attributes, &request_pointer(argument))
+            {
+                name.clone_from(substitute);
+            }
+        }
+    }
+}
+
+/// The name of the attribute that requests have at `pointer`.
+fn sent_at<'a>(attributes: &'a AttributeMap, pointer: &str) -> Option<&'a String> {
+    let mut sent = attributes
+        .iter()
+        .filter(|(_, attribute)| is_sent(attribute));
+    let (name, _) = sent.find(|(_, attribute)| request_pointer(attribute) == pointer)?;
+    Some(name)
+}
+
+/// Gives each inferred attribute, at any depth, the meaning that its line has in the lock.
+pub fn keep(locked_object: &AttributeMap, inferred_object: &mut Attributes) {
+    for (name, locked) in locked_object.iter() {
+        let Some(inferred) = inferred_object.get(name) else {
+            continue;
+        };
+        if equivalence::attribute(locked, inferred) {
+            continue;
+        }
+        let mut kept = with_literal_meaning(locked, inferred).unwrap_or_else(|| inferred.clone());
+        if let Some(locked_members) = locked.kind.object()
+            && let Some(members) = kept.kind.object_mut()
+        {
+            keep(locked_members, members);
+        }
+        // Inserting would unshare the object, so an equal attribute is left alone.
+        if kept != *inferred {
+            inferred_object.insert(name.clone(), kept);
+        }
+    }
+}
+
+/// `None` if the line was edited, or means the same in the lock.
+fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
+    if !locked.mapped_keys().eq(inferred.mapped_keys()) || inferred.has_mapped("to") {
+        return None;
+    }
+    let mut literal = inferred.clone();
+    if was_computed_by_from(locked, inferred) {
+        make_computed(&mut literal);
+        (literal.plan, literal.sent, literal.reset) = (locked.plan, locked.sent, None);
+    } else if was_read_where_sent(locked, inferred) {
+        literal.wire.clone_from(&locked.wire);
+    } else {
+        return None;
+    }
+    literal.sent_at.clone_from(&locked.sent_at);
+    Some(literal)
+}
+
+/// `size: {from: actual_size}` made `size` computed if `actual_size` is read-only.
+fn was_computed_by_from(locked: &Attribute, inferred: &Attribute) -> bool {
+    let states_presence = ["computed", "optional", "required", "default"]
+        .iter()
+        .any(|key| inferred.has_mapped(key));
+    inferred.has_mapped("from")
+        && locked.wire == inferred.wire
+        && !states_presence
+        && locked.presence == Presence::Computed
+        && inferred.presence != Presence::Computed
+}
+
+/// `owner_id: {undocumented: true}` was read from `owner_id`, although the document has it at `owner.id`.
+fn was_read_where_sent(locked: &Attribute, inferred: &Attribute) -> bool {
+    let is_undocumented = inferred.is(Fact::MappedSchema) && inferred.has_mapped("undocumented");
+    is_undocumented
+        && !inferred.has_mapped("from")
+        && locked.sent_at.is_empty()
+        && locked.wire != inferred.wire
+        && request_pointer(locked) == request_pointer(inferred)
+}

@@ -1,0 +1,140 @@
+//! Merges a locked attribute with the inferred one for the same property. There are three outcomes:
+//!
+//! | Outcome | When | Example |
+//! | --- | --- | --- |
+//! | The inferred attribute | The two are equivalent, or the locked one does not fit the document | A string has become an object in the API |
+//! | The locked attribute | A locked request needs it, or the two cannot be combined and it still works | Inference prefers an id to an object that the API still takes |
+//! | A combination | Otherwise | The new description, with the locked presence |
+//!
+//! `compatibility` decides whether the two can be combined. `decisions` combines them, with `presence` for whether the
+//! result is required, optional or computed.
+
+mod compatibility;
+mod decisions;
+pub mod presence;
+
+use super::mapping::MappedDecisions;
+use super::object::{self, Scope};
+use super::{Merge, Renames, Usage, reasons, retained};
+use crate::compare::equivalence;
+use crate::lower::locked::body::Body;
+use crate::lower::locked::place::Place;
+use crate::model::{Attribute, Returned, Sent};
+use std::collections::BTreeSet;
+
+/// A locked attribute and the inferred one for the same property.
+#[derive(Clone, Copy)]
+pub struct Pair<'a> {
+    pub merge: &'a Merge<'a>,
+    /// The object that has them.
+    pub scope: &'a Scope<'a>,
+    /// The name of the result.
+    pub name: &'a str,
+    pub inferred_name: &'a str,
+    pub locked: &'a Attribute,
+    pub inferred: &'a Attribute,
+    pub mapped: MappedDecisions,
+}
+
+/// Returns the merged attribute, and adds its renamed members to `renames`.
+pub fn merge(pair: Pair<'_>, renames: &mut Renames) -> Attribute {
+    let Pair { merge, locked, .. } = pair;
+    let address = pair.address();
+    if merge.misfits.contains(&address) || pair.is_unchanged() {
+        return pair.explained(pair.inferred.clone());
+    }
+
+    let place = pair.scope.place.of(locked);
+    let computed = compatibility::kept_computed(pair, &place);
+    let adjusted = Pair {
+        inferred: computed.as_ref().unwrap_or(pair.inferred),
+        ..pair
+    };
+    if merge.requests.unchanged.contains(&address) && !pair.mapped.has_any() {
+        return adjusted.locked_or_inferred(Some(reasons::marked_as_kept(locked.clone())));
+    }
+    if !compatibility::can_combine(adjusted, &place) {
+        return adjusted.locked_or_inferred(retained::if_working(merge, &address, locked, &place));
+    }
+
+    let mut merged = decisions::combine(adjusted, &place);
+    adjusted.merge_members(&mut merged, &place, renames);
+    decisions::keep_element_key(adjusted, &mut merged);
+    pair.explained(merged)
+}
+
+impl Pair<'_> {
+    fn address(self) -> String {
+        self.scope.address(self.name)
+    }
+
+    fn inferred_address(self) -> String {
+        self.scope.inferred_address(self.inferred_name)
+    }
+
+    fn is_unchanged(self) -> bool {
+        !self.scope.is_newly_read && equivalence::attribute(self.locked, self.inferred)
+    }
+
+    fn is_in_create_path(self) -> bool {
+        let addresses = &self.merge.requests.in_create_path;
+        addresses.contains(&self.inferred_address())
+    }
+
+    /// Whether `merged` is read back although the locked attribute was not, and the mapping did not ask for that.
+    fn is_newly_read(self, merged: &Attribute) -> bool {
+        let was_unread = self.scope.is_newly_read || self.locked.returned == Returned::Never;
+        was_unread && merged.returned == Returned::Always && !self.is_read_by_mapping()
+    }
+
+    fn is_read_by_mapping(self) -> bool {
+        // `to` alone does not ask for the read.
+        let has_only_to = [self.locked, self.inferred].iter().all(|attribute| {
+            attribute.has_mapped("to")
+                && !attribute.has_mapped("from")
+                && !attribute.has_mapped("read")
+        });
+        self.mapped.location && (self.mapped.presence || !has_only_to)
+    }
+
+    fn explained(self, merged: Attribute) -> Attribute {
+        reasons::explained(merged, self.inferred, self.name != self.inferred_name)
+    }
+
+    /// What is `kept` of the locked attribute, if it can take the mapping's settings. Otherwise the inferred attribute.
+    fn locked_or_inferred(self, kept: Option<Attribute>) -> Attribute {
+        kept.and_then(|kept| retained::with_mapped_settings(kept, self.inferred, self.mapped))
+            .unwrap_or_else(|| self.explained(self.inferred.clone()))
+    }
+
+    /// Merges the locked members into those of `merged`, if both are objects.
+    fn merge_members(self, merged: &mut Attribute, place: &Place<'_>, renames: &mut Renames) {
+        let is_newly_read = self.merge.usage == Usage::Configured && self.is_newly_read(merged);
+        let (Some(locked_members), Some(members)) =
+            (self.locked.kind.object(), merged.kind.object_mut())
+        else {
+            return;
+        };
+        if self.mapped.members {
+            return;
+        }
+        let mut place = place.inside(&self.locked.kind);
+        // The locked create did not send this object, so what the create requires of it is no change of the API.
+        if self.locked.sent == Sent::OnUpdate && place.update.exists() {
+            place.create = Body::default();
+        }
+        let scope = Scope {
+            place,
+            prefix: format!("{}.", self.address()),
+            inferred_prefix: format!("{}.", self.inferred_address()),
+            mapped: self.mapped.for_members(self.locked, self.inferred),
+            is_newly_read,
+            replaces: self.scope.replaces || merged.replaces,
+            sent_pointers: match self.locked.inline {
+                true => self.scope.sent_pointers.clone(),
+                false => BTreeSet::new(),
+            },
+        };
+        *members = object::merge(self.merge, locked_members, members, &scope, renames);
+    }
+}

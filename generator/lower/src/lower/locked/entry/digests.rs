@@ -1,0 +1,265 @@
+//! Computes a digest of each mapping key that shapes a type, and compares those with the digests in the lock. Locks store
+//! the names of the keys and their digests, so neither may change.
+//!
+//! ```text
+//! team: {id: slug, update: {call: putTeam, body: "{name}"}, read: getTeam}
+//!
+//! id, update      a digest each
+//! templates       one digest for all body templates of the entry
+//! read            none: it only names an operation, which the model shows anyway
+//! ```
+
+use super::{Changed, is_ignored};
+use crate::infer;
+use crate::lower::context::Context;
+use crate::mapping::{
+    AttributeMapping, Collections, Mapping, ParameterPlace, ResourceMapping, ServerDefaults,
+};
+use crate::model::{Fact, Reason, Resource};
+use crate::openapi::Method;
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+/// The keys of an entry that decide something which the lock would otherwise keep, and that the model does not show.
+const RECORDED: [&str; 22] = [
+    "cookies",
+    "data_sources",
+    "element",
+    "etag",
+    "find",
+    "headers",
+    "id",
+    "members",
+    "pagination",
+    "parameters",
+    "query",
+    "relations",
+    "skip",
+    "soft_delete",
+    "then",
+    "timeouts",
+    "undocumented",
+    "unwrap",
+    "variants",
+    "wait",
+    "wrap",
+    "body",
+];
+
+/// The keys that do not apply to a resource's data sources.
+const WRITE_KEYS: [&str; 12] = [
+    "create",
+    "defaults.timeouts",
+    "delete",
+    "etag",
+    "find",
+    "members",
+    "relations",
+    "skip",
+    "then",
+    "timeouts",
+    "update",
+    "wait",
+];
+
+/// The keys that describe one operation.
+const STEPS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
+
+/// The digest of each key's value.
+#[derive(Debug, Default)]
+pub struct Digests(BTreeMap<String, String>);
+
+impl Digests {
+    pub fn of_resource(
+        context: Context<'_>,
+        entry: Option<&ResourceMapping>,
+        resource: &Resource,
+    ) -> Self {
+        let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
+        if resource.operations.delete.is_none() && has_ignored_delete(context, resource) {
+            digests.add("ignore", "delete");
+        }
+        digests
+    }
+
+    /// A data source's arguments follow its resource's attributes and record no keys, so those are added here.
+    pub fn of_data_source(context: Context<'_>, entry: Option<&ResourceMapping>) -> Self {
+        let mapping = context.mapping;
+        let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
+        digests
+            .0
+            .retain(|key, _| !WRITE_KEYS.contains(&key.as_str()));
+
+        let mut arguments = Vec::new();
+        for (address, settings) in entry.into_iter().flat_map(|entry| &entry.attributes) {
+            if !address.contains('.') && removes_or_renames(settings) {
+                arguments.push(format!(
+                    "{address} {}",
+                    settings.rename.as_deref().unwrap_or_default()
+                ));
+            }
+        }
+        digests.add_all("attributes", arguments.iter());
+        let lookups = mapping.default_lookups();
+        digests.add_all(
+            "defaults.data_sources",
+            lookups.iter().map(|lookup| &lookup.value),
+        );
+        let rules = mapping
+            .rules
+            .iter()
+            .filter(|rule| removes_or_renames(&rule.settings));
+        digests.add_all("rules", rules.map(|rule| &rule.selector));
+        digests
+    }
+
+    /// The digests of the entry at `position`, and of the settings that apply to all types.
+    pub fn of_entry(context: Context<'_>, position: Option<&Position>) -> Self {
+        let mut digests = Self::default();
+        if let Some(position) = position
+            && let Some(entry) = context
+                .api
+                .sources
+                .file(position.file)
+                .at(&position.pointer)
+        {
+            digests.add_entry(entry);
+        }
+        digests.add_defaults(context);
+        digests.set_parameters(context.mapping, &[]);
+        digests.add_all("extensions", context.mapping.extensions.iter());
+        digests
+    }
+
+    /// Skips `attributes`, because each attribute records its own keys.
+    fn add_entry(&mut self, entry: &Tree) {
+        let mut templates = Vec::new();
+        for (key, value) in entry.members() {
+            let (key, text) = (&**key, value.in_order().to_json());
+            if let Some(template) = body_template(key, value) {
+                templates.push(format!("{key} {}", template.in_order().to_json()));
+            }
+            let is_step = STEPS.contains(&key);
+            match value {
+                Tree::Array(_) if is_step => self.add("further reads", &text),
+                _ if is_step && only_names_operation(value) => {}
+                _ if is_step || RECORDED.contains(&key) => self.add(key, &text),
+                _ => {}
+            }
+        }
+        templates.sort();
+        self.add_all("templates", templates.iter());
+    }
+
+    fn add_defaults(&mut self, context: Context<'_>) {
+        let defaults = &context.mapping.defaults;
+        if defaults.collections != Collections::default() {
+            let Collections { arrays, unique } = defaults.collections;
+            self.add("defaults.order", &format!("{arrays:?} {unique:?}"));
+        }
+        if defaults.server_defaults != ServerDefaults::default() {
+            self.add(
+                "defaults.server_defaults",
+                &format!("{:?}", defaults.server_defaults),
+            );
+        }
+        let timeouts = Vec::from_iter(
+            defaults
+                .timeouts
+                .keys()
+                .map(|step| step.as_str().to_owned()),
+        );
+        self.add_all("defaults.timeouts", timeouts.iter());
+        if let Some(envelope) = &context.api.envelope {
+            self.add("defaults.unwrap", &format!("{envelope:?}"));
+        }
+    }
+
+    /// Sets the digests of the parameters that all types share, `except` for some of the provider's.
+    pub fn set_parameters(&mut self, mapping: &Mapping, except: &[String]) {
+        use ParameterPlace::{Body, Header, Path, Query};
+        let of_provider = |place| {
+            let names = mapping.provider.parameters.keys();
+            names.filter(move |name| {
+                !except.contains(name) && mapping.provider.places(name).contains(&place)
+            })
+        };
+        let shared = mapping.parameters.iter().map(|parameter| &parameter.value);
+        let shared = shared.chain([Query, Header].into_iter().flat_map(of_provider));
+        self.0.remove("shared parameters");
+        self.add_all("shared parameters", shared);
+        self.0.remove("provider.parameters");
+        self.add_all(
+            "provider.parameters",
+            [Path, Query, Body, Header]
+                .into_iter()
+                .flat_map(of_provider),
+        );
+    }
+
+    /// The digests that a locked type has among its `reasons`.
+    pub fn recorded(reasons: &[Reason]) -> Self {
+        Self(reasons.iter().find_map(Reason::digests).unwrap_or_default())
+    }
+
+    pub fn has(&self, key: &str) -> bool {
+        self.0.contains_key(key)
+    }
+
+    pub fn changed_since(&self, reasons: &[Reason]) -> Changed {
+        let recorded = Self::recorded(reasons);
+        let keys = self.0.keys().chain(recorded.0.keys());
+        let changed = keys.filter(|key| self.0.get(*key) != recorded.0.get(*key));
+        Changed(changed.cloned().collect())
+    }
+
+    fn add(&mut self, key: &str, text: &str) {
+        // A property path is the same with dots and as a pointer.
+        let text = text.replace("\"/", "\"").replace('/', ".");
+        let digest = format!("{:08x}", crc32fast::hash(text.as_bytes()));
+        self.0.insert(key.to_owned(), digest);
+    }
+
+    fn add_all<'v>(&mut self, key: &str, values: impl Iterator<Item = &'v String>) {
+        let values = Vec::from_iter(values.map(String::as_str));
+        if !values.is_empty() {
+            self.add(key, &values.join("\n"));
+        }
+    }
+
+    pub(super) fn write(&self, reasons: &mut Vec<Reason>) {
+        reasons.retain(|reason| !reason.is(Fact::EntryDigests));
+        if !self.0.is_empty() {
+            reasons.push(Reason::of_digests(&self.0));
+        }
+    }
+}
+
+/// The body template in the value of an entry's `key`. A plain word, as in `body: changed`, is a style and no template.
+fn body_template<'t>(key: &str, value: &'t Tree) -> Option<&'t Tree> {
+    let body = match key {
+        "body" => value,
+        _ if STEPS.contains(&key) => value.get("body")?,
+        _ => return None,
+    };
+    let is_style = body.as_str().is_some_and(|word| !word.contains('{'));
+    (!is_style).then_some(body)
+}
+
+fn only_names_operation(step: &Tree) -> bool {
+    step.members().iter().all(|(key, _)| &**key == "call")
+}
+
+fn removes_or_renames(settings: &AttributeMapping) -> bool {
+    settings.ignore || settings.hide || settings.rename.is_some()
+}
+
+/// Whether the mapping ignores a `DELETE` on the path of the read or the update.
+fn has_ignored_delete(context: Context<'_>, resource: &Resource) -> bool {
+    let operations = &resource.operations;
+    let mut item_calls = operations.read.iter().chain(&operations.update);
+    item_calls.any(|call| {
+        let delete = context.calls.at(Method::Delete, &infer::key(&call.path));
+        delete.is_some_and(|index| is_ignored(context, index))
+    })
+}

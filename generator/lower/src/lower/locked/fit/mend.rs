@@ -1,0 +1,116 @@
+//! Repairs a misfit of a merged type in place, where the document leaves only one fix.
+//!
+//! | The document now | Repair |
+//! | --- | --- |
+//! | Requires a property with a single value, such as `type: "card"` | Send it as a constant |
+//! | Requires a property in the body of the update | Send it in every update |
+//! | Requires another value that is optional | Make the attribute required |
+//! | Does not return a nested computed attribute | Remove it |
+//! | Does not return an argument | Stop reading it back |
+
+use crate::fit::{Fault, Misfit, Role};
+use crate::lower::attribute::construct;
+use crate::lower::locked::body::is_sent;
+use crate::model::{
+    Attribute, AttributeMap, Fact, Literal, Operation, PlanRule, Presence, Returned, Sent, Topic,
+};
+use crate::naming;
+use tfsdk_conventions::PropertyPath;
+
+/// Returns whether it has repaired the misfit in the `merged` attributes or their `update`.
+pub fn try_repair(
+    misfit: &Misfit,
+    merged: &mut AttributeMap,
+    update: Option<&mut Operation>,
+    inferred: &AttributeMap,
+) -> bool {
+    repair(misfit, merged, update, inferred.find(&misfit.address)).is_some()
+}
+
+fn repair(
+    misfit: &Misfit,
+    merged: &mut AttributeMap,
+    update: Option<&mut Operation>,
+    inferred: Option<&Attribute>,
+) -> Option<()> {
+    let address = misfit.address.as_str();
+    let is_in_body = PropertyPath::new(&misfit.place).is_pointer();
+    match (&misfit.fault, misfit.role) {
+        (Fault::Lacks(property, Some(value)), role) if address.is_empty() => {
+            let name = add_constant(merged, property, value, role)?;
+            if role == Role::Update
+                && let Some(update) = update
+                && !update.sends_full_object()
+            {
+                update.always.push(name);
+            }
+        }
+        (Fault::Lacks(property, Some(value)), role) => {
+            let object = merged.find_mut(address)?.kind.object_mut()?;
+            add_constant(object, property, value, role)?;
+        }
+        (Fault::Optional, Role::Update) if is_in_body => update?.always.push(address.to_owned()),
+        (Fault::Optional, _) => make_required(merged.find_mut(address)?),
+        (Fault::Absent | Fault::Refused, Role::Read)
+            if inferred.is_none() && merged.find(address)?.presence == Presence::Computed =>
+        {
+            remove_member(merged, address)?;
+        }
+        (Fault::Absent, Role::Read) if !inferred.is_some_and(Attribute::is_readable) => {
+            let argument = merged
+                .find_mut(address)
+                .filter(|attribute| is_sent(attribute))?;
+            argument.returned = Returned::Never;
+        }
+        _ => return None,
+    }
+    Some(())
+}
+
+/// Returns the constant's name. `None` if an argument or another constant has the property.
+fn add_constant(
+    object: &mut AttributeMap,
+    property: &str,
+    value: &Literal,
+    role: Role,
+) -> Option<String> {
+    let has_property =
+        |member: &Attribute| is_sent(member) && member.request_property() == property;
+    if let Some((name, existing)) = object.iter_mut().find(|(_, member)| has_property(member)) {
+        if existing.presence != Presence::Constant || existing.default.as_ref() != Some(value) {
+            return None;
+        }
+        existing.sent = Sent::Always;
+        return Some(name.clone());
+    }
+    let mut name = naming::property(property).ok()?;
+    while object.contains_key(&name) {
+        name.insert_str(0, "sent_");
+    }
+    let reason = Fact::Kept.because("requests now require it of the variant that the lock has");
+    let mut constant = construct::constant(property, value.clone(), reason);
+    (constant.sent, constant.returned) = (role.sent(), Returned::Never);
+    object.insert(name.clone(), constant);
+    Some(name)
+}
+
+fn make_required(attribute: &mut Attribute) {
+    attribute.presence = Presence::Required;
+    (attribute.plan, attribute.reset) = (PlanRule::AsConfigured, None);
+    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut attribute.reasons);
+    attribute.reasons.retain(|reason| !reason.is(Fact::Kept));
+    attribute
+        .reasons
+        .push(Fact::Kept.because("the request that the lock keeps requires it"));
+}
+
+/// `None` for a root attribute, and for the last member of an object.
+fn remove_member(attributes: &mut AttributeMap, address: &str) -> Option<()> {
+    let (parent, name) = address.rsplit_once('.')?;
+    let members = attributes.find_mut(parent)?.kind.object_mut()?;
+    if members.len() <= 1 {
+        return None;
+    }
+    members.remove(name);
+    Some(())
+}

@@ -1,0 +1,64 @@
+//! Finds the proposal that continues a locked resource: that with its create, or else with its read, delete or list.
+//!
+//! ```text
+//! locked `team`    create: POST /teams       read: GET /teams/{id}
+//! proposal         create: POST /v2/teams    read: GET /teams/{id}      matches by its read
+//! ```
+
+use super::LockedResource;
+use crate::infer::Proposal;
+use crate::model::Operation;
+use std::collections::BTreeSet;
+
+/// The position of the proposal. `locked_creates` has the create operations of all locked resources.
+pub(super) fn find(
+    locked: LockedResource<'_>,
+    proposals: &[Proposal],
+    locked_creates: &BTreeSet<usize>,
+) -> Option<usize> {
+    let operations = &locked.resource.operations;
+    let is_same = |proposed: Option<usize>, call: Option<&Operation>| match (proposed, call) {
+        (Some(index), Some(call)) => locked.index.all(call).contains(&index),
+        _ => false,
+    };
+    let has_create =
+        |position: &usize| is_same(proposals[*position].create, Some(&operations.create));
+    let with_create = Vec::from_iter((0..proposals.len()).filter(has_create));
+    // Operations that differ only in a fragment have the same path in the model.
+    let is_ambiguous = locked.index.all(&operations.create).len() > 1;
+    match with_create[..] {
+        [only] => return Some(only),
+        _ if is_ambiguous => return None,
+        [first, ..] => return Some(first),
+        [] => {}
+    }
+
+    // A proposal with the create of another locked resource continues that one.
+    let is_free = |proposal: &Proposal| {
+        proposal
+            .create
+            .is_none_or(|create| !locked_creates.contains(&create))
+    };
+    let first_free = |test: &dyn Fn(&Proposal) -> bool| {
+        proposals
+            .iter()
+            .position(|proposal| is_free(proposal) && test(proposal))
+    };
+    let (read, delete) = (operations.read.as_ref(), operations.delete.as_ref());
+    first_free(&|proposal| is_same(proposal.read, read))
+        .or_else(|| first_free(&|proposal| is_same(proposal.delete, delete)))
+        .or_else(|| {
+            first_free(&|proposal| proposal.create.is_none() && is_same(proposal.list, read))
+        })
+}
+
+/// Whether `proposal` is another resource, which only shares operations with one that the mapping defines by naming its
+/// create and read.
+pub(super) fn is_lookalike(locked: LockedResource<'_>, proposal: &Proposal) -> bool {
+    let Some(entry) = locked.context.mapping.resources.get(locked.name) else {
+        return false;
+    };
+    let has_no_proposal = locked.resource.at.is_empty() && entry.at.is_none();
+    let names_operations = entry.create.is_some() && entry.read.is_some();
+    has_no_proposal && names_operations && proposal.name != locked.name
+}

@@ -1,0 +1,130 @@
+//! Gives each proposal (an inferred group of operations) the operations that its resource has in the lock. This runs
+//! before the mapping's entries are applied, so those still win.
+//!
+//! ```text
+//! locked      create: POST /teams    update: PUT /teams/{id}
+//! inferred    create: POST /teams    update: PATCH /teams/{id}      the API has added the PATCH
+//! restored    create: POST /teams    update: PUT /teams/{id}
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which proposal continues a locked resource? | `matching` |
+//! | Which operations does it get? | `restored` |
+//! | Which reasons and doubts go with them? | `reasons` |
+//! | What is tried if the resource cannot be merged with those? | `fallbacks` |
+
+pub mod fallbacks;
+mod matching;
+mod reasons;
+mod restored;
+
+use super::index::Index;
+use super::{Lock, without_prefix};
+use crate::infer::Proposal;
+use crate::lexicon::writes;
+use crate::lower::context::Context;
+use crate::model::{Fact, Resource};
+use std::collections::BTreeSet;
+
+/// A resource of the lock, with the current document and mapping.
+#[derive(Clone, Copy)]
+struct LockedResource<'a> {
+    context: Context<'a>,
+    index: &'a Index,
+    name: &'a str,
+    resource: &'a Resource,
+}
+
+/// Restores the locked operations. Returns the proposals that changed, as inference had them.
+pub fn restore(
+    context: Context<'_>,
+    lock: &Lock<'_>,
+    proposals: &mut Vec<Proposal>,
+) -> Vec<Proposal> {
+    let Some(previous) = lock.previous else {
+        return Vec::new();
+    };
+    let resources = previous.model.resources.iter();
+    let resources = resources.filter(|(_, resource)| resource.element.is_none());
+    let creates = resources
+        .clone()
+        .flat_map(|(_, resource)| lock.index.all(&resource.operations.create));
+    let locked_creates = BTreeSet::from_iter(creates.copied());
+
+    let mut overruled = Vec::new();
+    let mut visited = BTreeSet::new();
+    for (type_name, resource) in resources {
+        let name = without_prefix(&previous.model.name, type_name);
+        let locked = LockedResource {
+            context,
+            index: &lock.index,
+            name,
+            resource,
+        };
+        let position = matching::find(locked, proposals, &locked_creates);
+        if let Some(position) = position {
+            // The resources that were split from one `oneOf` share a proposal, which is restored once.
+            if matching::is_lookalike(locked, &proposals[position]) || !visited.insert(position) {
+                continue;
+            }
+        }
+        let inferred = position.map(|position| &proposals[position]);
+        let restored = match inferred {
+            Some(inferred) if inferred.create.is_some() && lock.is_updated(name) => None,
+            Some(inferred) if only_edited(context, &lock.index, resource, inferred) => None,
+            _ => restored::proposal(locked, inferred),
+        };
+        if let Some(proposal) = restored.as_ref().or(inferred)
+            && let Some(create) = proposal.create
+            && !Fact::SplitVariant.is_among(&resource.reasons)
+        {
+            // The resource with this create inherits the locked names.
+            context.objects.pinned.succeed(create, name);
+        }
+        let Some(restored) = restored else { continue };
+        match position {
+            Some(position) => overruled.push(std::mem::replace(&mut proposals[position], restored)),
+            None => {
+                visited.insert(proposals.len());
+                proposals.push(restored);
+            }
+        }
+    }
+    overruled
+}
+
+/// Whether the create of the `locked` resource only edits the object that the create of `proposal` makes. Nothing of it
+/// is kept then: its key is an argument, which would address somebody else's object.
+pub fn only_edited(
+    context: Context<'_>,
+    index: &Index,
+    locked: &Resource,
+    proposal: &Proposal,
+) -> bool {
+    let Some(locked_create) = index.operation(context.api, &locked.operations.create) else {
+        return false;
+    };
+    let has_its_path = |operation: Option<usize>| {
+        let operation = context.operation(operation);
+        operation.is_some_and(|operation| operation.path == locked_create.path)
+    };
+    proposal.is(Fact::CreateElsewhere)
+        && has_its_path(proposal.read)
+        && !has_its_path(proposal.create)
+        && writes::is_titled_as_edit(locked_create)
+}
+
+/// The indices of the create, read, update and delete.
+fn lifecycle(proposal: &Proposal) -> [Option<usize>; 4] {
+    [
+        proposal.create,
+        proposal.read,
+        proposal.update,
+        proposal.delete,
+    ]
+}
+
+fn have_same_operations(left: &Proposal, right: &Proposal) -> bool {
+    lifecycle(left) == lifecycle(right) && left.list == right.list
+}

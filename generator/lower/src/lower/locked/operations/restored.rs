@@ -1,0 +1,157 @@
+//! Chooses the operations of a locked resource. Each stays as the lock has it, unless the API has removed it, the mapping
+//! had chosen it, or it would do harm.
+//!
+//! ```text
+//!           locked             inferred              restored
+//! update    PUT /teams/{id}    PATCH /teams/{id}     PUT, or PATCH if the API has removed the PUT
+//! update    (none)             PATCH /teams/{id}     PATCH
+//! delete    (none)             DELETE /teams/{id}    (none): a destroy must not start to delete objects
+//! ```
+
+use super::{LockedResource, have_same_operations, reasons};
+use crate::infer::{self, Proposal, safety};
+use crate::lower::locked::entry::Digests;
+use crate::mapping::ResourceMapping;
+use crate::model::{Fact, Operation, Topic};
+use crate::openapi::Api;
+
+/// The proposal with the locked operations. `None` if `inferred` has them already, if no create remains, or if the
+/// resource would do harm and the mapping does not confirm it.
+pub(super) fn proposal(
+    locked: LockedResource<'_>,
+    inferred: Option<&Proposal>,
+) -> Option<Proposal> {
+    let (api, blank) = (locked.context.api, Proposal::default());
+    let is_inferred = inferred.is_some();
+    let inferred = inferred.unwrap_or(&blank);
+
+    let mut restored = locked.with_operations(inferred)?;
+    // The read of a list that is written as a whole lists no objects.
+    let has_other_read = is_inferred && restored.read != inferred.read;
+    if has_other_read && restored.list == restored.read && locked.resource.operations.list.is_none()
+    {
+        restored.list = None;
+    }
+    reasons::restore(locked, &mut restored, inferred);
+    if !is_inferred {
+        locked.name.clone_into(&mut restored.name);
+        restored.noun = infer::noun(api, &restored);
+    } else if have_same_operations(&restored, inferred) && restored.reasons == inferred.reasons {
+        return None;
+    }
+    if !locked.resource.at.is_empty() {
+        restored.at.clone_from(&locked.resource.at);
+    }
+
+    let restored = without_harmful_writes(api, restored, inferred);
+    let is_harmful = restored.doubts.iter().any(|doubt| doubt.is(Fact::Harmful));
+    let is_confirmed = locked.context.mapping.resources.contains_key(locked.name);
+    (!is_harmful || is_confirmed).then_some(restored)
+}
+
+impl LockedResource<'_> {
+    /// `inferred` with each locked operation that can stay. `None` if that has no create.
+    fn with_operations(self, inferred: &Proposal) -> Option<Proposal> {
+        let locked = &self.resource.operations;
+        let create = self.kept(Topic::CREATE, Some(&locked.create), inferred.create);
+        let update = self.kept(Topic::UPDATE, locked.update.as_ref(), inferred.update);
+        let delete = self.kept(Topic::DELETE, locked.delete.as_ref(), inferred.delete);
+
+        let mut restored = inferred.clone();
+        restored.create = Some(create.or(inferred.create)?);
+        self.restore_read(&mut restored);
+        restored.update = update.or(inferred.update);
+        if delete.is_some() || self.stays_without_delete() {
+            restored.delete = delete;
+        }
+        if restored.list.is_none() {
+            restored.list = self.kept(Topic::LIST, locked.list.as_ref(), None);
+        }
+        Some(restored)
+    }
+
+    fn restore_read(self, restored: &mut Proposal) {
+        let Some(read) = &self.resource.operations.read else {
+            return;
+        };
+        let searches_list = !read.among.is_empty();
+        if !searches_list {
+            restored.read = self
+                .kept(Topic::READ, Some(read), restored.read)
+                .or(restored.read);
+            return;
+        }
+        // A mapping that names the list leaves no reason, only a digest.
+        let was_mapped = Digests::recorded(&self.resource.reasons).has("read");
+        if !was_mapped && let Some(list) = self.kept(Topic::READ, Some(read), restored.list) {
+            (restored.read, restored.list) = (None, Some(list));
+        }
+    }
+
+    /// The index of the locked `call` in the document, unless the API has removed it or the mapping had chosen it. If
+    /// several operations match, the `inferred` one decides.
+    fn kept(
+        self,
+        topic: Topic,
+        call: Option<&Operation>,
+        inferred: Option<usize>,
+    ) -> Option<usize> {
+        let call = call?;
+        let mut reasons = self.resource.reasons.iter();
+        if reasons.any(|reason| reason.is_about(topic) && reason.is_mapped()) {
+            return None;
+        }
+        match inferred {
+            Some(index) if self.index.all(call).contains(&index) => Some(index),
+            _ => self.index.find(call),
+        }
+    }
+
+    /// Whether the API had no delete for the locked resource, and the mapping does not ask for one.
+    fn stays_without_delete(self) -> bool {
+        let is_its_entry = |name: &String, entry: &ResourceMapping| {
+            name == self.name
+                || entry
+                    .at
+                    .as_ref()
+                    .is_some_and(|at| at.value == self.resource.at)
+        };
+        let entries = self.context.mapping.resources.iter();
+        let is_mapped = entries
+            .filter(|(name, entry)| is_its_entry(name, entry))
+            .any(|(_, entry)| entry.on_destroy.is_some() || entry.delete.is_some());
+        let recorded = Digests::recorded(&self.resource.reasons);
+        let was_excluded_by_mapping = recorded.has("skip") || recorded.has("ignore");
+        Fact::NoDelete.is_among(&self.resource.reasons) && !is_mapped && !was_excluded_by_mapping
+    }
+}
+
+/// Screens the proposal with `infer::safety`. A locked update or delete that would do harm gives way to the inferred one.
+fn without_harmful_writes(api: &Api, mut restored: Proposal, inferred: &Proposal) -> Proposal {
+    let (update, delete) = (restored.update, restored.delete);
+    safety::screen(api, std::slice::from_mut(&mut restored));
+    if restored.create == inferred.create {
+        if update.is_some() && restored.update.is_none() {
+            restored.update = inferred.update;
+            take_reasons(&mut restored, inferred, Topic::UPDATE);
+        }
+        if delete.is_some() && restored.delete.is_none() {
+            restored.delete = inferred.delete;
+            take_reasons(&mut restored, inferred, Topic::DELETE);
+        }
+    }
+    let has_lost_write = (restored.update, restored.delete) != (update, delete);
+    if has_lost_write && have_same_operations(&restored, inferred) {
+        return inferred.clone();
+    }
+    restored
+}
+
+fn take_reasons(restored: &mut Proposal, inferred: &Proposal, topic: Topic) {
+    Topic::retract(&[topic], &mut restored.reasons);
+    let about_topic = inferred
+        .reasons
+        .iter()
+        .filter(|reason| reason.is_about(topic));
+    restored.reasons.extend(about_topic.cloned());
+}

@@ -1,0 +1,106 @@
+//! Decides whether a resource keeps its locked key. States hold that key, so it stays wherever it still finds the object.
+//!
+//! | Since the lock was written | Key |
+//! | --- | --- |
+//! | Inference has come to prefer `id` to `slug` for `/teams/{team}` | [`Key::Locked`] |
+//! | The mapping has gained `id: name` | [`Key::Mapped`] |
+//! | `/users/{id}` has become `/users/{username}` | [`Key::Inferred`] |
+
+use crate::infer;
+use crate::lower::locked::entry::Changed;
+use crate::lower::locked::place::Place;
+use crate::lower::locked::role::{self, Role};
+use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent};
+
+/// Where the key of the merged resource comes from.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Key {
+    Locked,
+    /// A changed mapping key decides it, or an earlier merge with the locked key did not fit the document.
+    Mapped,
+    /// The API does not take the locked key any more.
+    Inferred,
+}
+
+impl Key {
+    /// `root` is the inferred resource's object in the document.
+    pub fn choose(
+        locked: &Resource,
+        inferred: &Resource,
+        changed: &Changed,
+        root: &Place<'_>,
+    ) -> Self {
+        let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
+        if changed.reshapes() || changed.has("id") || has_new_list_match {
+            return Self::Mapped;
+        }
+        let is_available = |part: &String| is_available(part, locked, inferred, root);
+        if has_locked_paths(locked, inferred) && locked.import.iter().all(is_available) {
+            Self::Locked
+        } else {
+            Self::Inferred
+        }
+    }
+}
+
+/// Whether the two find their object in a list by other properties.
+fn has_other_list_match(locked: &Resource, inferred: &Resource) -> bool {
+    let [locked, inferred] = [locked, inferred]
+        .map(|resource| resource.operations.read.as_ref().map(|read| &read.among));
+    locked != inferred
+}
+
+/// Whether the read, update and delete have their locked paths. After `spelling`, a path parameter has another name only
+/// if it asks for another key.
+fn has_locked_paths(locked: &Resource, inferred: &Resource) -> bool {
+    let is_same_path = |left: &Operation, right: &Operation| {
+        infer::key(&left.path) == infer::key(&right.path)
+            && infer::parameters(&left.path) == infer::parameters(&right.path)
+    };
+    role::calls(&locked.operations)
+        .filter(|(role, _)| *role != Role::Create)
+        .all(|(role, call)| {
+            role::call(&inferred.operations, role).is_none_or(|other| is_same_path(call, other))
+        })
+}
+
+/// Whether a `part` of the locked key can still get its value: from a body, from the configuration, or as inference gets it.
+fn is_available(part: &String, locked: &Resource, inferred: &Resource, root: &Place<'_>) -> bool {
+    let Some((attribute, place)) = root.find(&locked.attributes, part) else {
+        return false;
+    };
+    place.exists()
+        || attribute.is(Fact::PathParameter)
+        || is_only_parameter(attribute)
+        || !differs(part, locked, inferred)
+}
+
+/// The parts of the locked key that the inferred key does not have in the same way.
+pub fn differing_parts<'a>(
+    locked: &'a Resource,
+    inferred: &Resource,
+) -> impl Iterator<Item = &'a String> {
+    locked
+        .import
+        .iter()
+        .filter(move |part| differs(part, locked, inferred))
+}
+
+fn differs(part: &String, locked: &Resource, inferred: &Resource) -> bool {
+    if !inferred.import.contains(part) {
+        return true;
+    }
+    let (Some(locked), Some(inferred)) =
+        (locked.attributes.find(part), inferred.attributes.find(part))
+    else {
+        return true;
+    };
+    // A string can fill any path parameter, so it need not follow the document's type.
+    let is_string_parameter = locked.is(Fact::PathParameter) && locked.kind.is_text();
+    is_string_parameter && (locked.kind != inferred.kind || locked.presence != inferred.presence)
+}
+
+/// Whether users or the provider set the attribute, and no body has it.
+pub fn is_only_parameter(attribute: &Attribute) -> bool {
+    attribute.sent == Sent::Never && attribute.presence != Presence::Computed
+}
