@@ -152,12 +152,12 @@ impl Scope {
             noun: &self.noun,
             parameters: &self.parameters,
             collections: self.collections_of_api(api),
-            named: named.filter_map(|rest| rest.split('.').next()).collect(),
+            with_entry: named.filter_map(|rest| rest.split('.').next()).collect(),
             placed: placed.filter(|name| !disregarded.contains(name)).collect(),
             entries: self.members(&overrides.named),
             arguments: self.members(&overrides.arguments),
             read_as_stated: self.members(&overrides.read_as_stated),
-            chosen: chosen.map(|(_, property)| property.as_str()).collect(),
+            from_properties: chosen.map(|(_, property)| property.as_str()).collect(),
         })
     }
 

@@ -1,5 +1,12 @@
 //! Reconciles the schemas that the create, the update and the read give to one value. Terraform validates a
 //! configuration before it knows which request will send it, so the limits must suit both.
+//!
+//! | One body has | Another has | Result |
+//! | --- | --- | --- |
+//! | `maxLength: 20` in the create | `maxLength: 50` in the update | [`widened`]: 50 |
+//! | An object in the create | A free-form object in the update | [`of_object`]: the create's object |
+//! | A string in the create | A list in the update | [`are_incompatible`] |
+//! | A string in a request | An integer in the response | They [`agree`] |
 
 use super::per_body::Shapes;
 use crate::infer::keywords::choice;
@@ -21,23 +28,19 @@ pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
 
 /// The object's schemas, with a `oneOf` response narrowed to the variant that the request sends.
 pub fn with_sent_variant(api: &Api, shapes: &Shapes) -> Shapes {
-    let variant = |sent: &Rc<Schema>, read: &Rc<Schema>| {
-        let Shape::Union(union) = &read.shape else {
-            return None;
-        };
-        let mut branches = union.branches.iter();
-        branches.find_map(|one| {
-            Some(api.schema(&one.position)).filter(|one| one.position == sent.position)
-        })
-    };
-    let read = shapes
-        .request()
-        .zip(shapes.read.as_ref())
-        .and_then(|(sent, read)| variant(sent, read));
-    Shapes {
-        read: read.or(shapes.read.clone()),
-        ..shapes.clone()
+    let mut narrowed = shapes.clone();
+    if let (Some(sent), Some(read)) = (shapes.request(), &shapes.read)
+        && let Shape::Union(union) = &read.shape
+    {
+        let mut variants = union
+            .branches
+            .iter()
+            .map(|branch| api.schema(&branch.position));
+        if let Some(variant) = variants.find(|variant| variant.position == sent.position) {
+            narrowed.read = Some(variant);
+        }
     }
+    narrowed
 }
 
 /// The schema to validate against, with the wider of each limit that both requests specify. A limit that only one
@@ -75,11 +78,11 @@ pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
     Some(Rc::new(wide))
 }
 
-fn widen<T: Clone>(own: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T, &T) -> bool) {
-    if let (Some(own), Some(other)) = (own, other)
-        && is_wider(other, own)
+fn widen<T: Clone>(limit: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T, &T) -> bool) {
+    if let (Some(limit), Some(other)) = (limit, other)
+        && is_wider(other, limit)
     {
-        own.clone_from(other);
+        limit.clone_from(other);
     }
 }
 
@@ -93,24 +96,38 @@ pub fn is_closed(request: &Schema) -> bool {
     matches!(&request.shape, Shape::Object(object) if object.additional == Additional::Forbidden)
 }
 
-/// Whether one takes a single value and the other an object or a list, which no server converts.
+/// Whether they take different ones of a scalar, a list and an object, which no server converts.
 pub fn are_incompatible(api: &Api, create: &Schema, update: &Schema) -> bool {
-    if let (Shape::Array(Some(one)), Shape::Array(Some(other))) = (&create.shape, &update.shape) {
-        let [one, other] = [one, other].map(|element| api.schema(element));
-        return [(&one, &other), (&other, &one)]
-            .into_iter()
-            .any(|(one, other)| {
-                Scalars::of(&one.shape).is_some() && matches!(other.shape, Shape::Object(_))
-            });
+    if let (Shape::Array(Some(left)), Shape::Array(Some(right))) = (&create.shape, &update.shape) {
+        let (left, right) = (api.schema(left), api.schema(right));
+        let is_scalar_beside_object = |scalar: &Schema, object: &Schema| {
+            Scalars::of(&scalar.shape).is_some() && matches!(object.shape, Shape::Object(_))
+        };
+        return is_scalar_beside_object(&left, &right) || is_scalar_beside_object(&right, &left);
     }
-    [(create, update), (update, create)]
-        .into_iter()
-        .any(|(one, other)| {
-            let is_structure =
-                matches!(other.shape, Shape::Array(_)) || !other.properties().is_empty();
-            Scalars::of(&one.shape).is_some() && is_structure
-                || matches!(one.shape, Shape::Array(_)) && !other.properties().is_empty()
-        })
+    match (Structure::of(create), Structure::of(update)) {
+        (Some(create), Some(update)) => create != update,
+        _ => false,
+    }
+}
+
+#[derive(PartialEq)]
+enum Structure {
+    Scalar,
+    List,
+    Object,
+}
+
+impl Structure {
+    /// `None` if the schema leaves it open, as a union or a free-form object does.
+    fn of(schema: &Schema) -> Option<Self> {
+        match &schema.shape {
+            Shape::Array(_) => Some(Self::List),
+            shape if Scalars::of(shape).is_some() => Some(Self::Scalar),
+            _ if !schema.properties().is_empty() => Some(Self::Object),
+            _ => None,
+        }
+    }
 }
 
 /// Gives a string field of the create's form body the type on which the update and the read agree. A form sends every
@@ -141,8 +158,6 @@ pub fn type_form_fields(api: &Api, shapes: &mut Shapes) {
 /// Whether a response's value can be converted to the request's type.
 pub fn agree(api: &Api, sent: &Rc<Schema>, returned: &Rc<Schema>) -> bool {
     match (&sent.shape, &returned.shape) {
-        (Shape::Any | Shape::Union(_), _) | (_, Shape::Any | Shape::Union(_)) => true,
-        (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => true,
         (Shape::Array(Some(sent)), Shape::Array(Some(returned))) => {
             sent == returned || agree_flat(&api.schema(sent).shape, &api.schema(returned).shape)
         }
@@ -150,14 +165,13 @@ pub fn agree(api: &Api, sent: &Rc<Schema>, returned: &Rc<Schema>) -> bool {
     }
 }
 
+/// Like [`agree`], without a look inside arrays.
 fn agree_flat(sent: &Shape, returned: &Shape) -> bool {
-    let open = |shape: &Shape| matches!(shape, Shape::Any | Shape::Union(_));
-    let numeric = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);
-    // Numbers and booleans can be read as text.
-    let text = matches!(sent, Shape::String | Shape::Scalar(_));
-    open(sent)
-        || open(returned)
-        || (text && Scalars::of(returned).is_some())
-        || (numeric(sent) && numeric(returned))
-        || std::mem::discriminant(sent) == std::mem::discriminant(returned)
+    match (sent, returned) {
+        (Shape::Any | Shape::Union(_), _) | (_, Shape::Any | Shape::Union(_)) => true,
+        (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => true,
+        // Numbers and booleans can be read as text.
+        (Shape::String | Shape::Scalar(_), _) if Scalars::of(returned).is_some() => true,
+        _ => std::mem::discriminant(sent) == std::mem::discriminant(returned),
+    }
 }

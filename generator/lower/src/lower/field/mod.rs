@@ -1,9 +1,21 @@
-//! Builds the field table of an object. A *field* is one logical value, with its location and schema in the create
-//! request, the update request and the responses. Each field becomes an attribute.
+//! Builds the fields of an object. A *field* is one logical value, with its location and schema in the create request, the
+//! update request and the responses. Each field becomes an attribute.
 //!
-//! [`Fields::of`] pairs properties by name, and `conventions` pairs those that differ in name or shape. `usage` derives
-//! whether a field is sent and read back; presence, drift detection and sensitivity follow from that. `secrets`
-//! recognises secrets by name.
+//! ```text
+//! field        create      update      read
+//! name         name        name        name
+//! owner_id     owner_id    -           owner.id
+//! password     password    password    -
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which properties are one field? | [`Fields::of`] by name, and `conventions` where names or shapes differ |
+//! | How is one value held for each body? | `per_body` |
+//! | Which schema is at a property path? | `projection` |
+//! | Do the schemas of the bodies agree? | `compatibility` |
+//! | Is a field sent, and read back? | `usage` |
+//! | Is it a secret, or does it contain one? | `secrets`, `nested_secrets` |
 
 pub mod compatibility;
 pub mod conventions;
@@ -38,6 +50,14 @@ impl From<&Property> for Occurrence {
 }
 
 impl Occurrence {
+    /// An element of an array, or a value of a map.
+    pub fn element(schema: &Position) -> Self {
+        Self {
+            required: true,
+            schema: schema.clone(),
+        }
+    }
+
     /// The same with a changed schema. `label` identifies the change.
     pub fn changed(&self, api: &Api, label: &str, change: impl FnOnce(&mut Schema)) -> Self {
         let mut schema = Schema::clone(&api.schema(&self.schema));
@@ -49,7 +69,6 @@ impl Occurrence {
     }
 }
 
-/// One row of the table.
 #[derive(Clone, Debug, Default)]
 pub struct Field {
     /// Its location in responses: a property name, or a JSON Pointer if it is nested.
@@ -79,15 +98,16 @@ impl Field {
     pub fn at(api: &Api, object: &Shapes, read: &[String], sent: &[String]) -> Self {
         let find = |body: &Schema, path| projection::in_body(api, body, path);
         let mut bodies = object.by_direction(|body| find(body, sent), |body| find(body, read));
-        bodies
-            .create
-            .take_if(|_| is_below(api, &object.create, sent, |one| one.read_only));
-        bodies
-            .update
-            .take_if(|_| is_below(api, &object.update, sent, |one| one.read_only));
-        bodies
-            .read
-            .take_if(|_| is_below(api, &object.read, read, |one| one.write_only));
+        // `readOnly` and `writeOnly` also apply to everything inside an object.
+        if is_below(api, &object.create, sent, |schema| schema.read_only) {
+            bodies.create = None;
+        }
+        if is_below(api, &object.update, sent, |schema| schema.read_only) {
+            bodies.update = None;
+        }
+        if is_below(api, &object.read, read, |schema| schema.write_only) {
+            bodies.read = None;
+        }
         Self {
             wire: match read {
                 [only] => only.clone(),
@@ -121,13 +141,17 @@ impl Field {
     pub fn schemas(&self, api: &Api) -> Vec<Rc<Schema>> {
         self.bodies
             .all()
-            .map(|one| api.schema(&one.schema))
+            .map(|body| api.schema(&body.schema))
             .collect()
     }
 
     /// Whether every update must have it and reads return it, but no create takes it.
     pub fn is_only_for_updates(&self) -> bool {
-        let is_required = self.bodies.update.as_ref().is_some_and(|one| one.required);
+        let is_required = self
+            .bodies
+            .update
+            .as_ref()
+            .is_some_and(|update| update.required);
         is_required && self.bodies.create.is_none() && self.bodies.read.is_some()
     }
 }
@@ -143,7 +167,7 @@ pub fn steps_of(location: &str) -> Vec<String> {
 
 /// Whether the step is `{}` or `{type=people}`, which stand for the object around an id.
 fn wraps_id(step: &str) -> bool {
-    step == "{}" || step.starts_with('{') && step.contains('=')
+    step == "{}" || (step.starts_with('{') && step.contains('='))
 }
 
 /// The request property that `attribute` stands for, also where a convention reads it elsewhere.
@@ -163,7 +187,7 @@ pub fn is_below(
 ) -> bool {
     (1..path.len())
         .filter_map(|length| json_pointer::property(api, body.as_ref()?, &path[..length]))
-        .any(|one| test(&api.schema(&one.schema)))
+        .any(|property| test(&api.schema(&property.schema)))
 }
 
 /// The fields of one object, sorted by [`Field::wire`].
@@ -174,7 +198,7 @@ impl Fields {
     /// Pairs the properties of all bodies: those with the same name are one field.
     pub fn of(object: &Shapes) -> Self {
         let properties = object.all().flat_map(|body| body.properties());
-        let names: BTreeSet<&str> = properties.map(|one| one.name.as_str()).collect();
+        let names: BTreeSet<&str> = properties.map(|property| property.name.as_str()).collect();
         Self(
             names
                 .into_iter()

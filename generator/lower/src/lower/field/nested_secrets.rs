@@ -1,5 +1,10 @@
 //! Finds secrets that have no attribute of their own: inside a collection of scalars or a JSON string. Terraform hides
 //! only whole attributes, so the containing attribute must be sensitive.
+//!
+//! ```text
+//! schema       config: {host, auth: {password}}
+//! attribute    config, a JSON string       sensitive because of `auth.password`
+//! ```
 
 use super::per_body::Shapes;
 use super::secrets::is_certain;
@@ -14,9 +19,16 @@ use std::rc::Rc;
 /// The most schemas to search, outermost first. Mutual references can make the whole document reachable.
 const MAX_SCHEMAS: usize = 32;
 
-/// The results of the searches so far, by their schemas and whether a request has them.
+/// The results of the searches so far.
 #[derive(Debug, Default)]
-pub struct NestedSecrets(RefCell<HashMap<(Vec<Position>, bool), bool>>);
+pub struct NestedSecrets(RefCell<HashMap<Search, bool>>);
+
+/// Everything that the result of a search depends on.
+#[derive(Debug, PartialEq, Eq, Hash)]
+struct Search {
+    schemas: Vec<Position>,
+    is_sent: bool,
+}
 
 impl NestedSecrets {
     /// Whether a value of `kind` has a secret that none of its nested attributes hides.
@@ -24,42 +36,50 @@ impl NestedSecrets {
         if kind.object().is_some() {
             return false;
         }
-        let is_documented = |side: &Rc<Schema>| {
-            has_parts(side, true) && side.shape == api.schema(&side.position).shape
+        // A position does not identify a schema that a rule has changed, and a scalar needs no cache.
+        let can_be_cached = |schema: &Rc<Schema>| {
+            is_structure(schema) && schema.shape == api.schema(&schema.position).shape
         };
-        if !shapes.all().all(is_documented) {
+        if !shapes.all().all(can_be_cached) {
             return search(api, shapes);
         }
-        let key = (
-            shapes.all().map(|side| side.position.clone()).collect(),
-            shapes.request().is_some(),
-        );
-        *self
-            .0
-            .borrow_mut()
-            .entry(key)
-            .or_insert_with(|| search(api, shapes))
+        let key = Search {
+            schemas: shapes.all().map(|schema| schema.position.clone()).collect(),
+            is_sent: shapes.request().is_some(),
+        };
+        let mut results = self.0.borrow_mut();
+        *results.entry(key).or_insert_with(|| search(api, shapes))
     }
 }
 
+/// Searches breadth-first.
 fn search(api: &Api, shapes: &Shapes) -> bool {
-    if shapes.all().any(|side| is_secret("", side)) {
+    if shapes.all().any(|schema| is_secret("", schema)) {
         return true;
     }
-    let sent = shapes.request().is_some();
+    let is_sent = shapes.request().is_some();
     let mut seen = HashSet::new();
-    let mut is_new = |schema: &Schema| {
-        has_parts(schema, sent) && seen.len() < MAX_SCHEMAS && seen.insert(schema.position.clone())
+    let mut should_visit = |schema: &Schema| {
+        // In responses, "an id or the object" is the id: the provider asks for no expansion.
+        let is_only_id = !is_sent && may_be_string(schema);
+        is_structure(schema)
+            && !is_only_id
+            && seen.len() < MAX_SCHEMAS
+            && seen.insert(schema.position.clone())
     };
-    let mut open: VecDeque<_> = shapes.all().filter(|side| is_new(side)).cloned().collect();
-    while let Some(schema) = open.pop_front() {
-        for (name, place) in parts(&schema) {
-            let part = api.schema(place);
-            if is_secret(name, &part) {
+    let mut queue: VecDeque<_> = shapes
+        .all()
+        .filter(|schema| should_visit(schema))
+        .cloned()
+        .collect();
+    while let Some(schema) = queue.pop_front() {
+        for (name, position) in children(&schema) {
+            let child = api.schema(position);
+            if is_secret(name, &child) {
                 return true;
             }
-            if is_new(&part) {
-                open.push_back(part);
+            if should_visit(&child) {
+                queue.push_back(child);
             }
         }
     }
@@ -67,29 +87,39 @@ fn search(api: &Api, shapes: &Shapes) -> bool {
 }
 
 fn is_secret(name: &str, schema: &Schema) -> bool {
-    let certain = |name: String| is_certain(&name, schema, &Kind::String);
-    let named = || !name.is_empty() && naming::attribute(name).is_ok_and(certain);
-    schema.shape == Shape::String && (schema.format == "password" || named())
+    if schema.shape != Shape::String {
+        return false;
+    }
+    if schema.format == "password" {
+        return true;
+    }
+    !name.is_empty()
+        && naming::attribute(name).is_ok_and(|name| is_certain(&name, schema, &Kind::String))
 }
 
-fn has_parts(schema: &Schema, sent: bool) -> bool {
-    match &schema.shape {
-        // In responses, "an id or the object" is the id: the provider asks for no expansion.
-        Shape::Union(choice) => sent || choice.wholes.iter().all(|whole| whole.name != "text"),
-        Shape::Array(_) | Shape::Object(_) => true,
-        _ => false,
-    }
+fn is_structure(schema: &Schema) -> bool {
+    matches!(
+        schema.shape,
+        Shape::Union(_) | Shape::Array(_) | Shape::Object(_)
+    )
+}
+
+/// Whether it is a union with a string among its variants.
+fn may_be_string(schema: &Schema) -> bool {
+    matches!(&schema.shape, Shape::Union(choice) if choice.wholes.iter().any(|variant| variant.name == "text"))
 }
 
 /// The child schemas: properties with their names, and elements and variants with an empty name.
-fn parts(schema: &Schema) -> Vec<(&str, &Position)> {
-    let (element, choice) = (schema.element(), schema.choice());
-    let of_forms = choice.into_iter().flat_map(|choice| &choice.properties);
-    let named = schema.properties().iter().chain(of_forms);
-    let wholes = choice.into_iter().flat_map(|choice| &choice.wholes);
-    let unnamed = wholes.map(|whole| &whole.position).chain(element);
-    named
+fn children(schema: &Schema) -> Vec<(&str, &Position)> {
+    let choice = schema.choice();
+    let of_variants = choice.into_iter().flat_map(|choice| &choice.properties);
+    let properties = schema.properties().iter().chain(of_variants);
+    let variants = choice.into_iter().flat_map(|choice| &choice.wholes);
+    let unnamed = variants
+        .map(|variant| &variant.position)
+        .chain(schema.element());
+    properties
         .map(|property| (property.name.as_str(), &property.schema))
-        .chain(unnamed.map(|place| ("", place)))
+        .chain(unnamed.map(|position| ("", position)))
         .collect()
 }

@@ -1,4 +1,10 @@
 //! [`PerBody`] holds one value, usually a schema, for each request and response body of a resource.
+//!
+//! ```text
+//! POST /teams           request: `create`    response: `created`
+//! PATCH /teams/{id}     request: `update`
+//! GET /teams/{id}                            response: `read`
+//! ```
 
 use crate::openapi::Schema;
 use std::rc::Rc;
@@ -25,9 +31,9 @@ impl Shapes {
         fn names(object: &Schema) -> impl Iterator<Item = &String> {
             object.properties().iter().map(|property| &property.name)
         }
-        let mut requests = self.create.iter().chain(&self.update);
         let Some(read) = &self.read else { return false };
-        requests.all(|request| names(request).eq(names(read)))
+        self.requests()
+            .all(|request| names(request).eq(names(read)))
     }
 }
 
@@ -59,6 +65,11 @@ impl<T> PerBody<T> {
     /// That of the create request, or else of the update request.
     pub fn request(&self) -> Option<&T> {
         self.create.as_ref().or(self.update.as_ref())
+    }
+
+    /// Those of the create and the update request.
+    pub fn requests(&self) -> impl Iterator<Item = &T> {
+        self.create.iter().chain(&self.update)
     }
 
     pub fn all(&self) -> impl Iterator<Item = &T> {

@@ -1,5 +1,11 @@
-//! Follows a property path through schemas. The step `*` selects each element of an array or value of a map:
-//! `roles.*.id` is a list of ids.
+//! Follows a property path through schemas.
+//!
+//! | Path | Step into the array or map | Result |
+//! | --- | --- | --- |
+//! | `owner.id` | | The id |
+//! | `roles.*.id` | Each element or value | A list or map of ids |
+//! | `roles.0.id` | One element | An id, which may be missing |
+//! | `limits.{region}` | The value whose key an attribute has | That value, which may be missing |
 
 use super::Occurrence;
 use crate::infer;
@@ -21,45 +27,41 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
         return Some(whole.clone());
     };
     let outer = api.schema(&whole.schema);
-    let element = match &outer.shape {
-        Shape::Array(Some(element)) => element,
+    let (element, selects_one) = match &outer.shape {
+        Shape::Array(Some(element)) => (element, step.parse::<usize>().is_ok()),
         Shape::Object(map)
             if let Additional::Schema(value) = &map.additional
                 && map.properties.is_empty() =>
         {
-            value
+            (value, placeholder::address(step).is_some())
         }
         _ => {
             let object = infer::flat(api, &whole.schema);
-            let mut inner = follow(api, &object.property(step)?.into(), rest)?;
-            inner.required &= whole.required && !outer.nullable;
-            return Some(inner);
+            let mut member = follow(api, &object.property(step)?.into(), rest)?;
+            member.required &= whole.required && !outer.nullable;
+            return Some(member);
         }
     };
-    let element = Occurrence {
-        required: true,
-        schema: element.clone(),
-    };
-    let is_array = matches!(outer.shape, Shape::Array(_));
-    if is_array && step.parse::<usize>().is_ok()
-        || !is_array && placeholder::address(step).is_some()
-    {
+    let in_element = follow(api, &Occurrence::element(element), rest)?;
+    if selects_one {
         return Some(Occurrence {
             required: false,
-            ..follow(api, &element, rest)?
+            ..in_element
         });
     }
-    let selected = follow(api, &element, rest).filter(|_| step == EACH)?;
-    Some(whole.changed(api, &format!("{steps:?}"), |list| {
-        match &mut list.shape {
-            Shape::Object(map) => map.additional = Additional::Schema(selected.schema),
-            array => *array = Shape::Array(Some(selected.schema)),
+    if step != EACH {
+        return None;
+    }
+    Some(whole.changed(api, &format!("{steps:?}"), |collection| {
+        match &mut collection.shape {
+            Shape::Object(map) => map.additional = Additional::Schema(in_element.schema),
+            array => *array = Shape::Array(Some(in_element.schema)),
         }
-        (list.example, list.default) = (None, None);
+        (collection.example, collection.default) = (None, None);
     }))
 }
 
-/// The path of the array whose elements `path` goes through, or all of it.
+/// The path of the array whose elements `path` goes through, or all of it: `roles` for `roles.*.id`.
 pub fn before_each(path: &[String]) -> &[String] {
     let each = path.iter().skip(1).position(|step| step == EACH);
     &path[..each.map_or(path.len(), |at| at + 1)]

@@ -1,11 +1,19 @@
-//! Recognises secrets by name, description and schema. A *certain* secret is marked sensitive; for a *likely* one, the
-//! generator asks the provider's author to decide.
+//! Recognises secrets by name, description and schema, and the masks that responses show in their place.
+//!
+//! | Degree | Example | Consequence |
+//! | --- | --- | --- |
+//! | Certain | `password` | The attribute is sensitive |
+//! | Likely, suspected | A name or description that only suggests a secret | The provider's author is asked to decide |
+//! | The content of a secret object | `value` of an `api_key` | See [`is_secret_of`] |
 
 use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
 use tfsdk_conventions::secret;
+
+/// The fewest characters such as `*` that count as a mask.
+const SHORTEST_MASK: usize = 3;
 
 /// Whether the name marks a secret. A `token` with enum values, or a limit named `max_token`, is not one.
 pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
@@ -24,10 +32,19 @@ pub fn is_suspected(name: &str, schema: &Schema, kind: &Kind) -> bool {
 
 /// Whether an attribute's Terraform or API name suggests a secret that is neither hidden nor decided by the mapping.
 pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
-    let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
-    let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
-    let original = crate::naming::property(wire).unwrap_or_default();
-    let is_suspect = |name| {
+    let is_decided = attribute.sensitive
+        || attribute.write_only
+        || decided::on_attribute(attribute, Aspect::Sensitivity);
+    let is_enum = attribute
+        .validators
+        .iter()
+        .any(|validator| matches!(validator, Validator::OneOf(_)));
+    if is_decided || is_enum || attribute.is(Fact::PathParameter) {
+        return false;
+    }
+    let property = attribute.wire.rsplit('/').next().unwrap_or_default();
+    let api_name = crate::naming::property(property).unwrap_or_default();
+    let is_suspected = |name| {
         is_suggested(
             name,
             &attribute.description,
@@ -35,12 +52,7 @@ pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
             secret::is_suspected,
         )
     };
-    (is_suspect(name) || is_suspect(&original))
-        && !(attribute.sensitive
-            || attribute.write_only
-            || decided::on_attribute(attribute, Aspect::Sensitivity))
-        && !attribute.is(Fact::PathParameter)
-        && !attribute.validators.iter().any(is_enum)
+    is_suspected(name) || is_suspected(&api_name)
 }
 
 fn is_suggested(name: &str, description: &str, kind: &Kind, is_named: fn(&str) -> bool) -> bool {
@@ -67,11 +79,14 @@ pub fn is_secret_of(
     let is_generated = attribute.presence == Presence::Computed;
     let is_secret = match name {
         "authorization_header" | "auth_header" => true,
-        // Beside a value, or chosen by the user, a key is a name.
         "key" | "raw_key" | "full_key" => {
-            let has_content = || siblings.keys().any(|name| secret::is_content(name));
-            let is_key = secret::is_owner(owner) && (is_generated || owner.ends_with("key"));
-            (is_key || owner == "key" && is_generated) && !has_content()
+            // Beside a value, or chosen by the user, a key is a name.
+            let has_content = siblings.keys().any(|name| secret::is_content(name));
+            let is_key_material = match is_generated {
+                true => secret::is_owner(owner) || owner == "key",
+                false => secret::is_owner(owner) && owner.ends_with("key"),
+            };
+            is_key_material && !has_content
         }
         _ => secret::is_content(name) && secret::is_owner(owner),
     };
@@ -88,7 +103,7 @@ fn may_be_text(kind: &Kind) -> bool {
         // The password may be a variant, or the `value` of an object with details.
         Kind::Object(members) => members
             .iter()
-            .any(|(name, one)| (one.whole || name == "value") && one.kind.is_text()),
+            .any(|(name, member)| (member.whole || name == "value") && member.kind.is_text()),
         _ => kind.is_text(),
     }
 }
@@ -115,7 +130,6 @@ pub fn is_masked(response: &Schema) -> bool {
 
 /// Whether the example shows only an end of the value, as `sk_****c41f` does. A glob or a cron line has no such run.
 pub fn is_partly_masked(schema: &Schema) -> bool {
-    const SHORTEST_MASK: usize = 3;
     let Some(example) = schema.example.as_ref().and_then(Tree::as_str) else {
         return false;
     };
@@ -137,6 +151,7 @@ fn is_hidden(letter: char) -> bool {
 fn is_mask(text: &str) -> bool {
     let lower = text.to_lowercase();
     let word = lower.trim_matches(|c: char| !c.is_alphanumeric());
-    text.chars().count() >= 3 && text.chars().all(is_hidden)
-        || matches!(word, "redacted" | "masked") && word.len() < text.len()
+    let is_all_hidden = text.chars().count() >= SHORTEST_MASK && text.chars().all(is_hidden);
+    let is_bracketed_word = matches!(word, "redacted" | "masked") && word.len() < text.len();
+    is_all_hidden || is_bracketed_word
 }

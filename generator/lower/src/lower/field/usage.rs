@@ -1,4 +1,13 @@
-//! Which requests take a field, and whether it can be read back to detect drift.
+//! Derives which requests take a field, and whether it can be read back to detect drift. Presence and sensitivity follow
+//! from that.
+//!
+//! | Requests | Read response | Create response | [`ReadBack`] |
+//! | --- | --- | --- | --- |
+//! | `name` | `name`, required | | `Always` |
+//! | `name` | `name`, nullable | | `Sometimes` |
+//! | `owner`, a string | `owner`, an object | | `OtherType` |
+//! | | | `token` | `Once` |
+//! | `password` | `password`, `writeOnly` | | `Never` |
 
 use super::per_body::Shapes;
 use super::{Field, Occurrence, compatibility, secrets};
@@ -50,44 +59,58 @@ pub struct Usage {
     pub declared_update: Option<Rc<Schema>>,
 }
 
-/// Whether a body requires the field, and its schema there.
-type Declared = Option<(bool, Rc<Schema>)>;
+/// The field in one body.
+struct Declared {
+    required: bool,
+    schema: Rc<Schema>,
+}
+
+/// `readOnly` and `writeOnly` together cancel each other.
+pub fn can_be_sent(schema: &Schema) -> bool {
+    !schema.read_only || schema.write_only
+}
+
+pub fn can_be_read(schema: &Schema) -> bool {
+    !schema.write_only || schema.read_only
+}
 
 impl Usage {
     pub fn of(api: &Api, field: &Field) -> Self {
-        let declared = |one: &Option<Occurrence>| -> Declared {
-            one.as_ref()
-                .map(|one| (one.required, api.schema(&one.schema)))
+        let declared = |body: &Option<Occurrence>| {
+            body.as_ref().map(|body| Declared {
+                required: body.required,
+                schema: api.schema(&body.schema),
+            })
         };
-        // `readOnly` and `writeOnly` together cancel each other.
-        let sent = |one| declared(one).filter(|(_, schema)| !schema.read_only || schema.write_only);
-        let (create, update) = (sent(&field.bodies.create), sent(&field.bodies.update));
-        let read = declared(&field.bodies.read)
-            .filter(|(_, schema)| !schema.write_only || schema.read_only);
+        let bodies = &field.bodies;
+        let create = declared(&bodies.create).filter(|create| can_be_sent(&create.schema));
+        let mut update = declared(&bodies.update).filter(|update| can_be_sent(&update.schema));
+        let read = declared(&bodies.read).filter(|read| can_be_read(&read.schema));
 
-        let (required, create) = create.unzip();
-        let declared_update = create
+        let mut declared_update = None;
+        if let (Some(create), Some(in_update)) = (&create, &update) {
+            declared_update = Some(Rc::clone(&in_update.schema));
+            // The attribute has the create's type, so an update that takes another one omits it if it may.
+            if !in_update.required
+                && compatibility::are_incompatible(api, &create.schema, &in_update.schema)
+            {
+                update = None;
+            }
+        }
+        let request = create
             .as_ref()
-            .and(update.as_ref())
-            .map(|(_, schema)| Rc::clone(schema));
-        let fits = |update: &Schema| {
-            create
-                .as_ref()
-                .is_none_or(|create| !compatibility::are_incompatible(api, create, update))
-        };
-        let update =
-            update.and_then(|(required, schema)| (required || fits(&schema)).then_some(schema));
-        let request = create.as_ref().or(update.as_ref());
-        let (read_back, read) = read_back(api, request, read, declared(&field.bodies.created));
+            .or(update.as_ref())
+            .map(|request| &request.schema);
+        let (read_back, read) = read_back(api, request, read, declared(&bodies.created));
         Self {
+            required: create.as_ref().is_some_and(|create| create.required),
+            required_in_update: bodies.update.as_ref().is_some_and(|update| update.required),
             shapes: Shapes {
-                create,
-                update,
+                create: create.map(|create| create.schema),
+                update: update.map(|update| update.schema),
                 read,
                 created: None,
             },
-            required: required == Some(true),
-            required_in_update: field.bodies.update.as_ref().is_some_and(|one| one.required),
             read_back,
             declared_update,
         }
@@ -97,14 +120,14 @@ impl Usage {
     pub fn drop_described_read_only(&mut self, name: &str) {
         let is_needed =
             self.required || self.required_in_update || server_fields::is_lock_version(name);
-        let is_described = || {
-            self.shapes.request().is_some_and(|one| {
-                let is_text_or_number = matches!(one.shape, Shape::String | Shape::Integer);
-                prose::is_read_only(&one.description)
-                    || is_text_or_number && prose::is_server_owned(&one.description)
-            })
-        };
-        if !is_needed && self.read_back.detects_drift() && !name.contains("only") && is_described()
+        // The description of a flag such as `read_only` is about what the flag does.
+        if is_needed || !self.read_back.detects_drift() || name.contains("only") {
+            return;
+        }
+        if self
+            .shapes
+            .request()
+            .is_some_and(|schema| is_described_as_read_only(schema))
         {
             (self.shapes.create, self.shapes.update) = (None, None);
         }
@@ -112,7 +135,7 @@ impl Usage {
 
     /// Whether requests accept it although responses mark it read-only: the server derives it if it is omitted.
     pub fn is_derived(&self) -> bool {
-        let is_read_only = |one: &Rc<Schema>| one.read_only && !one.write_only;
+        let is_read_only = |schema: &Rc<Schema>| !can_be_sent(schema);
         self.shapes.update.is_some() && self.shapes.read.as_ref().is_some_and(is_read_only)
     }
 
@@ -122,7 +145,7 @@ impl Usage {
             .shapes
             .read
             .as_ref()
-            .and_then(|one| one.default.as_ref());
+            .and_then(|schema| schema.default.as_ref());
         self.read_back == ReadBack::Always && default.and_then(Tree::as_str) == Some("")
     }
 
@@ -132,24 +155,36 @@ impl Usage {
     }
 }
 
+fn is_described_as_read_only(schema: &Schema) -> bool {
+    let is_text_or_number = matches!(schema.shape, Shape::String | Shape::Integer);
+    prose::is_read_only(&schema.description)
+        || (is_text_or_number && prose::is_server_owned(&schema.description))
+}
+
+/// What responses return, and with which schema.
 fn read_back(
     api: &Api,
     request: Option<&Rc<Schema>>,
-    read: Declared,
-    created: Declared,
+    read: Option<Declared>,
+    created: Option<Declared>,
 ) -> (ReadBack, Option<Rc<Schema>>) {
-    match (request, read, created) {
-        (Some(sent), Some((_, read)), _) if !compatibility::agree(api, sent, &read) => {
-            (ReadBack::OtherType, None)
-        }
-        (_, Some((required, read)), _) => {
-            let has_default = !matches!(read.default, None | Some(Tree::Null));
-            match (required || has_default) && !read.nullable {
-                true => (ReadBack::Always, Some(read)),
-                false => (ReadBack::Sometimes, Some(read)),
+    let Some(Declared { required, schema }) = read else {
+        return match created {
+            Some(created) if request.is_none() && !created.schema.write_only => {
+                (ReadBack::Once, Some(created.schema))
             }
-        }
-        (None, None, Some((_, once))) if !once.write_only => (ReadBack::Once, Some(once)),
-        _ => (ReadBack::Never, None),
+            _ => (ReadBack::Never, None),
+        };
+    };
+    if request.is_some_and(|sent| !compatibility::agree(api, sent, &schema)) {
+        return (ReadBack::OtherType, None);
     }
+    let has_default = !matches!(schema.default, None | Some(Tree::Null));
+    let is_always_set = (required || has_default) && !schema.nullable;
+    let read_back = if is_always_set {
+        ReadBack::Always
+    } else {
+        ReadBack::Sometimes
+    };
+    (read_back, Some(schema))
 }

@@ -1,4 +1,9 @@
 //! Finds the rows that may match a name, so that pairing does not compare each row with every other.
+//!
+//! ```text
+//! rows             0: user_name    1: username    2: id
+//! by `letters`     "username": 0, 1               "id": 2
+//! ```
 
 use std::collections::BTreeMap;
 

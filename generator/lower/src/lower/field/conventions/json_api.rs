@@ -1,4 +1,10 @@
 //! Flattens JSON:API objects: the members of `attributes` and `relationships` become the resource's own fields.
+//!
+//! ```text
+//! {"type": "articles", "id": "1", "attributes": {"title": "…"}, "relationships": {"author": {"data": {"type": "people", "id": "9"}}}}
+//!
+//! fields: type, id, title, author_id
+//! ```
 
 use super::row::Row;
 use super::{Table, references};
@@ -21,10 +27,12 @@ pub fn is_resource_object(shapes: &Shapes) -> bool {
     let has = |body: &Schema, name| body.property(name).is_some();
     let has_fields = |body: &Schema| has(body, "attributes") || has(body, "relationships");
     let mut properties = shapes.all().flat_map(|body| body.properties());
-    shapes
-        .all()
-        .any(|body| has(body, "type") && has_fields(body))
-        && properties.all(|one| MEMBERS.contains(&one.name.as_str()))
+    let has_only_known_members =
+        properties.all(|property| MEMBERS.contains(&property.name.as_str()));
+    has_only_known_members
+        && shapes
+            .all()
+            .any(|body| has(body, "type") && has_fields(body))
 }
 
 /// Replaces the `attributes` and `relationships` rows with their members. A relationship becomes the ids of its
@@ -49,14 +57,15 @@ pub fn flatten(table: &mut Table<'_>) {
     }
 }
 
+/// Removes the row `name` and returns its members, unless the mapping or its schema keeps it whole.
 fn take_members(table: &mut Table<'_>, name: &str) -> Vec<Row> {
-    let api = table.api;
-    let is_flat = |at: &usize| {
-        let row = &table.rows[*at];
-        !table.is_named(row) && row.is_plain_object(api)
+    let Some(at) = table.position(name) else {
+        return Vec::new();
     };
-    let found = table.position(name).filter(is_flat);
-    found.map_or(Vec::new(), |at| table.rows.remove(at).members(api))
+    if table.has_entry(&table.rows[at]) || !table.rows[at].is_plain_object(table.api) {
+        return Vec::new();
+    }
+    table.rows.remove(at).members(table.api)
 }
 
 /// Every request must have `type`, also where the document does not require it.
@@ -65,10 +74,12 @@ fn require_type(table: &mut Table<'_>, attributes: &[Row]) {
         return;
     };
     let (api, row) = (table.api, &mut table.rows[at]);
-    row.change_requests(api, |one| {
-        let typed = one.changed(api, "type", |schema| {
-            let example = schema.example.clone().filter(|_| schema.values.len() != 1);
-            schema.default = schema.default.take().or(example);
+    row.change_requests(api, |request| {
+        let typed = request.changed(api, "type", |schema| {
+            // Without a constant or a default, only the example shows the value.
+            if schema.default.is_none() && schema.values.len() != 1 {
+                schema.default.clone_from(&schema.example);
+            }
             (schema.read_only, schema.nullable) = (false, false);
         });
         Some(Occurrence {
@@ -76,7 +87,7 @@ fn require_type(table: &mut Table<'_>, attributes: &[Row]) {
             ..typed
         })
     });
-    if attributes.iter().any(|one| one.name == "type") {
+    if attributes.iter().any(|attribute| attribute.name == "type") {
         "resource_type".clone_into(&mut row.name);
     }
     row.note(Fact::Repeated.rule(), "JSON:API requests require it");
@@ -87,11 +98,12 @@ fn leave_id_to_server(table: &mut Table<'_>) {
     let Some(at) = table.position("id") else {
         return;
     };
-    let (api, is_named) = (table.api, table.stays_argument(&table.rows[at]));
+    let (api, stays_argument) = (table.api, table.stays_argument(&table.rows[at]));
     let row = &mut table.rows[at];
     let create = row.field.bodies.create.as_ref();
-    let is_chosen = create.is_some_and(|one| one.required && !api.schema(&one.schema).read_only);
-    if !is_chosen && !is_named && row.read.is_some() {
+    let is_chosen_by_client =
+        create.is_some_and(|id| id.required && !api.schema(&id.schema).read_only);
+    if !is_chosen_by_client && !stays_argument && row.read.is_some() {
         row.change_requests(api, |_| None);
     }
     if table.shapes.update.is_some() {
@@ -99,14 +111,15 @@ fn leave_id_to_server(table: &mut Table<'_>) {
     }
 }
 
+/// Adds the row for the `data` of a relationship, under the name of the relationship.
 fn add_relationship(table: &mut Table<'_>, relationship: &Row) {
     let api = table.api;
     let mut row = relationship.member(api, "data");
     row.name.clone_from(&relationship.name);
-    let (own, outer) = (&mut row.field.bodies, &relationship.field.bodies);
+    let (of_data, of_relationship) = (&mut row.field.bodies, &relationship.field.bodies);
     for (data, outer) in [
-        (&mut own.create, &outer.create),
-        (&mut own.update, &outer.update),
+        (&mut of_data.create, &of_relationship.create),
+        (&mut of_data.update, &of_relationship.update),
     ] {
         if let (Some(data), Some(outer)) = (data, outer) {
             data.required = outer.required;
@@ -117,9 +130,10 @@ fn add_relationship(table: &mut Table<'_>, relationship: &Row) {
             let because = "the relationship has no `data`".to_owned();
             return table.dropped.push((relationship.source(), because));
         }
+        // Requests take the relationship in a form of their own.
         row = relationship.clone();
-    } else if !table.is_named(&row) {
-        references::to_ids(api, &mut row, references::Style::JsonApi);
+    } else if !table.has_entry(&row) {
+        references::reduce_to_ids(api, &mut row, references::Style::JsonApi);
     }
     if table.is_taken(&row.name) {
         row.name = format!("relationships_{}", row.name);

@@ -1,10 +1,15 @@
-//! Marks response fields as noise: collections of links, and expanded copies of other objects. Their useful parts, the
-//! object's own URL and the other objects' ids, become fields of their own.
+//! Marks response fields as noise, and gives their useful parts fields of their own.
+//!
+//! | Noise | Example | Part that is kept |
+//! | --- | --- | --- |
+//! | A collection of links | `links: {self, next}` | `self_link` |
+//! | One of many links to other collections | `forks_url` | |
+//! | A copy of another object | `owner: {id, name, email}` | `owner_id` |
 //!
 //! `attribute::noise` removes the marked attributes once it is known which of them the mapping names.
 
-use super::row::{self, Row};
-use super::{Table, expanded, references};
+use super::expanded::names::stem_of_copy;
+use super::{Row, Table, references, shape};
 use crate::lexicon::{self, envelopes};
 use crate::lower::field::secrets;
 use crate::model::Fact;
@@ -16,14 +21,18 @@ use std::collections::BTreeSet;
 /// This many `…_url` properties in one object count as a link collection.
 const MANY_LINKS: usize = 8;
 
+/// A larger object that has a secret is more than a credential.
+const MOST_PROPERTIES_OF_CREDENTIAL: usize = 9;
+
 /// The singular nouns of all collections whose items have a path: `team` for `/teams/{id}`.
 pub fn collections(api: &Api) -> BTreeSet<String> {
     let mut segments = BTreeSet::new();
     for operation in &api.operations {
         let steps = operation.path.split('/');
         let pairs = steps.clone().zip(steps.skip(1));
-        let listed = pairs.filter(|(own, next)| next.starts_with('{') && !own.starts_with('{'));
-        segments.extend(listed.map(|(own, _)| own));
+        let listed =
+            pairs.filter(|(segment, next)| next.starts_with('{') && !segment.starts_with('{'));
+        segments.extend(listed.map(|(segment, _)| segment));
     }
     let names = segments.into_iter().flat_map(naming::attribute);
     names.map(|name| naming::singular(&name)).collect()
@@ -37,28 +46,23 @@ pub fn names_other_object(collections: &BTreeSet<String>, name: &str) -> bool {
 
 /// Marks the response-only rows that are noise, and adds rows for their useful parts.
 pub(super) fn mark(table: &mut Table<'_>) {
-    let api = table.api;
-    let links = table.select(|row| row.is_response_only() && row.name.ends_with("_url"));
+    let is_link = |row: &Row| row.is_response_only() && row.name.ends_with("_url");
+    let has_many_links = table.select(is_link).len() >= MANY_LINKS;
     for at in table.select(Row::is_response_only) {
         let row = table.rows[at].clone();
         let because = if is_link_collection(&row) {
-            let own = own_link(api, &row).filter(|_| table.site.is_root);
-            keep_part(
-                table,
-                &row,
-                own.map(|steps| ("self_link".to_owned(), steps)),
-            );
+            if table.site.is_root
+                && let Some(steps) = path_to_own_link(table.api, &row)
+            {
+                keep_part(table, &row, "self_link", &steps);
+            }
             "it is a collection of links"
-        } else if links.len() >= MANY_LINKS
-            && links.binary_search(&at).is_ok()
-            && is_link_to_others(&row)
-        {
+        } else if has_many_links && is_link(&row) && is_link_to_others(&row) {
             "it is one of many links to related collections"
         } else if row.name == "managed_fields" && table.position("resource_version").is_some() {
             "it is the server's record of field managers"
-        } else if let Some(ids) = ids_of_copy(table, &row) {
-            let has_twin = expanded::twin_of(&row.name).is_some_and(|name| table.is_taken(name));
-            keep_part(table, &row, Some(ids).filter(|_| !has_twin));
+        } else if is_copy(table, &row) {
+            keep_ids(table, &row);
             "it is a copy of another object"
         } else {
             continue;
@@ -67,62 +71,99 @@ pub(super) fn mark(table: &mut Table<'_>) {
     }
 }
 
-/// Adds a field for a part of `row`, unless one has that part or name already.
-fn keep_part(table: &mut Table<'_>, row: &Row, part: Option<(String, Vec<String>)>) {
-    let Some((name, steps)) = part else { return };
-    let mut kept = row.selection(table.api, &name, &steps);
-    let is_read = table.rows.iter().any(|one| one.read_at == kept.read_at);
-    // A path parameter may take another key than the id, and must keep the configured value.
-    if !is_read && !table.is_taken(&name) && !table.site.parameters.item.contains(&name) {
-        kept.note("field.kept", format!("it is read from `{}`", kept.source()));
-        table.rows.push(kept);
-    }
-}
-
 fn is_link_collection(row: &Row) -> bool {
-    let is_structure = |one: &Schema| matches!(one.shape, Shape::Object(_) | Shape::Array(_));
-    let is_named = row.name == "links" || row.read_at == ["_embedded"];
-    is_named && row.read.as_deref().is_some_and(is_structure)
+    let is_structure = |schema: &Schema| matches!(schema.shape, Shape::Object(_) | Shape::Array(_));
+    let has_usual_name = row.name == "links" || row.read_at == ["_embedded"];
+    has_usual_name && row.read.as_deref().is_some_and(is_structure)
 }
 
-/// The steps to the object's own URL in a link collection.
-pub fn own_link(api: &Api, row: &Row) -> Option<Vec<String>> {
-    let own = row.read.as_ref().filter(|_| row.name == "links")?;
-    let own = api.schema(&own.property("self")?.schema);
-    match own.shape {
-        Shape::String => Some(row::steps(&["self"])),
-        _ => own.property("href").map(|_| row::steps(&["self", "href"])),
+/// The steps to the object's own URL, if the row is a link collection that has it.
+pub(super) fn path_to_own_link(api: &Api, row: &Row) -> Option<Vec<String>> {
+    if row.name != "links" {
+        return None;
     }
+    let link = api.schema(&row.read.as_ref()?.property("self")?.schema);
+    if link.shape == Shape::String {
+        return Some(vec!["self".to_owned()]);
+    }
+    link.property("href")?;
+    Some(vec!["self".to_owned(), "href".to_owned()])
 }
 
+/// Whether the link is a URL template or has a plural name, as `forks_url` has.
 fn is_link_to_others(row: &Row) -> bool {
     let stem = row.name.trim_end_matches("_url");
-    let example = row.read.as_ref().and_then(|one| one.example.as_ref());
+    let example = row.read.as_ref().and_then(|schema| schema.example.as_ref());
     let is_template = example
         .and_then(Tree::as_str)
         .is_some_and(|url| url.contains('{'));
-    is_template || naming::singular(stem) != stem && !stem.ends_with("https")
+    let is_plural = naming::singular(stem) != stem && !stem.ends_with("https");
+    is_template || is_plural
 }
 
-/// The name of the ids and the steps to them, if the row is a copy of objects that have their own operations.
-fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
+/// Whether a row of the resource itself repeats objects that have ids and their own operations.
+fn is_copy(table: &Table<'_>, row: &Row) -> bool {
     let (api, site) = (table.api, table.site);
-    let read = row.read.as_ref().filter(|_| site.is_root)?;
-    let (steps, is_list) = references::id_steps(api, read)?;
-    let object = row::element(api, read).0;
-    let name = expanded::twin_of(&row.name).unwrap_or(&row.name);
-    let noun = naming::singular(name);
-    let schema = object.name().and_then(|name| naming::attribute(&name).ok());
-    let names_other_object = |name: &str| names_other_object(site.collections, name);
-    let is_copy = name != row.name
-        && (table.is_taken(name) || site.parameters.item.iter().any(|one| one == name))
+    let Some(read) = &row.read else { return false };
+    if !site.is_root || shape::path_to_ids(api, read).is_none() {
+        return false;
+    }
+    let object = shape::element(api, read);
+    let name = stem_of_copy(&row.name).unwrap_or(&row.name);
+    let is_named_after_resource = !shape::is_list(read) && site.noun.ends_with(name);
+    if is_named_after_resource || envelopes::OWN_OBJECTS.contains(&name) || is_credential(&object) {
+        return false;
+    }
+    // `owner_details` beside `owner` or `{owner}`
+    let has_original = |stem: &str| {
+        table.is_taken(stem)
+            || site
+                .parameters
+                .item
+                .iter()
+                .any(|parameter| parameter == stem)
+    };
+    let schema_name = object.name().and_then(|name| naming::attribute(&name).ok());
+    stem_of_copy(&row.name).is_some_and(has_original)
         || row.read_at[0] == "_embedded"
-        || names_other_object(&noun)
-        || schema.is_some_and(|name| names_other_object(&name));
-    let is_own = envelopes::OWN_OBJECTS.contains(&name) || !is_list && site.noun.ends_with(name);
-    // Credentials that come with the object are what its users need.
-    let mut properties = object.properties().iter();
-    let is_credential =
-        properties.len() < 10 && properties.any(|one| secrets::is_secret_key(&one.name));
-    (is_copy && !is_own && !is_credential).then(|| (references::id_name(name, is_list), steps))
+        || names_other_object(site.collections, &naming::singular(name))
+        || schema_name.is_some_and(|name| names_other_object(site.collections, &name))
+}
+
+/// Credentials that come with the object are what its users need.
+fn is_credential(object: &Schema) -> bool {
+    let properties = object.properties();
+    properties.len() <= MOST_PROPERTIES_OF_CREDENTIAL
+        && properties
+            .iter()
+            .any(|property| secrets::is_secret_key(&property.name))
+}
+
+/// Adds `owner_id` for the copy `owner` or `owner_details`, unless the latter has an `owner` beside it.
+fn keep_ids(table: &mut Table<'_>, copy: &Row) {
+    let stem = stem_of_copy(&copy.name);
+    if !stem.is_some_and(|stem| table.is_taken(stem))
+        && let Some(read) = &copy.read
+        && let Some(steps) = shape::path_to_ids(table.api, read)
+    {
+        let name = references::id_name(stem.unwrap_or(&copy.name), shape::is_list(read));
+        keep_part(table, copy, &name, &steps);
+    }
+}
+
+/// Adds a field for the value at `steps` in `row`, unless one has that value or name already.
+fn keep_part(table: &mut Table<'_>, row: &Row, name: &str, steps: &[String]) {
+    let mut part = row.selection(table.api, name, steps);
+    let is_read = table.rows.iter().any(|other| other.read_at == part.read_at);
+    // A path parameter may take another key than the id, and must keep the configured value.
+    let is_parameter = table
+        .site
+        .parameters
+        .item
+        .iter()
+        .any(|parameter| parameter == name);
+    if !is_read && !table.is_taken(name) && !is_parameter {
+        part.note("field.kept", format!("it is read from `{}`", part.source()));
+        table.rows.push(part);
+    }
 }

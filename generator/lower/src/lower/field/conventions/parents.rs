@@ -1,9 +1,14 @@
-//! Handles parent path parameters that responses expand into objects, such as `{owner}` and `owner: {login}`: reads the
-//! parameter back from the object, and renames the object to `owner_details`.
+//! Handles the path parameters of a resource's parents, where responses expand the parent into an object.
+//!
+//! ```text
+//! create      POST /owners/{owner}/repos
+//! read        GET /repos/{id}              returns "owner": {"id": 7, "login": "ann"}
+//! fields      owner, read from `owner.login`, so that an import learns it
+//!             owner_details, the object
+//! ```
 
-use super::Table;
-use super::expanded::Wanted;
-use super::references;
+use super::expanded::{Source, Wanted, names};
+use super::{Row, Table, shape};
 use crate::openapi::{Api, Location, Method, Operation, Schema, Shape};
 use crate::{infer, naming};
 use std::rc::Rc;
@@ -14,38 +19,66 @@ pub struct PathParameters {
     /// Those that address the object.
     pub item: Vec<String>,
     /// Parents that only the create names, which an import can only get from the response.
-    create_only: Vec<(String, Rc<Schema>)>,
+    create_only: Vec<Parent>,
     /// The segments below the object that take a `PUT`.
     pub subpaths: Vec<String>,
     /// The path of the object, without the names of its parameters.
     pub path: String,
 }
 
+#[derive(Debug)]
+struct Parent {
+    name: String,
+    schema: Rc<Schema>,
+}
+
 impl PathParameters {
+    /// `item` is an operation on the path of one object.
     pub fn of(api: &Api, create: &Operation, item: &Operation) -> Self {
-        let snake = |name: &String| naming::attribute(name).ok();
-        let own = infer::parameters(&item.path);
-        let shared = infer::shared_parameters(&create.path, &item.path);
-        let parents = infer::parameters(&create.path).into_iter().skip(shared);
-        let parents = parents.filter(|name| !own.contains(name) && !create.path.ends_with('}'));
-        let typed = parents.filter_map(|name| {
-            let declared = create.parameter_in(Location::Path, &name);
-            Some((snake(&name)?, api.schema(declared?.schema.as_ref()?)))
-        });
-        let prefix = format!("{}/", item.path.trim_end_matches('/'));
-        let below =
-            api.operations[api.operations.partition_point(|one| one.path < prefix)..].iter();
-        let below = below.map_while(|one| Some((one.method, one.path.strip_prefix(&prefix)?)));
-        let puts = below.filter(|(method, _)| *method == Method::Put);
         Self {
-            subpaths: puts
-                .filter_map(|(_, rest)| naming::attribute(rest).ok())
+            item: infer::parameters(&item.path)
+                .iter()
+                .flat_map(|name| naming::attribute(name))
                 .collect(),
+            create_only: create_only_parents(api, create, item),
+            subpaths: subpaths(api, item),
             path: infer::key(&item.path),
-            create_only: typed.collect(),
-            item: own.iter().filter_map(snake).collect(),
         }
     }
+}
+
+fn create_only_parents(api: &Api, create: &Operation, item: &Operation) -> Vec<Parent> {
+    if create.path.ends_with('}') {
+        return Vec::new();
+    }
+    let of_item = infer::parameters(&item.path);
+    let shared = infer::shared_parameters(&create.path, &item.path);
+    let names = infer::parameters(&create.path).into_iter().skip(shared);
+    let parent = |name: String| {
+        let declared = create.parameter_in(Location::Path, &name)?;
+        Some(Parent {
+            name: naming::attribute(&name).ok()?,
+            schema: api.schema(declared.schema.as_ref()?),
+        })
+    };
+    names
+        .filter(|name| !of_item.contains(name))
+        .filter_map(parent)
+        .collect()
+}
+
+fn subpaths(api: &Api, item: &Operation) -> Vec<String> {
+    let prefix = format!("{}/", item.path.trim_end_matches('/'));
+    // The operations are sorted by path.
+    let first = api
+        .operations
+        .partition_point(|operation| operation.path < prefix);
+    api.operations[first..]
+        .iter()
+        .take_while(|operation| operation.path.starts_with(&prefix))
+        .filter(|operation| operation.method == Method::Put)
+        .flat_map(|operation| naming::attribute(&operation.path[prefix.len()..]))
+        .collect()
 }
 
 /// Reads the parents that only the create's path has from responses, and renames the objects that have a parent's name.
@@ -54,63 +87,83 @@ pub fn bind(table: &mut Table<'_>) {
     if !site.is_root {
         return;
     }
-    for (name, schema) in &site.parameters.create_only {
-        read_back(table, name, schema);
-        free_name(table, name);
+    for parent in &site.parameters.create_only {
+        read_back(table, parent);
+        free_name(table, &parent.name);
     }
-    let parents = site.parameters.item.split_last();
-    for name in parents.map_or(&[][..], |(_, parents)| parents) {
-        free_name(table, name);
+    if let Some((_own_key, parents)) = site.parameters.item.split_last() {
+        for name in parents {
+            free_name(table, name);
+        }
     }
 }
 
-/// Reads the parent `name` from responses, if its key is certain: a wrong one would replace an imported object.
-fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
+/// Reads the parent from responses, if its key is certain: a wrong one would replace an imported object.
+fn read_back(table: &mut Table<'_>, Parent { name, schema }: &Parent) {
     let api = table.api;
-    let is_expanded = table.rows.iter().any(|row| is_object(table, row, name));
     let Some(wanted) = Wanted::of(api, name, schema) else {
         return;
     };
-    let found = wanted.in_sibling(table, &table.index(super::expanded::stem_key));
-    let Some((at, steps)) = found.filter(|_| is_expanded || !table.is_taken(name)) else {
+    let Some(Source { at, steps }) = wanted.in_sibling(table, &table.index(names::stem_key)) else {
         return;
     };
+    let will_be_freed = table
+        .rows
+        .iter()
+        .any(|row| is_parent_object(table, row, name));
+    if table.is_taken(name) && !will_be_freed {
+        return;
+    }
     let source = &table.rows[at];
-    let id = source
-        .read
-        .as_ref()
-        .and_then(|one| references::id_steps(api, one));
-    let id = id.map(|(steps, _)| source.selection(api, name, &steps));
-    let is_name = id.is_some_and(|id| id.read.is_some_and(|one| one.shape == Shape::Integer));
-    if !wanted.keys.is_empty() || schema.shape == Shape::Integer || is_name {
+    // A string can only be a name if the parent's id is an integer.
+    let cannot_be_id = has_integer_id(api, source);
+    if wanted.name.names_key() || schema.shape == Shape::Integer || cannot_be_id {
         let mut row = source.selection(api, name, &steps);
-        let because = format!("responses have this parent at `{}`", row.source());
-        row.note("field.parent", because);
+        row.note(
+            "field.parent",
+            format!("responses have this parent at `{}`", row.source()),
+        );
         table.rows.push(row);
     }
 }
 
+fn has_integer_id(api: &Api, parent: &Row) -> bool {
+    let Some(steps) = parent
+        .read
+        .as_ref()
+        .and_then(|read| shape::path_to_ids(api, read))
+    else {
+        return false;
+    };
+    let id = parent.selection(api, "id", &steps);
+    id.read.is_some_and(|schema| schema.shape == Shape::Integer)
+}
+
 /// Renames a response object that has the name of a path parameter.
 fn free_name(table: &mut Table<'_>, name: &str) {
-    let other = format!("{name}_details");
-    if !table.is_taken(&other)
-        && let [at] = table.select(|row| is_object(table, row, name))[..]
+    let new_name = format!("{name}_details");
+    if !table.is_taken(&new_name)
+        && let [at] = table.select(|row| is_parent_object(table, row, name))[..]
     {
         let row = &mut table.rows[at];
-        row.name = other;
+        row.name = new_name;
         row.note("field.parent", format!("`{name}` is the path parameter"));
     }
 }
 
-fn is_object(table: &Table<'_>, row: &super::row::Row, name: &str) -> bool {
-    row.name == name
-        && row.is_response_only()
+/// Whether the row is a response-only object that must leave its name to the path parameter `name`.
+fn is_parent_object(table: &Table<'_>, row: &Row, name: &str) -> bool {
+    if row.name != name || !row.is_response_only() {
+        return false;
+    }
+    // The mapping relies on the name that the parameter gets beside such an object.
+    let parameter_has_other_name = table
+        .site
+        .with_entry
+        .contains(&format!("{name}_in_path").as_str());
+    !parameter_has_other_name
         && row
             .read
             .as_ref()
-            .is_some_and(|one| !one.properties().is_empty())
-        && !table
-            .site
-            .named
-            .contains(&format!("{name}_in_path").as_str())
+            .is_some_and(|schema| !schema.properties().is_empty())
 }

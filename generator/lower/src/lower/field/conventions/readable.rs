@@ -1,38 +1,43 @@
-//! Keeps the values of the server readable where an argument would hide them.
+//! Keeps values of the server readable where an argument would hide them.
+//!
+//! | Case | Example | Result |
+//! | --- | --- | --- |
+//! | [`keep_object`] | Requests take `ipv4: 4`, and responses have `ipv4: {id, ip}` | A computed `ipv4` beside the argument `ipv4_id` |
+//! | [`derive_addresses`] | Requests share the schema `{id, name, url}` with responses | The server may fill in an omitted `url` |
 
-use super::row::{self, Row};
-use super::{Table, noise, references};
+use super::{Row, Table, noise, references, shape};
 use crate::lexicon::{self, server_values};
 use crate::lower::field::secrets;
 use crate::naming;
 use crate::openapi::{Api, Property, Schema, Shape};
 use tfsdk_conventions::{id, is_listed};
 
-/// A larger object is a copy of one that has a life of its own.
+/// A larger object is a copy of one that exists independently.
 const MOST_PROPERTIES: usize = 6;
 
-/// Adds a computed `ipv4` beside the argument `ipv4_id`, if responses have `ipv4: {id, ip}` and no other type shows `ip`.
-/// `original` is the row before it was reduced to the id.
+/// Keeps a small expanded object whose values no other type shows. `original` is its row before that was reduced to the id.
 pub fn keep_object(table: &mut Table<'_>, original: &Row) {
     let Some(object) = original
         .read
         .as_deref()
-        .filter(|one| row::is_plain_object(one))
+        .filter(|schema| shape::is_plain_object(schema))
     else {
         return;
     };
     if table.is_taken(&original.name) || has_own_path(table, original, object) {
         return;
     }
-    let mut properties = object.properties().iter();
-    if properties.len() > MOST_PROPERTIES
-        || properties
-            .clone()
-            .any(|one| secrets::is_secret_key(&one.name))
-    {
+    let properties = object.properties();
+    let has_secret = properties
+        .iter()
+        .any(|property| secrets::is_secret_key(&property.name));
+    if properties.len() > MOST_PROPERTIES || has_secret {
         return;
     }
-    if properties.any(|one| is_content(table.api, object, one)) {
+    if properties
+        .iter()
+        .any(|property| is_content(table.api, object, property))
+    {
         let mut kept = original.selection(table.api, &original.name, &[]);
         kept.note(
             "field.kept",
@@ -42,11 +47,14 @@ pub fn keep_object(table: &mut Table<'_>, original: &Row) {
     }
 }
 
+/// Whether a word in the name of the row or its schema is that of a collection of the API.
 fn has_own_path(table: &Table<'_>, row: &Row, object: &Schema) -> bool {
     let schema = object.name().and_then(|name| naming::attribute(&name).ok());
     let mut names = lexicon::split(&schema.unwrap_or_default());
     names.push(naming::singular(&row.name));
-    (names.iter()).any(|name| noise::names_other_object(table.site.collections, name))
+    names
+        .iter()
+        .any(|name| noise::names_other_object(table.site.collections, name))
 }
 
 /// Whether the property is more than a key, a name or a link of the object.
@@ -66,13 +74,15 @@ pub fn derive_addresses(table: &mut Table<'_>) {
         .shapes
         .request()
         .and_then(|request| request.property("id"));
-    let is_unmarked = id.is_some_and(|id| !api.schema(&id.schema).read_only);
+    let is_unmarked = id.is_some_and(|id| !shape::is_read_only(api, id));
     if !table.site.is_root || !is_unmarked {
         return;
     }
     let is_mirrored = table.shapes.is_mirrored();
     let is_shared = |row: &Row| row.read.is_some() && (row.is_inherited() || is_mirrored);
-    for at in table.select(|row| is_shared(row) && is_address(row) && !table.is_named(row)) {
+    for at in
+        table.select(|row| is_shared(row) && is_optional_address(row) && !table.has_entry(row))
+    {
         let row = &mut table.rows[at];
         if let Some(read) = &mut row.field.bodies.read {
             *read = read.changed(api, "derived", |schema| schema.read_only = true);
@@ -83,17 +93,16 @@ pub fn derive_addresses(table: &mut Table<'_>) {
     }
 }
 
-fn is_address(row: &Row) -> bool {
-    let Some(schema) = row.sent.as_ref().filter(|_| !row.is_required()) else {
+fn is_optional_address(row: &Row) -> bool {
+    let Some(schema) = &row.sent else {
         return false;
     };
     let words = Vec::from_iter(row.name.split('_'));
-    let is_named = match words[..] {
+    let has_address_name = match words[..] {
         [.., kind, "address"] => is_listed(kind, server_values::ADDRESS_WORDS),
         [.., last] => is_listed(last, server_values::ADDRESS_WORDS),
         [] => false,
     };
-    schema.shape == Shape::String
-        && schema.default.is_none()
-        && (is_named || is_listed(&schema.format, server_values::ADDRESS_WORDS))
+    let is_address = has_address_name || is_listed(&schema.format, server_values::ADDRESS_WORDS);
+    is_address && !row.is_required() && schema.shape == Shape::String && schema.default.is_none()
 }

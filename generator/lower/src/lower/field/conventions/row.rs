@@ -1,11 +1,18 @@
-//! [`Row`]: one field of an object while the convention rules move, merge and rename it. It tracks separate paths and
-//! schemas for requests and responses.
+//! [`Row`]: one field of an object while the conventions move, merge and rename it. It has a path and a schema for requests,
+//! and another pair for responses.
+//!
+//! ```text
+//! name       sent_at    sent       read_at     read
+//! owner_id   owner_id   integer    owner.id    integer
+//! password   password   string     password    (none)       `is_request_only`
+//! ```
 
+use super::shape;
 use crate::infer::{self, json_pointer};
 use crate::lower::field::per_body::PerBody;
-use crate::lower::field::{Field, Occurrence, projection};
+use crate::lower::field::{Field, Occurrence, projection, usage};
 use crate::naming;
-use crate::openapi::{Api, Schema, Shape};
+use crate::openapi::{Api, Schema};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -29,23 +36,22 @@ pub struct Row {
 impl Row {
     pub fn new(api: &Api, field: Field) -> Self {
         let path = vec![field.wire.clone()];
-        Self::at(api, &field.wire, field.bodies, (path.clone(), path))
+        Self {
+            read_at: path.clone(),
+            sent_at: path,
+            ..Self::without_paths(api, &field.wire, field.bodies)
+        }
     }
 
-    fn at(
-        api: &Api,
-        property: &str,
-        bodies: PerBody<Occurrence>,
-        (read_at, sent_at): (Vec<String>, Vec<String>),
-    ) -> Self {
+    fn without_paths(api: &Api, property: &str, bodies: PerBody<Occurrence>) -> Self {
         let mut row = Self {
             field: Field {
                 bodies,
                 ..Field::default()
             },
             name: naming::property(property).unwrap_or_default(),
-            read_at,
-            sent_at,
+            read_at: Vec::new(),
+            sent_at: Vec::new(),
             sent: None,
             read: None,
             is_merged: false,
@@ -57,11 +63,16 @@ impl Row {
     /// Recomputes `sent` and `read` after a change of `field.bodies`.
     pub fn refresh(&mut self, api: &Api) {
         let bodies = &self.field.bodies;
-        let schema = |one: &Occurrence| api.schema(&one.schema);
-        let mut requests = bodies.create.iter().chain(&bodies.update).map(schema);
-        self.sent = requests.find(|one| !one.read_only || one.write_only);
-        let response = bodies.read.as_ref().map(schema);
-        self.read = response.filter(|one| !one.write_only || one.read_only);
+        let schema = |body: &Occurrence| api.schema(&body.schema);
+        self.sent = bodies
+            .requests()
+            .map(schema)
+            .find(|schema| usage::can_be_sent(schema));
+        self.read = bodies
+            .read
+            .as_ref()
+            .map(schema)
+            .filter(|schema| usage::can_be_read(schema));
     }
 
     pub fn is_request_only(&self) -> bool {
@@ -75,58 +86,64 @@ impl Row {
     /// Whether requests have it only by sharing the response's schema, instead of declaring it themselves.
     pub fn is_inherited(&self) -> bool {
         let bodies = &self.field.bodies;
-        let mut requests = bodies.create.iter().chain(&bodies.update);
-        requests.all(|one| {
-            bodies
-                .read
-                .as_ref()
-                .is_some_and(|read| read.schema == one.schema)
-        })
+        let in_response = bodies.read.as_ref().map(|read| &read.schema);
+        bodies
+            .requests()
+            .all(|request| Some(&request.schema) == in_response)
     }
 
     pub fn is_required(&self) -> bool {
-        let bodies = &self.field.bodies;
-        let mut requests = bodies.create.iter().chain(&bodies.update);
-        requests.any(|one| one.required)
+        self.field.bodies.requests().any(|request| request.required)
     }
 
     /// Whether it is an object with only named properties in every body.
     pub fn is_plain_object(&self, api: &Api) -> bool {
         let schemas = self.field.schemas(api);
-        schemas.iter().all(|one| is_plain_object(one))
+        schemas.iter().all(|schema| shape::is_plain_object(schema))
     }
 
     /// The row of one of its properties, which is required if its object requires it.
     pub fn member(&self, api: &Api, property: &str) -> Self {
-        let find = |outer: &Occurrence| Some(api.schema(&outer.schema).property(property)?.into());
-        let bodies = self.field.bodies.by_direction(
-            |outer| find(outer).filter(|_| self.sent.is_some()),
-            |outer| find(outer).filter(|_| !api.schema(&outer.schema).write_only),
-        );
+        let find = |object: &Schema| object.property(property).map(Occurrence::from);
+        let in_request = |request: &Occurrence| match self.sent {
+            Some(_) => find(&api.schema(&request.schema)),
+            None => None,
+        };
+        let in_response = |response: &Occurrence| match api.schema(&response.schema) {
+            object if object.write_only => None,
+            object => find(&object),
+        };
         let below = |path: &[String]| [path, &[property.to_owned()]].concat();
-        let paths = (below(&self.read_at), below(&self.sent_at));
-        Self::at(api, property, bodies, paths)
+        Self {
+            read_at: below(&self.read_at),
+            sent_at: below(&self.sent_at),
+            ..Self::without_paths(
+                api,
+                property,
+                self.field.bodies.by_direction(in_request, in_response),
+            )
+        }
     }
 
     pub fn members(&self, api: &Api) -> Vec<Self> {
         let schemas = self.field.schemas(api);
-        let properties = schemas.iter().flat_map(|one| one.properties());
-        let names: BTreeSet<_> = properties.map(|one| one.name.as_str()).collect();
+        let properties = schemas.iter().flat_map(|schema| schema.properties());
+        let names: BTreeSet<_> = properties.map(|property| property.name.as_str()).collect();
         names.iter().map(|name| self.member(api, name)).collect()
     }
 
     /// A response-only row for the value at `steps` inside this one.
     pub fn selection(&self, api: &Api, name: &str, steps: &[String]) -> Self {
-        let mut row = Self::at(api, name, PerBody::default(), (Vec::new(), Vec::new()));
+        let mut row = Self::without_paths(api, name, PerBody::default());
         row.read_from(api, self, steps);
         row
     }
 
     /// Reads this row back from the value at `steps` inside `source`.
     pub fn read_from(&mut self, api: &Api, source: &Self, steps: &[String]) {
-        let select = |one: &Option<Occurrence>| projection::follow(api, one.as_ref()?, steps);
-        let (own, other) = (&mut self.field.bodies, &source.field.bodies);
-        (own.read, own.created) = (select(&other.read), select(&other.created));
+        let select = |body: &Option<Occurrence>| projection::follow(api, body.as_ref()?, steps);
+        let (bodies, of_source) = (&mut self.field.bodies, &source.field.bodies);
+        (bodies.read, bodies.created) = (select(&of_source.read), select(&of_source.created));
         self.read_at = [&source.read_at, steps].concat();
         self.refresh(api);
     }
@@ -143,6 +160,7 @@ impl Row {
         self.refresh(api);
     }
 
+    /// Records a reason, which `gen explain` prints.
     pub fn note(&mut self, rule: &str, because: impl Into<String>) {
         self.field.reasons.push(infer::reason(rule, because));
     }
@@ -153,7 +171,7 @@ impl Row {
     }
 
     pub fn into_field(self) -> Field {
-        let is_own_name = matches!(&self.read_at[..], [_]) && self.field.reasons.is_empty();
+        let is_untouched = self.read_at.len() == 1 && self.field.reasons.is_empty();
         let is_sent_elsewhere = self.sent.is_some() && self.sent_at != self.read_at;
         Field {
             wire: match &self.read_at[..] {
@@ -161,35 +179,8 @@ impl Row {
                 deeper => json_pointer::of(deeper),
             },
             sent_at: is_sent_elsewhere.then(|| json_pointer::of(&self.sent_at)),
-            name: (!is_own_name).then_some(self.name),
+            name: (!is_untouched).then_some(self.name),
             ..self.field
         }
     }
-}
-
-pub fn is_plain_object(schema: &Schema) -> bool {
-    matches!(&schema.shape, Shape::Object(object)
-        if !object.properties.is_empty()
-            && object.choice.is_none()
-            && !matches!(object.additional, crate::openapi::Additional::Schema(_)))
-}
-
-/// The schema of an array's elements, or else `schema` itself; and whether it is an array.
-pub fn element(api: &Api, schema: &Rc<Schema>) -> (Rc<Schema>, bool) {
-    match &schema.shape {
-        Shape::Array(Some(element)) => (api.schema(element), true),
-        _ => (Rc::clone(schema), false),
-    }
-}
-
-/// Whether values of the schema can identify an object.
-pub fn is_key(schema: &Schema) -> bool {
-    matches!(
-        schema.shape,
-        Shape::String | Shape::Integer | Shape::Number | Shape::Scalar(_)
-    )
-}
-
-pub fn steps(names: &[&str]) -> Vec<String> {
-    names.iter().map(|name| (*name).to_owned()).collect()
 }

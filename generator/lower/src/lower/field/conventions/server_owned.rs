@@ -1,135 +1,184 @@
-//! Removes from requests the properties that only the server sets, such as `created_at`. They are in the request schema
-//! only because responses share it.
+//! Removes from requests the optional properties that only the server sets, by their well-known names. They are in the
+//! request schema only because responses share it. `server_values` finds more in later mapping versions.
+//!
+//! | Property | Fact |
+//! | --- | --- |
+//! | `updated_at`, `self`, `links`, the `status` of a Kubernetes object | [`Fact::ServerOwned`] |
+//! | `created_at` | [`Fact::Echoed`]: a full update sends the stored value back, so as not to erase it |
 
-use super::row::Row;
-use super::{Table, noise};
+use super::{Row, Table, noise, shape};
 use crate::lexicon::server_values;
 use crate::lower::field::Occurrence;
 use crate::model::Fact;
-use crate::openapi::{Api, Schema, Shape};
+use crate::openapi::{Api, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
-/// Removes each such optional property from the requests, and records why. Also fixes a Kubernetes object's `kind`.
+/// Why the server sets a property.
+#[derive(Clone, Copy)]
+struct Evidence {
+    fact: Fact,
+    because: &'static str,
+}
+
+const RECORDS_CREATION: Evidence = Evidence {
+    fact: Fact::Echoed,
+    because: "the server records the creation",
+};
+const RECORDS_CHANGES: Evidence = server_owned("the server records each change");
+
+const fn server_owned(because: &'static str) -> Evidence {
+    Evidence {
+        fact: Fact::ServerOwned,
+        because,
+    }
+}
+
+/// What the fields of an object show about it as a whole.
+struct Object {
+    is_kubernetes: bool,
+    is_kubernetes_metadata: bool,
+    has_id: bool,
+    /// Whether requests and responses have the same schema.
+    shares_schema: bool,
+}
+
+/// Removes each such property from the requests, and records why. Also fixes a Kubernetes object's `kind`.
 pub(super) fn withhold(table: &mut Table<'_>) {
-    let (api, shapes) = (table.api, table.shapes);
-    let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
-    let is_kubernetes = has(&server_values::KUBERNETES_FIELDS);
-    let has_id = has(&["id"]);
-    let has_key = table.site.is_root || has_id;
-    let is_object_meta = has(&["resource_version", "managed_fields"]);
-    let is_shared = (shapes.request().zip(shapes.read.as_ref()))
-        .is_some_and(|(request, response)| request.position == response.position);
-    let is_audited = is_shared && table.site.is_root;
-    for at in
-        table.select(|row| row.sent.is_some() && row.read.is_some() && !table.stays_argument(row))
+    let object = Object::of(table);
+    let is_optional_argument = |row: &Row| row.sent.is_some() && !row.is_required();
+    for at in table
+        .select(|row| is_optional_argument(row) && row.read.is_some() && !table.stays_argument(row))
     {
-        let row = &mut table.rows[at];
-        let name = row.name.as_str();
-        let (fact, because) = match name {
-            _ if row.is_required() => continue,
-            "status" if is_kubernetes => (Fact::ServerOwned, "it is the observed state"),
-            _ if is_object_meta && server_values::OBJECT_META_FIELDS.contains(&name) => {
-                (Fact::ServerOwned, "the server maintains this metadata")
-            }
-            _ if row.read_at == ["_embedded"] || noise::own_link(api, row).is_some() => (
-                Fact::ServerOwned,
-                "the server adds links and related objects",
-            ),
-            _ if is_audited && server_values::MODIFICATION_FIELDS.contains(&name) => {
-                (Fact::ServerOwned, "the server records each change")
-            }
-            _ if is_audited && server_values::CREATION_FIELDS.contains(&name) => {
-                (Fact::Echoed, "the server records the creation")
-            }
-            "self" if table.site.is_publishable && is_shared && has_id => {
-                (Fact::ServerOwned, "it is the object's own URL")
-            }
-            _ if let Some(found) = audit_field(name)
-                .filter(|_| table.site.is_publishable && has_key && row.is_inherited()) =>
-            {
-                found
-            }
-            _ if is_filled_by_server(api, row) => {
-                (Fact::ServerOwned, "all its properties are read-only")
-            }
-            _ => continue,
+        let Some(Evidence { fact, because }) = object.evidence(table, &table.rows[at]) else {
+            continue;
         };
-        let is_updated = row.field.bodies.update.is_some();
-        row.change_requests(api, |_| None);
+        let row = &mut table.rows[at];
+        let was_in_update = row.field.bodies.update.is_some();
+        row.change_requests(table.api, |_| None);
         row.note(fact.rule(), because);
-        if fact == Fact::Echoed && is_updated && table.site.withholds_server_values {
+        if fact == Fact::Echoed && was_in_update && table.site.withholds_server_values {
             row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
         }
     }
-    if is_kubernetes && table.site.is_root {
+    if object.is_kubernetes && table.site.is_root {
         make_kind_constant(table);
     }
 }
 
-/// The fact and the reason, if `name` only records when or by whom the object was created or changed.
-fn audit_field(name: &str) -> Option<(Fact, &'static str)> {
-    let mut others = name
+impl Object {
+    fn of(table: &Table<'_>) -> Self {
+        let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
+        let schemas = table.shapes.request().zip(table.shapes.read.as_ref());
+        Self {
+            is_kubernetes: has(&server_values::KUBERNETES_FIELDS),
+            is_kubernetes_metadata: has(&["resource_version", "managed_fields"]),
+            has_id: has(&["id"]),
+            shares_schema: schemas
+                .is_some_and(|(request, response)| request.position == response.position),
+        }
+    }
+
+    fn evidence(&self, table: &Table<'_>, row: &Row) -> Option<Evidence> {
+        let (api, site, name) = (table.api, table.site, row.name.as_str());
+        if self.is_kubernetes && name == "status" {
+            return Some(server_owned("it is the observed state"));
+        }
+        if self.is_kubernetes_metadata && server_values::OBJECT_META_FIELDS.contains(&name) {
+            return Some(server_owned("the server maintains this metadata"));
+        }
+        if row.read_at == ["_embedded"] || noise::path_to_own_link(api, row).is_some() {
+            return Some(server_owned("the server adds links and related objects"));
+        }
+        if self.shares_schema && site.is_root {
+            if server_values::MODIFICATION_FIELDS.contains(&name) {
+                return Some(RECORDS_CHANGES);
+            }
+            if server_values::CREATION_FIELDS.contains(&name) {
+                return Some(RECORDS_CREATION);
+            }
+        }
+        if site.is_publishable {
+            if name == "self" && self.shares_schema && self.has_id {
+                return Some(server_owned("it is the object's own URL"));
+            }
+            // In another object, such as a filter, `created_by` may be a setting.
+            let is_stored_object = site.is_root || self.has_id;
+            if is_stored_object
+                && row.is_inherited()
+                && let Some(evidence) = audit_field(name)
+            {
+                return Some(evidence);
+            }
+        }
+        has_only_read_only_members(api, row)
+            .then_some(server_owned("all its properties are read-only"))
+    }
+}
+
+/// The evidence if `name` only records when or by whom the object was created or changed, as `last_modified_by` does.
+fn audit_field(name: &str) -> Option<Evidence> {
+    let words = name
         .split('_')
         .filter(|word| !is_listed(word, server_values::AUDIT_FILLERS_V4));
-    let word = others.next().filter(|_| others.next().is_none())?;
-    match word {
+    match Vec::from_iter(words)[..] {
         // Alone, a noun may be a section of settings.
-        "creation" | "modification" if word == name => None,
-        "created" | "creation" => Some((Fact::Echoed, "the server records the creation")),
-        "updated" | "modified" | "modification" => {
-            Some((Fact::ServerOwned, "the server records each change"))
-        }
+        _ if matches!(name, "creation" | "modification") => None,
+        ["created" | "creation"] => Some(RECORDS_CREATION),
+        ["updated" | "modified" | "modification"] => Some(RECORDS_CHANGES),
         _ => None,
     }
 }
 
-/// Whether all its properties are read-only. An object that requires its `id` is a reference instead.
-fn is_filled_by_server(api: &Api, row: &Row) -> bool {
-    let is_filled = |sent: &Schema| {
-        let mut properties = sent.properties().iter();
-        super::row::is_plain_object(sent)
-            && properties
-                .all(|one| api.schema(&one.schema).read_only && !(one.required && one.name == "id"))
-    };
-    let bodies = &row.field.bodies;
-    let mut requests = bodies.create.iter().chain(&bodies.update);
-    requests.all(|one| is_filled(&super::row::element(api, &api.schema(&one.schema)).0))
+/// False for an object that requires its `id`, which is a reference.
+fn has_only_read_only_members(api: &Api, row: &Row) -> bool {
+    row.field.bodies.requests().all(|request| {
+        let object = shape::element(api, &api.schema(&request.schema));
+        let is_reference = object.property("id").is_some_and(|id| id.required);
+        let mut properties = object.properties().iter();
+        shape::is_plain_object(&object)
+            && !is_reference
+            && properties.all(|property| shape::is_read_only(api, property))
+    })
 }
 
 /// `apiVersion` and `kind` are constants where the schema states its group, version and kind.
 fn make_kind_constant(table: &mut Table<'_>) {
-    let api = table.api;
+    let Some(request) = table.shapes.request() else {
+        return;
+    };
     let stated = table
-        .shapes
-        .request()
-        .map(|request| api.keyword(&request.position, "x-kubernetes-group-version-kind"));
-    let Some([only]) = stated.iter().flatten().next().map(Tree::elements) else {
+        .api
+        .keyword(&request.position, "x-kubernetes-group-version-kind");
+    let Some([only]) = stated.first().map(Tree::elements) else {
         return;
     };
     let text = |name| only.get(name).and_then(Tree::as_str).unwrap_or_default();
-    let version = format!("{}/{}", text("group"), text("version"));
-    for (name, value) in [
-        ("api_version", version.trim_start_matches('/')),
-        ("kind", text("kind")),
-    ] {
-        let found = table.position(name).filter(|_| !value.is_empty());
-        let Some(at) = found.filter(|at| !table.stays_argument(&table.rows[*at])) else {
-            continue;
-        };
-        table.rows[at].change_requests(api, |one| {
-            let constant = one.changed(api, value, |schema| {
-                schema.shape = Shape::String;
-                schema.values = vec![Tree::String(value.into())];
-            });
-            Some(Occurrence {
-                required: true,
-                ..constant
-            })
-        });
-        table.rows[at].note(
-            "field.constant",
-            "the schema states its group, version and kind",
-        );
+    let api_version = format!("{}/{}", text("group"), text("version"));
+    make_constant(table, "api_version", api_version.trim_start_matches('/'));
+    make_constant(table, "kind", text("kind"));
+}
+
+fn make_constant(table: &mut Table<'_>, name: &str, value: &str) {
+    let Some(at) = table.position(name) else {
+        return;
+    };
+    if value.is_empty() || table.stays_argument(&table.rows[at]) {
+        return;
     }
+    let (api, row) = (table.api, &mut table.rows[at]);
+    row.change_requests(api, |request| {
+        let constant = request.changed(api, value, |schema| {
+            schema.shape = Shape::String;
+            schema.values = vec![Tree::String(value.into())];
+        });
+        Some(Occurrence {
+            required: true,
+            ..constant
+        })
+    });
+    row.note(
+        "field.constant",
+        "the schema states its group, version and kind",
+    );
 }

@@ -1,4 +1,9 @@
-//! Pairs properties that requests and responses spell differently, such as `admin` and `is_admin`.
+//! Pairs properties that requests and responses spell differently.
+//!
+//! | Request | Response | Test |
+//! | --- | --- | --- |
+//! | `username` | `user_name` | [`is_respelled`]: the same letters |
+//! | `admin`, `enable_logs` | `is_admin`, `logs_enabled` | [`is_reworded`]: the same flag, or synonyms |
 
 use super::Table;
 use super::row::Row;
@@ -23,11 +28,15 @@ fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str)
     }
     let index = table.index(key);
     for at in unread {
-        let own = &table.rows[at];
-        let partners = index.get(&key(&own.name)).filter(|other| {
-            let other = &table.rows[*other];
-            let is_free = table.is_spare(other) || other.name == own.name;
-            other.is_response_only() && is_free && is_same(own, other) && fits(api, own, other)
+        let request = &table.rows[at];
+        let partners = index.get(&key(&request.name)).filter(|other| {
+            let response = &table.rows[*other];
+            // An entry for a name that both have applies to the merged row as well.
+            let may_merge = !table.has_entry(response) || response.name == request.name;
+            response.is_response_only()
+                && may_merge
+                && is_same(request, response)
+                && fits(api, request, response)
         });
         if let [partner] = Vec::from_iter(partners)[..] {
             let source = table.rows[partner].clone();
@@ -40,6 +49,7 @@ fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str)
     }
 }
 
+/// `username` for `user_name`.
 pub fn letters(name: &str) -> String {
     name.replace('_', "")
 }
@@ -71,11 +81,11 @@ pub fn is_respelled(request: &Row, response: &Row) -> bool {
 
 fn is_reworded(request: &Row, response: &Row) -> bool {
     let sent = request.sent.as_ref();
-    if sent.is_some_and(|one| one.shape == Shape::Boolean) {
+    if sent.is_some_and(|schema| schema.shape == Shape::Boolean) {
         return flag_stem(&request.name) == flag_stem(&response.name);
     }
-    let (own, other) = (fold(&request.name), fold(&response.name));
-    values::SYNONYMS.contains(&[&own, &other]) || values::SYNONYMS.contains(&[&other, &own])
+    let (sent, returned) = (fold(&request.name), fold(&response.name));
+    values::SYNONYMS.contains(&[&sent, &returned]) || values::SYNONYMS.contains(&[&returned, &sent])
 }
 
 /// `is_admin`, `enable_logs` and `logs_enabled` without the words that make them flags.

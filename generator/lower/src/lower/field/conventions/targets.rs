@@ -1,11 +1,17 @@
-//! Finds the collection whose objects a nested schema describes, as `/piers/{id}` for the `pier` of a mooring.
+//! Finds the collection of the API whose objects a nested schema describes. That shows the schema to be a reference.
+//!
+//! ```text
+//! the mooring has     pier: {id, name, depth}
+//! the API has         GET /piers/{id}, which returns {id, name, depth, length}, and POST /piers
+//! target              the piers, so a mooring needs only the id
+//! ```
 
 use crate::infer;
 use crate::lexicon::deletion::path_words;
 use crate::lexicon::{operations, references, writes};
 use crate::lower::field::compatibility;
 use crate::naming;
-use crate::openapi::{Api, Method, Schema};
+use crate::openapi::{Api, Method, Operation, Property, Schema};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -24,76 +30,6 @@ pub struct Target {
     pub response: Rc<Schema>,
     /// Whether the property or its schema is named after these objects, and does not only have their noun in its name.
     is_named: bool,
-}
-
-impl Target {
-    /// Whether `object` describes one of these objects, so that its values can be had without the `parent` that has it.
-    /// Otherwise only the parent's requests can set them.
-    pub fn stands_for(&self, api: &Api, object: &Schema, parent: &str, is_list: bool) -> bool {
-        let is_same = self.response.position == object.position
-            || self.is_named && has_values_of(api, object, &self.response);
-        is_same
-            && (self.is_created_alone(api, parent) || !is_list && self.is_catalogue(api, parent))
-    }
-
-    fn is_created_alone(&self, api: &Api, parent: &str) -> bool {
-        api.operations.iter().any(|write| match write.method {
-            Method::Post => {
-                let words = path_words(&write.path);
-                let is_below_parent = nouns(&write.path).any(|noun| noun == parent);
-                let mut last = words
-                    .iter()
-                    .rev()
-                    .filter(|word| !is_listed(word, operations::CREATE_SEGMENTS));
-                last.next()
-                    .is_some_and(|word| self.noun.ends_with(word.as_str()))
-                    && !Template::new(&write.path).ends_in_parameter()
-                    && !is_below_parent
-            }
-            Method::Put => infer::key(&write.path) == self.path && !writes::only_edits(write),
-            _ => false,
-        })
-    }
-
-    /// Whether the objects are listed, and belong to no `parent`.
-    fn is_catalogue(&self, api: &Api, parent: &str) -> bool {
-        let parent_id = naming::fold(&format!("{parent}_id"));
-        let mut properties = self.response.properties().iter();
-        let collection = self.path.strip_suffix("/{}");
-        let mut reads = api
-            .operations
-            .iter()
-            .filter(|one| one.method == Method::Get);
-        !properties.any(|one| naming::fold(&one.name) == parent_id)
-            && reads.any(|one| Some(infer::key(&one.path).as_str()) == collection)
-    }
-}
-
-/// Whether `whole` has each writable property of `part`, with its type.
-fn has_values_of(api: &Api, part: &Schema, whole: &Schema) -> bool {
-    part.properties().iter().all(|property| {
-        let own = api.schema(&property.schema);
-        let other = whole.property(&property.name);
-        own.read_only
-            || other
-                .is_some_and(|other| compatibility::agree(api, &own, &api.schema(&other.schema)))
-    })
-}
-
-/// Whether `name` ends with `noun`, apart from the words with which documents name the forms of a schema.
-fn is_named_after(name: &str, noun: &str) -> bool {
-    let mut words = Vec::from_iter(name.split('_').map(naming::singular));
-    loop {
-        if format!("_{}", words.join("_")).ends_with(&format!("_{noun}")) {
-            return true;
-        }
-        if words
-            .pop()
-            .is_none_or(|last| !is_listed(&last, references::TARGET_SCHEMA_SUFFIXES))
-        {
-            return false;
-        }
-    }
 }
 
 impl Targets {
@@ -117,6 +53,80 @@ impl Targets {
         }
         found.retain(|target| is_excerpt(object, &target.response));
         found
+    }
+}
+
+impl Target {
+    /// Whether `object` describes one of these objects, so that its values can be had without the `parent` that has it.
+    /// Otherwise only the parent's requests can set them.
+    pub fn stands_for(&self, api: &Api, object: &Schema, parent: &str, is_list: bool) -> bool {
+        let has_same_schema = self.response.position == object.position;
+        let is_equivalent = self.is_named && has_values_of(api, object, &self.response);
+        if !has_same_schema && !is_equivalent {
+            return false;
+        }
+        self.is_created_alone(api, parent) || (!is_list && self.is_catalogue(api, parent))
+    }
+
+    /// Whether an operation creates these objects without a `parent`.
+    fn is_created_alone(&self, api: &Api, parent: &str) -> bool {
+        api.operations.iter().any(|write| match write.method {
+            Method::Post => {
+                self.is_collection_path(&write.path)
+                    && !nouns(&write.path).any(|noun| noun == parent)
+            }
+            Method::Put => infer::key(&write.path) == self.path && !writes::only_edits(write),
+            _ => false,
+        })
+    }
+
+    /// True for `/piers` and `/piers/create`.
+    fn is_collection_path(&self, path: &str) -> bool {
+        let words = path_words(path);
+        let last_noun = words
+            .iter()
+            .rfind(|word| !is_listed(word, operations::CREATE_SEGMENTS));
+        last_noun.is_some_and(|word| self.noun.ends_with(word.as_str()))
+            && !Template::new(path).ends_in_parameter()
+    }
+
+    /// Whether the objects are listed, and belong to no `parent`.
+    fn is_catalogue(&self, api: &Api, parent: &str) -> bool {
+        let parent_id = naming::fold(&format!("{parent}_id"));
+        let mut properties = self.response.properties().iter();
+        let has_parent = properties.any(|property| naming::fold(&property.name) == parent_id);
+        let collection = self.path.strip_suffix("/{}");
+        let is_list = |operation: &Operation| {
+            operation.method == Method::Get
+                && Some(infer::key(&operation.path).as_str()) == collection
+        };
+        !has_parent && api.operations.iter().any(is_list)
+    }
+}
+
+/// Whether `whole` has each writable property of `part`, with its type.
+fn has_values_of(api: &Api, part: &Schema, whole: &Schema) -> bool {
+    part.properties().iter().all(|property| {
+        let schema = api.schema(&property.schema);
+        let agrees =
+            |other: &Property| compatibility::agree(api, &schema, &api.schema(&other.schema));
+        schema.read_only || whole.property(&property.name).is_some_and(agrees)
+    })
+}
+
+/// Whether `name` ends with `noun`, apart from suffixes such as that of `pier_summary`.
+fn is_named_after(name: &str, noun: &str) -> bool {
+    let mut words = Vec::from_iter(name.split('_').map(naming::singular));
+    loop {
+        if format!("_{}", words.join("_")).ends_with(&format!("_{noun}")) {
+            return true;
+        }
+        if words
+            .pop()
+            .is_none_or(|last| !is_listed(&last, references::TARGET_SCHEMA_SUFFIXES))
+        {
+            return false;
+        }
     }
 }
 

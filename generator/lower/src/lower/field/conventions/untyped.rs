@@ -1,7 +1,12 @@
 //! Gives a property that responses leave untyped the schema that requests send, so that its members can be read back.
+//!
+//! ```text
+//! request     config: {size: integer}
+//! response    config: any object
+//! assumed     config: {size: integer}, which a response may or may not have
+//! ```
 
-use super::Table;
-use super::row::{self, Row};
+use super::{Row, Table, shape};
 use crate::model::Fact;
 use crate::openapi::{Api, Shape};
 
@@ -26,7 +31,7 @@ fn hides_members(api: &Api, row: &Row) -> bool {
     let (Some(sent), Some(read), Some(_)) = (&row.sent, &row.read, &row.field.bodies.update) else {
         return false;
     };
-    let is_open = || match (&sent.shape, &read.shape) {
+    let is_untyped = match (&sent.shape, &read.shape) {
         (_, Shape::Any) | (Shape::Array(_), Shape::Array(None)) => true,
         (Shape::Array(_), Shape::Array(Some(element))) => {
             api.takes_any_object(&api.schema(element))
@@ -34,5 +39,5 @@ fn hides_members(api: &Api, row: &Row) -> bool {
         (Shape::Object(_), _) => api.takes_any_object(read),
         _ => false,
     };
-    is_open() && !row::element(api, sent).0.properties().is_empty()
+    is_untyped && !shape::element(api, sent).properties().is_empty()
 }

@@ -1,21 +1,23 @@
-//! Takes the server's values out of requests that have them only because they share the schema of responses.
-//! `server_owned` knows the commonest names, and `identity::assigned_id` the object's own id.
+//! Decides whether the server sets a value that requests share with responses, from its name, schema and description and
+//! from its siblings.
+//!
+//! | Kind of value | The server sets | Users set |
+//! | --- | --- | --- |
+//! | Audit value | `last_used_at` of an object with an id | `created_by` in a filter |
+//! | Link | `href` beside a settable `id` | `href` alone, which selects a target |
+//! | Counter | `member_count` | `replica_count` |
+//! | State | `status: creating, ready` | `status: draft, active` |
 
-use super::row::{self, Row};
-use super::{Table, noise};
 use crate::infer::{keywords, server_words};
 use crate::lexicon::{has_phrase, server_values, states};
+use crate::lower::field::conventions::{Row, Table, noise, shape};
 use crate::lower::field::secrets;
-use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
-use std::mem::discriminant;
 use tfsdk_conventions::status::{self, State};
 use tfsdk_conventions::{id, is_listed};
 
-pub const SENT_BACK: &str = "an update that replaces its object sends it as the server has it";
-
 /// The fields of one object, which are the context of each.
-struct Object<'a> {
+pub struct Object<'a> {
     table: &'a Table<'a>,
     is_root: bool,
     has_id: bool,
@@ -29,66 +31,11 @@ struct Object<'a> {
 /// An object without an id is a record if it has this many values such as `created_by`.
 const AUDIT_VALUES_OF_RECORD: usize = 3;
 
-pub fn withhold(table: &mut Table<'_>) {
-    let object = Object::new(table, &table.rows, table.site.is_root);
-    let is_mirrored = table.shapes.is_mirrored();
-    let shared = table.select(|row| {
-        is_shared(row, is_mirrored) && !table.is_mentioned(row) && !table.stays_argument(row)
-    });
-    let found = shared.into_iter().filter_map(|at| {
-        let row = &table.rows[at];
-        Some((at, object.evidence(row).or_else(|| object.of_members(row))?))
-    });
-    let found = Vec::from_iter(found);
-    // An argument needs a member that can be set.
-    if found.len() == table.select(|row| row.sent.is_some()).len() {
-        return;
-    }
-    for (at, because) in found {
-        let row = &mut table.rows[at];
-        if row.is_required() {
-            row.note(Fact::Waived.rule(), "it is required only of responses");
-        }
-        let undo = format!("`{}: {{default: server}}` makes it an argument", row.name);
-        row.note(Fact::ServerOwned.rule(), format!("{because}; {undo}"));
-        if row.field.bodies.update.is_some() {
-            keep_in_updates(row, table.site.is_root);
-        }
-        row.change_requests(table.api, |_| None);
-    }
-}
-
-/// The document lets clients set the value, so an update must leave it as the server has it.
-fn keep_in_updates(row: &mut Row, is_root: bool) {
-    let is_read_only = |schema: &Schema| server_words::is_called_read_only(&schema.description);
-    // A newer version than that of the plan would let the update overwrite the changes of others.
-    let is_version = server_words::is_version(&row.name);
-    if row.read.as_deref().is_some_and(is_read_only) && !is_version && !is_id(row) {
-        return;
-    }
-    let is_stored =
-        row.read.as_deref().is_some_and(is_scalar) && server_words::counted(&row.name).is_none();
-    if is_root && is_stored {
-        row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
-    }
-    if !(is_root && is_version) {
-        row.note(Fact::SentBack.rule(), SENT_BACK);
-    }
-}
-
-fn is_scalar(schema: &Schema) -> bool {
-    keywords::is_single(&schema.shape)
-}
-
-fn is_shared(row: &Row, is_mirrored: bool) -> bool {
-    let (Some(sent), Some(read)) = (&row.sent, &row.read) else {
-        return false;
-    };
-    let is_alike = discriminant(&sent.shape) == discriminant(&read.shape) && !read.read_only;
-    row.is_inherited() || is_mirrored && is_alike
-}
-
 impl<'a> Object<'a> {
+    pub fn of(table: &'a Table<'a>) -> Self {
+        Self::new(table, &table.rows, table.site.is_root)
+    }
+
     fn new(table: &'a Table<'a>, rows: &[Row], is_root: bool) -> Self {
         let has_id = rows.iter().any(is_id);
         let audited = || rows.iter().filter(|row| is_audit_value(row));
@@ -105,11 +52,15 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// Why the server sets the row.
+    /// `None` if users set it.
+    pub fn why_server_sets(&self, row: &Row) -> Option<&'static str> {
+        self.evidence(row).or_else(|| self.evidence_in_members(row))
+    }
+
     fn evidence(&self, row: &Row) -> Option<&'static str> {
         let schema = row.sent.as_ref()?;
         // In a nested object, an id that the server has assigned selects another object.
-        let is_key = is_id(row) || row.name.ends_with("_id") && !self.is_root;
+        let is_key = is_id(row) || (row.name.ends_with("_id") && !self.is_root);
         if row.is_required() && !self.requires_responses_values {
             None
         } else if is_audit_value(row) && self.is_record {
@@ -124,15 +75,15 @@ impl<'a> Object<'a> {
             Some("it has states that only the server can enter")
         } else if self.is_root && matches!(row.name.as_str(), "etag" | "e_tag") {
             Some("the server changes it with each write")
-        } else if !is_key && is_described(row, schema) {
+        } else if !is_key && is_described_as_set_by_server(row, schema) {
             Some("its description says that the server sets it")
         } else {
             None
         }
     }
 
-    /// The same for an object such as `change_log`, of which no argument would remain.
-    fn of_members(&self, row: &Row) -> Option<&'static str> {
+    /// For an object such as `change_log`, of which no argument would remain.
+    fn evidence_in_members(&self, row: &Row) -> Option<&'static str> {
         if row.is_required() || !row.is_plain_object(self.table.api) {
             return None;
         }
@@ -163,19 +114,25 @@ impl<'a> Object<'a> {
             return false;
         };
         let last = noun.rsplit('_').next().unwrap_or_default();
-        let is_other = is_listed(last, server_values::COUNTED_ACTIVITY)
+        let counts_other_objects = is_listed(last, server_values::COUNTED_ACTIVITY)
             || noise::names_other_object(self.table.site.collections, &noun);
-        let is_setting = is_listed(last, server_values::COUNTED_CAPACITY)
-            || self.is_root && self.table.site.noun.starts_with(&noun)
-            || schema.default.is_some()
-            || schema.maximum.is_some()
-            || schema.description.contains(" to ")
-            || server_words::leaves_choice(&schema.description);
-        schema.shape == Shape::Integer && self.has_id && is_other && !is_setting
+        // The `node_count` of a node pool is its size.
+        let is_own_size = self.is_root && self.table.site.noun.starts_with(&noun);
+        let is_capacity = is_own_size || is_listed(last, server_values::COUNTED_CAPACITY);
+        let is_setting = is_capacity || is_described_as_setting(schema);
+        schema.shape == Shape::Integer && self.has_id && counts_other_objects && !is_setting
     }
 }
 
-fn is_id(row: &Row) -> bool {
+/// A default, a limit, or a description such as "the number of workers to start".
+fn is_described_as_setting(number: &Schema) -> bool {
+    number.default.is_some()
+        || number.maximum.is_some()
+        || number.description.contains(" to ")
+        || server_words::leaves_choice(&number.description)
+}
+
+pub fn is_id(row: &Row) -> bool {
     id::OPAQUE.contains(&row.name.as_str())
 }
 
@@ -184,6 +141,7 @@ fn is_filter(name: &str) -> bool {
     words.any(|word| is_listed(word, server_values::FILTER_WORDS))
 }
 
+/// Whether it records when or by whom something happened to the object.
 fn is_audit_value(row: &Row) -> bool {
     let Some(schema) = &row.read else {
         return false;
@@ -192,9 +150,12 @@ fn is_audit_value(row: &Row) -> bool {
     if is_user && row.name == "creator" {
         return true;
     }
-    let fits =
-        row::is_key(schema) && schema.values.is_empty() || is_user && row.name.ends_with("_by");
-    fits && server_words::audited_event(&row.name, schema.format == "date-time").is_some()
+    let has_fitting_type = match is_user {
+        true => row.name.ends_with("_by"),
+        false => shape::is_key(schema) && schema.values.is_empty(),
+    };
+    has_fitting_type
+        && server_words::audited_event(&row.name, schema.format == "date-time").is_some()
         && !has_phrase(&schema.description, &["filter", "match"])
 }
 
@@ -226,15 +187,17 @@ fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
             .iter()
             .any(|value| is_listed(&value.to_lowercase(), words))
     };
-    let is_automatic = has(State::Creating)
-        || has(State::Deleting)
-        || has(State::Failed) && has_word(states::READY_VALUES) && !has_word("completed")
-        || has_word("expired") && has(State::Deleted);
+    let has_transitions = has(State::Creating) || has(State::Deleting);
+    let reports_health =
+        has(State::Failed) && has_word(states::READY_VALUES) && !has_word("completed");
+    let expires = has_word("expired") && has(State::Deleted);
+    let is_automatic = has_transitions || reports_health || expires;
     // An inventory records the states that people report.
     is_automatic && !has_word("planned draft")
 }
 
-fn is_described(row: &Row, schema: &Schema) -> bool {
+fn is_described_as_set_by_server(row: &Row, schema: &Schema) -> bool {
+    // The description of `read_only` or `auto_assign` is about what the flag does.
     let is_switch = row.name.contains("only") || row.name.starts_with("auto");
     !is_switch
         && !secrets::is_secret_key(&row.name)

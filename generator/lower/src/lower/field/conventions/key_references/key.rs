@@ -1,0 +1,249 @@
+//! Decides whether an object in requests only selects another object, and by which property. The first case wins:
+//!
+//! | Case | Request schema | Key |
+//! | --- | --- | --- |
+//! | A wrapped id | `project: {projectId}` | `projectId` |
+//! | The target's own schema | `site: Site`, which `GET /sites/{id}` returns | `id` |
+//! | A natural key | `tags: [{name, slug}]`, beside `GET /tags/{id}` | `name` |
+
+use crate::lower::field::conventions::nouns::is_same_noun;
+use crate::lower::field::conventions::targets::Target;
+use crate::lower::field::conventions::{Row, Table, references, shape};
+use crate::lower::field::{Occurrence, projection};
+use crate::naming;
+use crate::openapi::{Property, Schema};
+use std::rc::Rc;
+use tfsdk_conventions::{Template, id};
+
+/// The property that selects the target.
+pub struct Key {
+    pub property: String,
+    /// The name of the attribute that holds it.
+    pub name: String,
+    /// A `type` that requests may need beside it, so that the reference stays an object.
+    pub type_property: Option<String>,
+    pub evidence: &'static str,
+}
+
+/// The object, or each element of the list, that requests have for a row.
+struct Candidate<'a> {
+    table: &'a Table<'a>,
+    row: &'a Row,
+    object: Rc<Schema>,
+    is_list: bool,
+    /// The properties that are not read-only.
+    writable: Vec<Property>,
+}
+
+impl Key {
+    pub fn of(table: &Table<'_>, row: &Row) -> Option<Self> {
+        let sent = row.sent.as_ref()?;
+        let object = shape::element(table.api, sent);
+        let is_envelope = table.site.is_root && is_same_noun(&row.name, table.site.noun);
+        if !shape::is_plain_object(&object) || is_envelope {
+            return None;
+        }
+        let mut writable = object.properties().to_vec();
+        writable.retain(|property| !shape::is_read_only(table.api, property));
+        let candidate = Candidate {
+            table,
+            row,
+            object,
+            is_list: shape::is_list(sent),
+            writable,
+        };
+        let key = candidate
+            .wrapped_id()
+            .or_else(|| candidate.id_in_target_schema())
+            .or_else(|| candidate.natural_key())?;
+        candidate.fits_all_bodies(&key).then_some(key)
+    }
+}
+
+impl Candidate<'_> {
+    fn wrapped_id(&self) -> Option<Key> {
+        let id = self.ids().next()?;
+        let mut others = self.writable.iter().filter(|other| other.name != id.name);
+        let is_alone = others.all(|other| id.required && self.repeats_sibling(other));
+        if !is_alone || shape::is_open_object(&self.object) {
+            return None;
+        }
+        Some(self.id_key(id, "it only wraps the id of another object"))
+    }
+
+    /// Whether the enclosing object has the reference itself: the `environment` in `network: {id, environment}`.
+    fn repeats_sibling(&self, property: &Property) -> bool {
+        let name = naming::property(&property.name).unwrap_or_default();
+        let is_same_reference = |sibling: &Row| {
+            let has_id = sibling
+                .sent
+                .as_ref()
+                .is_some_and(|sent| sent.property("id").is_some());
+            (sibling.name == name && has_id) || sibling.name == references::id_name(&name, false)
+        };
+        !property.required && !self.is_list && self.table.rows.iter().any(is_same_reference)
+    }
+
+    /// Requests describe the target with the schema of responses, and require none of its other values.
+    fn id_in_target_schema(&self) -> Option<Key> {
+        let api = self.table.api;
+        let returned = shape::element(api, self.row.read.as_ref()?);
+        if self.ids().next().is_none() || returned.position != self.object.position {
+            return None;
+        }
+        let target = self.target()?.response;
+        let ids = Vec::from_iter(self.ids().filter(|id| target.property(&id.name).is_some()));
+        let [id] = ids[..] else { return None };
+        let type_property = self.writable.iter().find(|property| {
+            property.name == "type"
+                && (property.required || !api.schema(&property.schema).values.is_empty())
+        });
+
+        let others = || self.writable.iter().filter(|other| other.name != id.name);
+        let requires_more = others().any(|other| other.required && other.name != "type");
+        // Beside an optional id, a name may select the target. So only other values show this to be the whole target.
+        let values = others().filter(|other| !id::NATURAL.contains(&other.name.as_str()));
+        let has_values = values.count() > usize::from(type_property.is_some());
+        if !has_values || requires_more || self.example_omits(id) {
+            return None;
+        }
+        Some(Key {
+            type_property: type_property.map(|property| property.name.clone()),
+            ..self.id_key(
+                id,
+                "it refers to another object, which has the other values",
+            )
+        })
+    }
+
+    /// Whether the request's example has the object without this property.
+    fn example_omits(&self, property: &Property) -> bool {
+        let Some(example) = self
+            .table
+            .shapes
+            .request()
+            .and_then(|request| request.example.as_ref())
+        else {
+            return false;
+        };
+        let Some(value) = self
+            .row
+            .sent_at
+            .iter()
+            .try_fold(example, |tree, step| tree.get(step))
+        else {
+            return false;
+        };
+        let object = value.elements().first().unwrap_or(value);
+        !object.members().is_empty() && object.get(&property.name).is_none()
+    }
+
+    /// Requests have the target without its id, and require only its names.
+    fn natural_key(&self) -> Option<Key> {
+        let required = self.writable.iter().filter(|property| property.required);
+        let required = Vec::from_iter(required.map(|property| property.name.as_str()));
+        let key = match &self.writable[..] {
+            [only] if matches!(only.name.as_str(), "name" | "slug" | "code") => only.name.as_str(),
+            _ if required == ["name", "slug"] => "name",
+            _ => return None,
+        };
+        let target = self.target()?;
+        let noun = naming::singular(&self.row.name);
+        let is_named_after_target = noun.ends_with(&target.noun) || target.noun.ends_with(&noun);
+        // If the target has no more than the lone key, the object is no excerpt of it.
+        let is_whole_target = self.has_lone_property()
+            && self.object.properties().len() >= target.response.properties().len();
+        let has_id = self.ids().next().is_some();
+        if !is_named_after_target || is_whole_target || has_id || self.row.read.is_none() {
+            return None;
+        }
+        Some(Key {
+            property: key.to_owned(),
+            name: self.row.name.clone(),
+            type_property: None,
+            evidence: "it refers to another object by its natural key",
+        })
+    }
+
+    /// The collection that the object refers to. The resource's own parts are created with it, and have none.
+    fn target(&self) -> Option<Target> {
+        let (api, site) = (self.table.api, self.table.site);
+        let targets = site.targets.of(api, &self.row.name, &self.object);
+        if targets
+            .iter()
+            .any(|target| self.may_be_below_resource(target))
+        {
+            return None;
+        }
+        // A lone key loses nothing.
+        let target = targets.into_iter().find(|target| {
+            self.has_lone_property()
+                || target.stands_for(api, &self.object, site.noun, self.is_list)
+        })?;
+        let resource_id = naming::fold(&references::id_name(site.noun, false));
+        let refers_to_resource = self
+            .writable
+            .iter()
+            .any(|property| naming::fold(&property.name) == resource_id);
+        let are_children =
+            site.is_root && self.is_list && (refers_to_resource || target.noun == site.noun);
+        (!are_children).then_some(target)
+    }
+
+    fn may_be_below_resource(&self, target: &Target) -> bool {
+        let site = self.table.site;
+        if site.is_root {
+            return target
+                .path
+                .starts_with(&format!("{}/", site.parameters.path));
+        }
+        // A nested object is lowered once for all resources, so any parent may be its own.
+        Template::new(&target.path).parameters().count() > 1
+    }
+
+    /// Whether each body has the key, and the update takes nothing that the create does not.
+    fn fits_all_bodies(&self, key: &Key) -> bool {
+        let (api, bodies) = (self.table.api, &self.row.field.bodies);
+        let element = |value: &Occurrence| shape::element(api, &api.schema(&value.schema));
+        let path_to_key = shape::path_in_each(self.is_list, &[&key.property]);
+        let has_key = |body: &Occurrence| {
+            projection::follow(api, body, &path_to_key)
+                .is_some_and(|found| shape::is_key(&element(&found)))
+        };
+        let takes_no_more = |update: &Occurrence| {
+            let object = element(update);
+            object
+                .properties()
+                .iter()
+                .all(|property| self.object.property(&property.name).is_some())
+        };
+        bodies.requests().chain(&bodies.read).all(has_key)
+            && bodies.update.iter().all(takes_no_more)
+    }
+
+    fn has_lone_property(&self) -> bool {
+        self.writable.len() == 1
+    }
+
+    /// The writable properties such as `id`, or `projectId` in a `project`.
+    fn ids(&self) -> impl Iterator<Item = &Property> {
+        let noun = naming::singular(&self.row.name);
+        self.writable.iter().filter(move |property| {
+            let name = naming::property(&property.name).unwrap_or_default();
+            id::OF_REFERENCES.contains(&property.name.as_str())
+                || matches!(name.as_str(), "gid" | "guid")
+                || name
+                    .strip_suffix("_id")
+                    .is_some_and(|stem| is_same_noun(stem, &noun))
+        })
+    }
+
+    fn id_key(&self, id: &Property, evidence: &'static str) -> Key {
+        Key {
+            property: id.name.clone(),
+            name: references::id_name(&self.row.name, self.is_list),
+            type_property: None,
+            evidence,
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! Reduces a reference to the key of its target, where requests describe more of the target than its id. `references`
+//! handles the objects that have only an id.
+//!
+//! ```text
+//! request                                        field
+//! "project": {"projectId": 4}                    project_id
+//! "site": {"id": 4, "city": …}                   site_id, if the API has sites with that schema
+//! "tags": [{"name": "a", "slug": "a"}]           tags, a list of names
+//! "owner": {"id": 4, "type": "user", "mail": …}  owner {id, type}
+//! ```
+//!
+//! `key` decides whether a row is such a reference, and by which property. This file rewrites the row.
+
+mod key;
+
+use self::key::Key;
+use super::references::{self, Reference};
+use super::{Row, Table, noise, shape};
+use crate::lower::field::Occurrence;
+use crate::model::Fact;
+use crate::naming;
+use crate::openapi::{Api, Shape};
+
+const RULE: &str = Fact::KeyReference.rule();
+
+pub fn reduce(table: &mut Table<'_>) {
+    let api = table.api;
+    for at in table.select(|row| !table.site.structured.contains(&row.name.as_str())) {
+        ignore_incomparable_response(api, &mut table.rows[at]);
+        let row = &table.rows[at];
+        let Some(key) = Key::of(table, row) else {
+            continue;
+        };
+        let would_rename_mapped_attribute = key.name != row.name && table.is_mentioned(row);
+        if key.type_property.is_some() {
+            keep_key_and_type(api, &mut table.rows[at], &key);
+        } else if !would_rename_mapped_attribute && claim_name(table, at, &key.name) {
+            send_key(api, &mut table.rows[at], &key);
+        }
+    }
+    table.remove_merged();
+}
+
+/// Leaves one argument where the object has both the reference `project` and a field `project_id`. Returns whether the
+/// reference in row `at` may take that `name`.
+fn claim_name(table: &mut Table<'_>, at: usize, name: &str) -> bool {
+    let reference = &table.rows[at];
+    if name == reference.name || !table.is_taken(name) {
+        return true;
+    }
+    let Some(namesake_at) = table.position(name) else {
+        return false;
+    };
+    let namesake = &table.rows[namesake_at];
+    let are_both_required = namesake.is_required() && reference.is_required();
+    if table.is_mentioned(namesake) || are_both_required {
+        return false;
+    }
+    let is_returned = reference.read.is_some();
+    if is_better_argument(reference, namesake) {
+        // The namesake stays if only it shows the value in responses.
+        table.rows[namesake_at].is_merged = is_returned;
+        return is_returned;
+    }
+    if is_returned
+        && noise::names_other_object(table.site.collections, &naming::singular(&reference.name))
+    {
+        let reference = &mut table.rows[at];
+        reference.change_requests(table.api, |_| None);
+        reference.note(
+            Fact::Noise.rule(),
+            format!("`{name}` selects the same object"),
+        );
+    }
+    false
+}
+
+/// Whether requests rather ask for the `reference` than for its `namesake`.
+fn is_better_argument(reference: &Row, namesake: &Row) -> bool {
+    if namesake.sent.is_none() {
+        return true;
+    }
+    let is_only_one_declared = !reference.is_inherited() && namesake.is_inherited();
+    !namesake.is_required() && (reference.is_required() || is_only_one_declared)
+}
+
+fn send_key(api: &Api, row: &mut Row, key: &Key) {
+    let Some(sent) = &row.sent else { return };
+    let (object, is_list) = (shape::element(api, sent), shape::is_list(sent));
+    let reference = Reference {
+        is_list,
+        key: key.property.clone(),
+        constant: String::new(),
+    };
+    references::send_ids(api, row, &reference);
+    row.read_from(
+        api,
+        &row.clone(),
+        &shape::path_in_each(is_list, &[&key.property]),
+    );
+    explain(row, key);
+    row.name.clone_from(&key.name);
+    let mut others = object
+        .properties()
+        .iter()
+        .filter(|other| other.name != key.property);
+    if others.any(|other| other.required && !shape::is_read_only(api, other)) {
+        let because = "one key selects the target, although the schema requires all";
+        row.note(Fact::Waived.rule(), because);
+    }
+}
+
+fn keep_key_and_type(api: &Api, row: &mut Row, key: &Key) {
+    row.field.bodies = row
+        .field
+        .bodies
+        .map(|body| Some(with_key_and_type(api, body, key)));
+    row.refresh(api);
+    explain(row, key);
+}
+
+fn with_key_and_type(api: &Api, body: &Occurrence, key: &Key) -> Occurrence {
+    let is_kept = |name: &String| *name == key.property || Some(name) == key.type_property.as_ref();
+    body.changed(api, "key and type", |schema| match &mut schema.shape {
+        Shape::Array(Some(element)) => {
+            *element = with_key_and_type(api, &Occurrence::element(element), key).schema
+        }
+        Shape::Object(object) => {
+            object.properties.retain(|property| is_kept(&property.name));
+            object.required.retain(is_kept);
+            schema.relations.clear();
+            // Inside its own schema, it is no longer a recursion.
+            schema.position = schema.position.child("as reference");
+        }
+        _ => {}
+    })
+}
+
+fn explain(row: &mut Row, key: &Key) {
+    let member = naming::property(&key.property).unwrap_or_default();
+    let undo = format!("`{}.{member}: {{ignore: false}}`", row.name);
+    row.note(
+        RULE,
+        format!("{}; {undo} keeps the whole object", key.evidence),
+    );
+}
+
+/// Stops reading a row for which requests take "a key or a list of keys", and responses have an object. Its members would
+/// displace the request's variants.
+fn ignore_incomparable_response(api: &Api, row: &mut Row) {
+    let (Some(sent), Some(read)) = (&row.sent, &row.read) else {
+        return;
+    };
+    let Shape::Union(choice) = &sent.shape else {
+        return;
+    };
+    let mut variants = choice
+        .wholes
+        .iter()
+        .map(|variant| api.schema(&variant.position));
+    let takes_only_keys = choice.branches.is_empty()
+        && choice.can_be_told
+        && variants.all(|variant| shape::is_key(&shape::element(api, &variant)));
+    if takes_only_keys && shape::is_plain_object(read) {
+        row.field.bodies.read = None;
+        row.field.bodies.created = None;
+        row.refresh(api);
+        let because =
+            "requests take keys, and the object in responses cannot be compared with them";
+        row.note(RULE, because);
+    }
+}

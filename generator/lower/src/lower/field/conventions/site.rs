@@ -1,0 +1,56 @@
+//! [`Site`] has what the conventions know of an object beside its schemas: where it is, which rules its mapping version
+//! has, and what the mapping says about its attributes.
+//!
+//! ```text
+//! attributes:                        at the root object:
+//!   disk.size: {required: true}      with_entry: disk, structured: disk, entries: disk.size
+//!   owner: {from: user}              placed: owner, from_properties: user
+//! ```
+
+use super::PathParameters;
+use super::targets::Targets;
+use std::collections::BTreeSet;
+
+pub struct Site<'a> {
+    /// Whether it is the resource's own object, and not a nested one.
+    pub is_root: bool,
+    /// The noun of the resource.
+    pub noun: &'a str,
+    pub parameters: &'a PathParameters,
+    /// See [`super::noise::collections`].
+    pub collections: &'a BTreeSet<String>,
+    pub targets: &'a Targets,
+
+    // The rules of the mapping version. `mapping::version::Rule` describes each.
+    /// `PublishableNames`
+    pub flattens_wrapper: bool,
+    /// `FieldsByEvidence`: a convention may change the type of an attribute that would also work unchanged.
+    pub may_reshape: bool,
+    /// `PublishableAttributes`
+    pub is_publishable: bool,
+    /// `ServerValues`
+    pub withholds_server_values: bool,
+    /// `KeyReferences`
+    pub reduces_references: bool,
+    /// `RequiredInputs`
+    pub notes_required_inputs: bool,
+    /// `ReadableValues`
+    pub shows_server_values: bool,
+
+    /// The attributes that have an entry, or contain one that has.
+    pub with_entry: Vec<&'a str>,
+    /// The addresses of those entries, from this object on.
+    pub entries: Vec<&'a str>,
+    /// Those addresses whose entries decide how the attribute is read.
+    pub read_as_stated: Vec<&'a str>,
+    /// The attributes that an entry, a rule or a placeholder spells out.
+    pub mentioned: Vec<&'a str>,
+    /// Those of them whose members the mapping depends on.
+    pub structured: Vec<&'a str>,
+    /// The attributes that the mapping makes arguments, although their entry turns off no convention.
+    pub arguments: Vec<&'a str>,
+    /// The attributes whose entry has `from` or `to`.
+    pub placed: Vec<&'a str>,
+    /// The properties that a `from` names.
+    pub from_properties: Vec<&'a str>,
+}
