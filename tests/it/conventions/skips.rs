@@ -40,8 +40,7 @@ fn manifests_turn_off_only_tests_that_do_not_exist() {
                 continue;
             }
             for (name, source) in files(&manifest.replace("Cargo.toml", "src"), ".rs") {
-                let mut lines = source.lines().map(str::trim_start);
-                if lines.any(|line| markers.iter().any(|marker| line.starts_with(marker))) {
+                if has_tests(&source, markers) {
                     faults.push(format!(
                         "{name}: its tests never run; remove `{key} = false` from {manifest}"
                     ));
@@ -50,4 +49,28 @@ fn manifests_turn_off_only_tests_that_do_not_exist() {
         }
     }
     report(&faults);
+}
+
+/// Whether a line starts with one of the `markers`. A block that is fenced as `text` is no doctest.
+fn has_tests(source: &str, markers: &[&str]) -> bool {
+    let mut is_in_text = false;
+    for line in source.lines().map(str::trim_start) {
+        if !markers.iter().any(|marker| line.starts_with(marker)) {
+            continue;
+        }
+        if !is_in_text && !line.ends_with("```text") {
+            return true;
+        }
+        is_in_text = !is_in_text;
+    }
+    false
+}
+
+#[test]
+fn only_a_text_block_is_no_doctest() {
+    let (_, markers) = SWITCHES[1];
+    let text = "//! ```text\n//! GET /teams\n//! ```\n";
+    assert!(!has_tests(text, markers));
+    assert!(has_tests(&format!("{text}/// ```\n"), markers));
+    assert!(has_tests("/// ```rust\n/// ```\n", markers));
 }
