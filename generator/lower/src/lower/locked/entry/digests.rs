@@ -15,6 +15,7 @@ use crate::lower::context::Context;
 use crate::mapping::{
     AttributeMapping, Collections, Mapping, ParameterPlace, ResourceMapping, ServerDefaults,
 };
+use crate::model::data::EntryDigests;
 use crate::model::{Fact, Reason, Resource};
 use crate::openapi::Method;
 use crate::source::{Position, Tree};
@@ -199,7 +200,8 @@ impl Digests {
 
     /// The digests that a locked type has among its `reasons`.
     pub fn recorded(reasons: &[Reason]) -> Self {
-        Self(reasons.iter().find_map(Reason::digests).unwrap_or_default())
+        let digests = Reason::find(reasons).map(|EntryDigests(digests)| digests);
+        Self(digests.unwrap_or_default())
     }
 
     pub fn has(&self, key: &str) -> bool {
@@ -230,7 +232,7 @@ impl Digests {
     pub(super) fn write(&self, reasons: &mut Vec<Reason>) {
         reasons.retain(|reason| !reason.is(Fact::EntryDigests));
         if !self.0.is_empty() {
-            reasons.push(Reason::of_digests(&self.0));
+            reasons.push(Reason::of(EntryDigests(self.0.clone())));
         }
     }
 }

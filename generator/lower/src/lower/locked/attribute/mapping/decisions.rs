@@ -9,6 +9,7 @@
 //! (none)                sensitive                sensitivity, presence
 //! ```
 
+use crate::model::data::VendorExtension;
 use crate::model::{Attribute, Fact, Presence, Reason};
 use std::collections::BTreeSet;
 
@@ -144,5 +145,5 @@ fn has_other_origin(locked: &Attribute, inferred: &Attribute) -> bool {
 
 fn extension_reasons(attribute: &Attribute) -> impl Iterator<Item = &Reason> {
     let reasons = attribute.reasons.iter();
-    reasons.filter(|reason| reason.extension().is_some())
+    reasons.filter(|reason| reason.get::<VendorExtension<'_>>().is_some())
 }

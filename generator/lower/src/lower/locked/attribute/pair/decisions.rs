@@ -10,7 +10,6 @@
 //! ```
 
 use super::{Pair, presence};
-use crate::lower::attribute::address;
 use crate::lower::locked::attribute::{Usage, kinds, validators};
 use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
@@ -157,7 +156,7 @@ pub fn keep_element_key(pair: Pair<'_>, merged: &mut Attribute) {
     };
     let by_property = || members.values().find(|member| member.wire == *key);
     let key_member = members.get(key).or_else(by_property);
-    if key_member.is_some_and(|member| address::is_scalar(&member.kind)) {
+    if key_member.is_some_and(|member| member.kind.is_scalar()) {
         merged.equality = pair.locked.equality.clone();
     }
 }
