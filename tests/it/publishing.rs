@@ -7,6 +7,8 @@ mod handwritten;
 pub(crate) mod pages;
 mod readability;
 pub(crate) mod registry;
+mod release_scripts;
+mod released_gen;
 mod review;
 mod scripts;
 mod workflows;

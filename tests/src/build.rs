@@ -5,7 +5,7 @@ mod linked;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub use linked::{linked, linked_tests, runtime_library};
+pub use linked::{libraries, linked, linked_tests, released_gen, runtime_library};
 pub use tfsdk_testing::cargo::binary as program;
 
 /// The root of the checkout.

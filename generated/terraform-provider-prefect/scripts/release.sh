@@ -97,8 +97,8 @@ version=${2#v}
 [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || fail "not a version like 1.2.3: $2"
 
 address=$(sed -n 's/^registry: //p' "$crate/model.yaml" | tr -d "\"'\r" | tr '[:upper:]' '[:lower:]')
-[[ $address =~ ^(([a-z0-9][a-z0-9.:-]*)/)?([a-z0-9-]+)/([a-z0-9-]+)$ ]] ||
-  fail "set provider.registry in the mapping to NAMESPACE/NAME, in letters, digits and dashes"
+[[ $address =~ ^(([a-z0-9][a-z0-9.:-]*)/)?([a-z0-9_-]+)/([a-z0-9-]+)$ ]] ||
+  fail "set provider.registry in the mapping to NAMESPACE/NAME, in letters, digits and dashes; NAMESPACE may also have underscores"
 hosts=${BASH_REMATCH[2]:-registry.terraform.io registry.opentofu.org}
 namespace=${BASH_REMATCH[3]}
 name=${BASH_REMATCH[4]}

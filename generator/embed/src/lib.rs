@@ -1,9 +1,10 @@
-//! Compiles the SDK's sources and the git commit into `gen`.
+//! Compiles the SDK's sources, the git commit and a release's repository into `gen`.
 //!
 //! These are macros because a build script that watches git would rebuild the whole package after each commit.
 //! A macro rebuilds only the target that calls it.
 
 mod commit;
+mod repository;
 mod sources;
 
 use proc_macro::{Literal, TokenStream};
@@ -14,6 +15,25 @@ use std::path::{Path, PathBuf};
 pub fn commit(_: TokenStream) -> TokenStream {
     let (commit, log) = commit::find(&package());
     expression(&format!("{commit:?}"), log)
+}
+
+/// `Option<&str>`: the URL in `GEN_REPOSITORY`, which only the build of a release sets.
+#[doc(hidden)]
+#[proc_macro]
+pub fn repository(_: TokenStream) -> TokenStream {
+    let variable = repository::VARIABLE;
+    let url = std::env::var(variable).ok().filter(|url| !url.is_empty());
+    let fault = match &url {
+        None => None,
+        Some(_) if commit::find(&package()).0.is_none() => Some("needs a git checkout"),
+        Some(url) => repository::check(url).err(),
+    };
+    // Unlike this macro's own reading, `option_env!` makes Cargo compile again when the variable changes.
+    let value = match fault {
+        None => format!("const _: Option<&str> = option_env!({variable:?}); {url:?}"),
+        Some(fault) => format!("compile_error!(\"{variable} {fault}\")"),
+    };
+    expression(&value, [])
 }
 
 /// `&[(&str, &str)]`: the paths and texts of the files in the calling package's folder `embedded`, without tests.

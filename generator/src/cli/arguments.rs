@@ -174,7 +174,7 @@ pub struct ProviderArguments {
     pub out: Option<PathBuf>,
 
     /// Where the crate finds the SDK: `vendored`, `workspace`, a folder, a version or a git `URL#REVISION`;
-    /// `auto` keeps the crate's choice, or else takes a workspace that has the SDK, or else vendors it
+    /// `auto` keeps the crate's choice, or else takes a workspace that has the SDK, or else the git commit of a released `gen`, or else vendors it
     #[arg(long, default_value = "auto")]
     pub sdk: String,
 

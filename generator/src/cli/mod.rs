@@ -82,18 +82,26 @@ pub fn main() -> ExitCode {
 
 /// The same, for a binary that knows its commit.
 pub fn main_built_from(commit: Option<&str>) -> ExitCode {
+    main_with_origin(None, commit)
+}
+
+/// The same, for a binary that may also know the repository that has its commit.
+#[doc(hidden)]
+pub fn main_with_origin(repository: Option<&str>, commit: Option<&str>) -> ExitCode {
     if let Some(code) = tfsdk_beside::launch_if_asked().or_else(install::serve_if_installed) {
         return code;
     }
-    ExitCode::from(run(commit).unwrap_or_else(|error| {
-        // A closed pipe is no reason to panic.
-        let _ = error.print();
-        u8::try_from(error.exit_code()).unwrap_or(USAGE)
-    }))
+    ExitCode::from(
+        run(sdk::Origin { repository, commit }).unwrap_or_else(|error| {
+            // A closed pipe is no reason to panic.
+            let _ = error.print();
+            u8::try_from(error.exit_code()).unwrap_or(USAGE)
+        }),
+    )
 }
 
-fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
-    let release = match commit {
+fn run(origin: sdk::Origin<'_>) -> Result<u8, clap::Error> {
+    let release = match origin.commit {
         Some(commit) => &*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak(),
         None => env!("CARGO_PKG_VERSION"),
     };
@@ -130,7 +138,7 @@ fn run(commit: Option<&str>) -> Result<u8, clap::Error> {
         return Ok(code);
     }
     Ok(match command {
-        Command::Provider(arguments) => provider::run(&arguments, commit),
+        Command::Provider(arguments) => provider::run(&arguments, origin),
         Command::Preview(arguments) => preview::run(arguments),
         Command::Import(arguments) => import::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),

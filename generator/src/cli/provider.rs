@@ -23,19 +23,19 @@ use crate::view::Sdk;
 use gen_review::findings::Entry;
 use std::path::{Path, PathBuf};
 
-pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
+pub fn run(arguments: &ProviderArguments, origin: sdk::Origin<'_>) -> u8 {
     let (mut lock, mut changelog) = (CrateLock::choose(arguments), Changelog::default());
     if !arguments.watch {
         return generate_once(
             arguments,
-            commit,
+            origin,
             &mut lock,
             &mut changelog,
             &mut Vec::new(),
         );
     }
     watch::repeat(arguments.input.format, |read| {
-        generate_once(arguments, commit, &mut lock, &mut changelog, read);
+        generate_once(arguments, origin, &mut lock, &mut changelog, read);
         // Each run writes the lock in its crate.
         let is_lock = |path: &PathBuf| {
             path.ends_with("model.yaml") && path.with_file_name("Cargo.toml").exists()
@@ -47,7 +47,7 @@ pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
 /// Builds the model, reports breaking changes against the lock, and outputs the crate. Adds the paths to watch to `read`.
 fn generate_once(
     arguments: &ProviderArguments,
-    commit: Option<&str>,
+    origin: sdk::Origin<'_>,
     crate_lock: &mut CrateLock,
     changelog: &mut Changelog,
     read: &mut Vec<PathBuf>,
@@ -134,12 +134,12 @@ fn generate_once(
     if let (Some(path), true) = (&arguments.model, model.tests) {
         document = regenerate::test_document(path, &folder);
     }
-    let result = sdk::choose(&arguments.sdk, &folder).and_then(|sdk| {
-        if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
-            report::message("note", &note, arguments.input.format);
+    let result = sdk::choose(&arguments.sdk, &folder, origin).and_then(|sdk| {
+        for (level, message) in &sdk.messages {
+            report::message(level, message, arguments.input.format);
         }
         let stale = Stale::find(&arguments.proofs, &arguments.input, &model, &folder)?;
-        if let Some(warning) = sdk::nested_workspace(&sdk, &folder) {
+        if let Some(warning) = sdk::nested_workspace(&sdk.sdk, &folder) {
             report::message("warning", &warning, arguments.input.format);
         }
         crate_lock.guard_others(arguments, &model, &folder, &changes)?;
@@ -205,7 +205,7 @@ fn output_crate(
     news: News<'_>,
     changelog: &mut Changelog,
     folder: &Path,
-    sdk: &Sdk,
+    sdk: &sdk::Choice,
 ) -> Result<u8, Problem> {
     let (format, changes) = (arguments.input.format, news.changes);
     let (stale, reviews) = (news.stale, news.reviews);
@@ -369,7 +369,7 @@ fn render_all(
     folder: &Path,
     model: &Provider,
     document: Option<String>,
-    sdk: &Sdk,
+    sdk: &sdk::Choice,
     destination: &mut impl Destination,
 ) -> Result<Vec<String>, Problem> {
     if let Some(text) = document {
@@ -379,15 +379,13 @@ fn render_all(
     let mut stubs = Stubs::new(destination, &handwritten);
     let warnings = render(
         model,
-        sdk,
+        &sdk.sdk,
         &handwritten,
         &mut PageSizes::new(&mut stubs, &mut sink),
     )?;
     let stubs = stubs.unedited();
     report::diagnostics(&sink, &Sources::default(), &arguments.input);
-    if *sdk == Sdk::vendored() {
-        crate::vendor::write(model, destination)?;
-    }
+    sdk.write(model, destination)?;
     if let Some(note) = stubs::note(folder, &stubs).filter(|_| !arguments.print && !arguments.check)
     {
         report::message("note", &note, arguments.input.format);

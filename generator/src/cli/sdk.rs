@@ -1,21 +1,51 @@
 //! `--sdk`: how the generated crate depends on the SDK.
 
 mod members;
+mod origin;
+#[cfg(test)]
+mod tests;
 
 pub use members::nested_workspace;
+pub use origin::Origin;
 
-use crate::files::Problem;
+use crate::files::{Destination, Problem};
+use crate::model::Provider;
 use crate::vendor;
 use crate::view::{Inherited, Sdk};
 use std::path::{Component, Path, PathBuf};
 use toml_edit::{DocumentMut, Item};
 
+/// The SDK of a crate.
+pub struct Choice {
+    pub sdk: Sdk,
+    /// The `source` of the SDK's crates in `Cargo.lock`, if they are in git at the commit of this `gen`. It does not
+    /// know the dependencies of any other commit.
+    git_source: Option<String>,
+    /// Notes and warnings, each after its level.
+    pub messages: Vec<(&'static str, Problem)>,
+}
+
+impl Choice {
+    /// Writes the copy of a vendored SDK, and the crate's first `Cargo.lock` if the SDK is that of this `gen`.
+    pub fn write(
+        &self,
+        model: &Provider,
+        destination: &mut impl Destination,
+    ) -> Result<(), Problem> {
+        match &self.git_source {
+            Some(source) => vendor::write_git_lock(model, source, destination),
+            None if self.sdk == Sdk::vendored() => vendor::write(model, destination),
+            None => Ok(()),
+        }
+    }
+}
+
 /// What `--sdk` means for a crate in `folder`.
 ///
 /// # Errors
 /// The SDK is not there, or is too old for the generated code.
-pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
-    let sdk = locate(option, folder)?;
+pub fn choose(option: &str, folder: &Path, origin: Origin<'_>) -> Result<Choice, Problem> {
+    let sdk = locate(option, folder, origin)?;
     let checkout = match &sdk {
         Sdk::Path(path) if sdk != Sdk::vendored() => Some(resolve(folder, path)),
         Sdk::Workspace(_) => workspace_around(folder).and_then(|around| around.checkout),
@@ -24,7 +54,18 @@ pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
     if let Some(checkout) = checkout {
         refuse_outdated(&checkout)?;
     }
-    Ok(sdk)
+    let (mut git_source, mut messages) = (None, Vec::new());
+    if let Sdk::Git { url, revision } = &sdk {
+        let commit = origin.resolve(revision);
+        git_source = commit.map(|commit| format!("git+{url}?rev={revision}#{commit}"));
+        messages.extend(origin.note(revision, folder).map(|note| ("note", note)));
+        messages.extend(origin::credentials(url).map(|warning| ("warning", warning)));
+    }
+    Ok(Choice {
+        sdk,
+        git_source,
+        messages,
+    })
 }
 
 fn refuse_outdated(checkout: &Path) -> Result<(), Problem> {
@@ -47,23 +88,10 @@ fn api_level(manifest: &DocumentMut) -> Option<i64> {
     )
 }
 
-/// A note if the SDK's git revision is not the commit of `gen`. It fetches no SDK, so it cannot check more.
-pub fn other_revision(sdk: &Sdk, commit: &str) -> Option<Problem> {
-    let Sdk::Git { revision, .. } = sdk else {
-        return None;
-    };
-    (!commit.starts_with(revision)).then(|| Problem {
-        sentence: format!("the SDK at revision `{revision}` may be too old: this `gen` was built from {commit:.12}"),
-        help: format!("if the crate does not compile, pass `--sdk URL#{commit:.12}` or `--sdk vendored`"),
-    })
-}
-
-fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
+fn locate(option: &str, folder: &Path, origin: Origin<'_>) -> Result<Sdk, Problem> {
     let workspace = || workspace_around(folder).map(|around| Sdk::Workspace(around.inherited));
     match option {
-        "auto" => Ok(pinned(folder)
-            .or_else(|| of_workspace(folder))
-            .unwrap_or_else(Sdk::vendored)),
+        "auto" => Ok(automatic(folder, origin)),
         "vendored" if sdk_folder(Path::new(option)).is_none() => Ok(Sdk::vendored()),
         "workspace" => workspace().ok_or_else(|| Problem {
             sentence: format!(
@@ -87,6 +115,18 @@ fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
                     providers link, or `--sdk vendored` to copy them into the crate".to_owned(),
             }),
     }
+}
+
+/// `--sdk auto`.
+fn automatic(folder: &Path, origin: Origin<'_>) -> Sdk {
+    if let Some(sdk) = pinned(folder).or_else(|| of_workspace(folder)) {
+        return origin.update(sdk);
+    }
+    // A user may have deleted `Cargo.toml` to get a new one.
+    if sdk_folder(&folder.join(Sdk::VENDORED)).is_some() {
+        return Sdk::vendored();
+    }
+    origin.default_sdk()
 }
 
 /// Parses `URL#REVISION`. The revision is required: generated code fits only the SDK of the generator that wrote it.

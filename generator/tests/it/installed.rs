@@ -163,11 +163,29 @@ fn the_version_names_the_commit_of_a_checkout() {
             |revision: &str| Project::new().generate(&format!("--sdk file:///sdk#{revision}"), 0);
         assert!(generate("66c9575").contains("may be too old"));
         assert!(!generate(&commit).contains("may be too old"));
+        assert_git_lock_has_the_vendored_packages(commit.trim());
     }
     assert_eq!(
         stdout(Command::new(env!("CARGO_BIN_EXE_gen")).arg("--version")).trim(),
         expected
     );
+}
+
+/// Cargo itself checks the vendored lock, in `a_new_crate_is_locked_exactly`.
+fn assert_git_lock_has_the_vendored_packages(commit: &str) {
+    let [vendored, git, other] = [(); 3].map(|()| Project::new());
+    vendored.generate("", 0);
+    git.generate(&format!("--sdk file:///sdk#{commit:.12}"), 0);
+    let source = format!("source = \"git+file:///sdk?rev={commit:.12}#{commit}\"\n");
+    let lock = git.read("out/Cargo.lock");
+    let entry = format!(
+        "\"tfsdk-rest\"\nversion = \"{}\"\n{source}",
+        env!("CARGO_PKG_VERSION")
+    );
+    assert!(lock.contains(&entry), "{lock}");
+    assert_eq!(lock.replace(&source, ""), vendored.read("out/Cargo.lock"));
+    other.generate("--sdk file:///sdk#66c9575", 0);
+    assert!(!other.path("out/Cargo.lock").exists());
 }
 
 #[test]

@@ -159,3 +159,38 @@ async fn a_singletons_configured_value_is_exact_if_its_to_needs_a_value_of_the_s
         assert_eq!(api.first(), json!({"ttl": 960, "grace": 1005, "unit": 60}));
     }
 }
+
+/// The configuration has no `unit`, so neither `to` can be evaluated with the configuration as `$current`.
+#[tokio::test]
+async fn a_singletons_configured_value_is_exact_if_its_to_fails_on_the_configuration_alone() {
+    let integer = json!({"type": "integer"});
+    let unit = json!({"type": "integer", "readOnly": true});
+    let body = content(&json!({"type": "object", "properties": {"ttl": integer, "unit": unit}}));
+    let mut document = singleton("put");
+    document["paths"]["/widget"] = json!({
+        "get": {"responses": {"200": body}},
+        "put": {"requestBody": body, "responses": {"200": body}},
+    });
+    let from = json!({"jq": ".ttl = (.ttl / .unit | floor)"});
+    let write = json!({"to": {"jq": ".ttl = .ttl * $current.unit"}, "from": from});
+    let of_attribute = json!({"to": {"jq": ". * $current.unit"}, "from": {"jq": ". / 60 | floor"}});
+    for widget in [
+        json!({"at": "/widget", "read": {"from": from}, "create": write, "update": write}),
+        json!({"at": "/widget", "attributes": {"ttl": of_attribute}}),
+    ] {
+        let mapping = json!({"resources": {"widget": widget}});
+        let mut api = api(&document, &mapping.to_string(), |store, _, body| {
+            if !body.is_null() {
+                let stored = json!({"ttl": body["ttl"], "unit": 60});
+                store.widgets.insert("w1".to_owned(), stored);
+            }
+            (200, store.widgets["w1"].clone())
+        })
+        .await;
+        // It reads as 16 too, and its hidden 45 seconds must not come back.
+        let stored = json!({"ttl": 1005, "unit": 60});
+        api.store().widgets.insert("w1".to_owned(), stored);
+        api.converges(&json!({"ttl": 16})).await;
+        assert_eq!(api.first(), json!({"ttl": 960, "unit": 60}), "{mapping}");
+    }
+}

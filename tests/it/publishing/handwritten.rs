@@ -39,7 +39,7 @@ fn regeneration_neither_overwrites_nor_removes_them() {
 /// Checks types against the SDK that is built already, without generating code.
 #[track_caller]
 fn type_check(repository: &Repository, code: i32) -> String {
-    let libraries = build::target().join("deps");
+    let libraries = build::libraries();
     let sdk = build::runtime_library();
     repository.shell(
         &format!(

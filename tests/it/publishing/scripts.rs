@@ -290,6 +290,28 @@ fn linters_accept_scripts_and_workflows() {
 }
 
 #[test]
+fn a_namespace_may_have_an_underscore() {
+    let repository = Repository::new("provider: {registry: tf.example.com/my_org/prefect}");
+    repository.write(
+        "dist/1.2.3/release/terraform-provider-prefect_1.2.3_SHA256SUMS",
+        "",
+    );
+    repository.write("dist/1.2.3/release/a.zip", "packaged");
+    repository.shell("bash scripts/release.sh mirror 1.2.3", 0);
+    let copy = repository.read("dist/mirror/tf.example.com/my_org/prefect/a.zip");
+    assert_eq!(copy, "packaged");
+
+    let installed = repository.shell("\"$GEN\" install --spec openapi.yaml --mirror mirror", 0);
+    assert_has(&installed, &["needs Terraform 1.16 or later"]);
+    assert!(
+        repository
+            .path()
+            .join("mirror/tf.example.com/my_org/prefect")
+            .is_dir()
+    );
+}
+
+#[test]
 fn try_installs_the_build_of_the_tests_and_install_an_optimised_one() {
     // The binary holds the profile and the version that cargo was given.
     let cargo = r#"

@@ -39,14 +39,13 @@ pub fn linked_tests(folder: &Path, file: &str) -> PathBuf {
 
 fn rustc(folder: &Path, package: &Json, file: &str, output: &Path) -> Command {
     let field = |key: &str| package[key].as_str().expect(key);
-    let libraries = super::target().with_file_name("debug").join("deps");
     let mut rustc = Command::new("rustc");
     // In the checkout, where rust-toolchain.toml applies.
     rustc
         .current_dir(super::root())
         .arg(folder.join(file))
         .args(["--edition", field("edition"), "-Cembed-bitcode=no"])
-        .arg(format!("-Ldependency={}", libraries.display()))
+        .arg(format!("-Ldependency={}", libraries().display()))
         .arg(format!(
             "--extern=tfsdk_rest={}",
             runtime_library().display()
@@ -74,6 +73,40 @@ fn package(folder: &Path) -> Json {
 pub fn runtime_library() -> &'static Path {
     static LIBRARY: LazyLock<PathBuf> = LazyLock::new(|| library("tfsdk_rest"));
     &LIBRARY
+}
+
+/// The folder of that library and its dependencies. They have the profile `dev`, whichever the test has.
+pub fn libraries() -> PathBuf {
+    super::target().with_file_name("debug").join("deps")
+}
+
+/// Builds `gen` as a release does, from the `repository` with the checkout `checkout`, into the file `output`.
+/// A build with Cargo would replace the `gen` of the other tests.
+///
+/// # Errors
+/// The compiler's output.
+pub fn released_gen(repository: &str, checkout: &Path, output: &Path) -> Result<(), String> {
+    let mut rustc = Command::new("rustc");
+    rustc
+        .current_dir(super::root())
+        .args([
+            "generator/src/main.rs",
+            "--edition=2024",
+            "-Cembed-bitcode=no",
+            "-o",
+        ])
+        .arg(output)
+        .arg(format!("-Ldependency={}", libraries().display()))
+        .env("GEN_REPOSITORY", repository)
+        .env("CARGO_MANIFEST_DIR", checkout.join("generator"));
+    for name in ["generator", "gen_embed", "mimalloc", "tfsdk"] {
+        rustc.arg(format!("--extern={name}={}", library(name).display()));
+    }
+    let result = rustc.output().expect("rustc starts");
+    match result.status.success() {
+        true => Ok(()),
+        false => Err(String::from_utf8_lossy(&result.stderr).into_owned()),
+    }
 }
 
 fn library(name: &str) -> PathBuf {

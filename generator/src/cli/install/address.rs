@@ -24,11 +24,13 @@ impl Address {
         };
         let is_host = |host: &str| host.split(['.', ':']).all(is_label);
         let is_part = |part: &str| is_label(part) && !part.contains("--");
-        if !(host.is_none_or(is_host) && is_part(namespace) && is_part(name)) {
+        // Terraform accepts an underscore there since 1.16. Earlier versions pass over such a folder of a mirror.
+        let is_namespace = namespace.split('_').all(is_part);
+        if !(host.is_none_or(is_host) && is_namespace && is_part(name)) {
             return Err(Problem {
                 sentence: format!("Terraform does not accept the source address `{source}`"),
                 help: "set `provider.registry` in the mapping to `NAMESPACE/NAME`, in letters, digits and single \
-                    dashes"
+                    dashes; for Terraform 1.16 or later, the namespace may also have underscores"
                     .to_owned(),
             });
         }
@@ -44,6 +46,14 @@ impl Address {
         let hosts = (self.host.as_deref()).map_or(HOSTS.to_vec(), |host| vec![host]);
         let qualified = |host| format!("{host}/{}/{}", self.namespace, self.name);
         hosts.into_iter().map(qualified).collect()
+    }
+
+    /// A note if not every supported version of Terraform accepts the address.
+    pub fn needed_version(&self) -> Option<Problem> {
+        self.namespace.contains('_').then(|| Problem {
+            sentence: format!("the underscore in `{self}` needs Terraform 1.16 or later"),
+            help: "for an earlier version, set `provider.registry` in the mapping to a namespace without one".to_owned(),
+        })
     }
 
     /// Whether it is the default address that a provider has until its author sets one.
@@ -78,13 +88,18 @@ mod tests {
 
     #[test]
     fn an_address_stays_inside_the_mirror() {
-        for source in ["Acme/my-cloud", "localhost:8443/a/b", "tf.example.com/a/b"] {
+        for source in [
+            "Acme/my-cloud",
+            "localhost:8443/a/b",
+            "tf.example.com/a/b",
+            "tf.example.com/my_org/b",
+        ] {
             let address = Address::parse(source).ok().map(|one| one.to_string());
             assert_eq!(address, Some(source.to_lowercase()));
         }
         for source in [
             "a", "../a/b", "a/../b", "/a/b", "a/b/c/d", "a/b_c", "a/-b", "a/b--c", "a/b\"",
-            "a./b/c",
+            "a./b/c", "_a/b", "a_/b", "a_b/c/d",
         ] {
             assert!(Address::parse(source).is_err(), "{source}");
         }

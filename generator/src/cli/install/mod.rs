@@ -118,6 +118,9 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         Address::parse(&model.registry)?,
         Package::of(&model, release, old.as_ref())?,
     );
+    if let Some(note) = address.needed_version() {
+        report::message("note", &note, input.format);
+    }
     let is_overridden = input.no_lock || input.lock.is_some();
     if let Some(former) = history
         .former_lock(&address, &model.name)

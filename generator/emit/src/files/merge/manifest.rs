@@ -43,6 +43,7 @@ pub fn manifest(
     if base.to_string() == own && !has_own_comments(own) {
         return Ok(fresh);
     }
+    move_git_dependencies(&mut merged, generated);
     merge_table(merged.as_table_mut(), base.as_table(), generated.as_table());
     for [section, name] in SDK {
         if let Some(wanted) = generated.get(section).and_then(|section| section.get(name))
@@ -58,6 +59,40 @@ pub fn manifest(
         }
     }
     Ok(merged.to_string())
+}
+
+/// Moves the user's dependencies on further SDK crates, such as `tfsdk`, to the git revision that `tfsdk-rest` moves to.
+/// The types of two revisions would not fit together.
+fn move_git_dependencies(own: &mut DocumentMut, generated: &DocumentMut) {
+    let [section, runtime] = SDK[0];
+    let [old, new] =
+        [&*own, generated].map(|manifest| git_source(manifest.get(section)?.get(runtime)?));
+    let (Some(old), Some((url, revision))) = (old, new) else {
+        return;
+    };
+    for [section, _] in SDK {
+        let Some(dependencies) = own
+            .as_table_mut()
+            .get_mut(section)
+            .and_then(Item::as_table_like_mut)
+        else {
+            continue;
+        };
+        for (_, dependency) in dependencies.iter_mut() {
+            if git_source(dependency).as_ref() == Some(&old)
+                && let Some(dependency) = dependency.as_table_like_mut()
+            {
+                set(dependency, "git", &toml_edit::value(&url));
+                set(dependency, "rev", &toml_edit::value(&revision));
+            }
+        }
+    }
+}
+
+/// The URL and the revision of a git dependency.
+fn git_source(dependency: &Item) -> Option<(String, String)> {
+    let text = |key: &str| dependency.get(key)?.as_str().map(str::to_owned);
+    text("git").zip(text("rev"))
 }
 
 fn has_own_comments(manifest: &str) -> bool {

@@ -143,3 +143,14 @@ fn gitattributes_keep_what_the_user_says_about_a_review() {
     assert_eq!(merged, format!("{own}\n/Cargo.lock linguist-generated\n"));
     assert_eq!(gitattributes(&merged, new), merged);
 }
+
+#[test]
+fn further_sdk_crates_move_to_the_new_git_revision() {
+    let base = generated("a", 2, true);
+    let additions = "[dependencies]\n\
+        tfsdk = { git = \"u\", rev = \"r\", features = [\"derive\"] }\n\
+        other = { git = \"elsewhere\", rev = \"r\" }\n";
+    let own = base.replace("[dependencies]\n", additions);
+    let moved = |text: &str| text.replace("\"u\", rev = \"r\"", "\"u\", rev = \"next\"");
+    assert_eq!(merged(&own, Some(&base), &moved(&base)), moved(&own));
+}
