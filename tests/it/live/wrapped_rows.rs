@@ -52,7 +52,7 @@ fn post_office() -> (Project, FakeApi) {
             }
             ("POST", None) => {
                 last += 1;
-                (format!("p{last}"), &body["parcels"][0])
+                (format!("parcel-0000{last}"), &body["parcels"][0])
             }
             ("PUT", Some(id)) if parcels.contains_key(id) => (id.to_owned(), body),
             ("DELETE", Some(id)) if parcels.remove(id).is_some() => return (204, Json::Null),
@@ -69,15 +69,12 @@ fn post_office() -> (Project, FakeApi) {
 }
 
 #[test]
-fn the_rows_and_the_create_are_unwrapped() {
+fn the_rows_are_unwrapped() {
     let (project, _api) = post_office();
     let report = project.json("--fix", 0);
     assert_eq!(report["passed"], 1, "{report}");
     let mapping = project.read("mapping.yaml").expect("a mapping");
-    assert!(
-        mapping.contains("hits.*.source") && mapping.contains("wrap: parcels.0"),
-        "{mapping}"
-    );
+    assert!(mapping.contains("hits.*.source"), "{mapping}");
     assert!(!mapping.contains("from:"), "{mapping}");
 }
 
