@@ -1,4 +1,9 @@
 //! The resource type that the provider registers: it gives Terraform the schemas, and makes a [`RestResource`] for each RPC.
+//!
+//! ```text
+//! GetProviderSchema      schema(), identity_schema()
+//! PlanResourceChange     resource(client), then modify_plan on the result (see `rpc`)
+//! ```
 
 use super::options::Options;
 use super::{RestResource, identity};
@@ -23,6 +28,7 @@ impl RestResourceType {
         Self::extended(declaration, &declaration::Extensions::new())
     }
 
+    /// Like `new`, with the options that `extensions` has for this type.
     pub(crate) fn extended(
         declaration: &'static declaration::Resource,
         extensions: &declaration::Extensions,
@@ -33,6 +39,7 @@ impl RestResourceType {
         }
     }
 
+    /// The resource for one RPC. `client` is `None` until the provider is configured, as in a validation.
     pub(crate) fn instance(&self, client: Option<Arc<Client>>) -> RestResource {
         RestResource {
             options: self.options,
@@ -58,7 +65,7 @@ impl ResourceType<Client> for RestResourceType {
         identity::schema::schema(self.declaration)
     }
 
-    fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
-        Box::new(self.instance(data))
+    fn resource(&self, client: Option<Arc<Client>>) -> Box<dyn Resource> {
+        Box::new(self.instance(client))
     }
 }

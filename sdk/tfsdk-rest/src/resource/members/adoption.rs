@@ -1,7 +1,10 @@
-//! The members of an object that existed before its create. That plan has shown none of them, so none is removed.
+//! Protects the elements of a parent that existed before its create, which then *adopts* it. The plan of a create shows no
+//! existing elements, so none may be removed or replaced. No IO.
+//!
+//! If a team with the user `eve` is adopted with `users = ["ann"]`, the apply adds `ann` and leaves `eve`.
 
 use super::list;
-use super::slots::{Need, Situation};
+use super::slots::{Lists, Need, Situation};
 use crate::declaration::Resource;
 use crate::resource::create::conflict;
 use crate::resource::lookup::occupant;
@@ -9,12 +12,12 @@ use crate::resource::members;
 use crate::value::{elements, member, put};
 use tfsdk::Value;
 
-/// Whether a create only writes an object that always exists.
+/// Whether a create only writes an object that always exists, such as an account's settings.
 pub(crate) fn always_exists(declaration: &'static Resource) -> bool {
     occupant::is_created_in_place(declaration) && !conflict::needs_free_id(declaration)
 }
 
-/// The lists in which `existing` has an element that only its replacement could make as planned.
+/// The names of the lists in which an element of `existing` would have to be replaced to match `plan`.
 pub(crate) fn lists_in_conflict(
     declaration: &'static Resource,
     plan: &Value,
@@ -22,15 +25,19 @@ pub(crate) fn lists_in_conflict(
 ) -> Vec<&'static str> {
     let mut lists = list::object_lists(declaration);
     lists.retain(|list| {
-        let [planned, stored] =
-            [plan, existing].map(|object| elements(member(object, list.attribute.name)));
-        let slots = list.slots([planned, &[], stored], Situation::default());
+        let name = list.attribute.name;
+        let versions = Lists {
+            planned: elements(member(plan, name)),
+            prior: &[],
+            stored: elements(member(existing, name)),
+        };
+        let slots = list.slots(versions, Situation::default());
         slots.iter().any(|slot| slot.need == Need::Conflict)
     });
     lists.iter().map(|list| list.attribute.name).collect()
 }
 
-/// Takes the members out of the prior state of an adoption, whose update then treats them as those of others.
+/// Sets the collections to null in the `prior` state of an adoption, so that its update removes no element.
 pub(crate) fn disown_members(declaration: &'static Resource, plan: &Value, prior: &mut Value) {
     for attribute in declaration.attributes {
         if members::has_members(declaration, attribute)

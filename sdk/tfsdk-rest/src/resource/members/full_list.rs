@@ -1,12 +1,19 @@
-//! Recognises an error by which an API refuses one element too many. The words may be about any other limit, so only a
-//! provider that behaves as 0.1.5 acts on them. Others need the list's `maxItems`.
+//! Guesses from the words of an error that a list is full, so that a pending removal can be sent first.
+//!
+//! ```text
+//! 422 "Maximum number of pools reached"    the list is full
+//! 422 "size exceeds the limit"             it is not: `size` is a member of the element
+//! ```
+//!
+//! The words may be about any other limit, so only a provider that keeps the behaviour of release 0.1.5 acts on them.
+//! Others need the list's `maxItems`.
 
 use super::list::List;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::value::pointer;
 
-const WORDS: [&str; 10] = [
+const LIMIT_WORDS: [&str; 10] = [
     "capacity", "exceeded", "exceeds", "full", "limit", "many", "max", "maximum", "most", "quota",
 ];
 
@@ -17,11 +24,13 @@ impl List {
             return false;
         }
         let rejection = failure.rejection();
-        let mut places = self.members().iter().map(pointer::in_request);
-        let names_member =
-            places.any(|place| rejection.mentions(place.rsplit('/').next().unwrap_or_default()));
-        matches!(failure.status(), Some(400 | 402 | 403 | 409 | 422))
-            && WORDS.iter().any(|word| rejection.mentions(word))
-            && !names_member
+        let is_refusal = matches!(failure.status(), Some(400 | 402 | 403 | 409 | 422));
+        let mentions_limit = LIMIT_WORDS.iter().any(|word| rejection.mentions(word));
+        let mentions_member = self.members().iter().any(|member| {
+            let path = pointer::in_request(member);
+            let property = path.rsplit('/').next().unwrap_or_default();
+            rejection.mentions(property)
+        });
+        is_refusal && mentions_limit && !mentions_member
     }
 }

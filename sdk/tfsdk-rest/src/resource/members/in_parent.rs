@@ -1,10 +1,16 @@
-//! A list of objects in a full body of its parent. The objects go back as they were read, but a read hides their secrets
-//! and may lag, so their configured values come from the plan. No IO.
+//! Builds a list of objects for a full update of its parent, such as `PUT /clusters/7`, which would delete the elements that
+//! it omits. They go back as they were read, since their own requests make the changes. But a read hides secrets and may
+//! lag, so those values come from the plan. No IO.
+//!
+//! ```text
+//! read:          {"name": "web", "size": 1, "token": "****"}
+//! configuration:  name = "web", size = 2, token = "s3"
+//! sent:          {"name": "web", "size": 1, "token": "s3"}     the pool's own request changes `size`
+//! ```
 
 use super::list::{self, List};
 use super::snapshot::Snapshot;
-use crate::declaration::Resource;
-use crate::declaration::{Attribute, Body, Kind, Operation};
+use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::write::Write;
@@ -15,8 +21,25 @@ use crate::wire::request::{Decision, Masks, View, kind, unseen_secrets};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The configured, the wanted, the prior and the stored value of an element, or of a member.
-type Sides<'a> = [&'a Value; 4];
+/// The versions of one element, or of one of its members. A missing one is null.
+#[derive(Clone, Copy)]
+struct Versions<'a> {
+    config: &'a Value,
+    wanted: &'a Value,
+    prior: &'a Value,
+    stored: &'a Value,
+}
+
+impl Versions<'_> {
+    fn of_member(self, name: &str) -> Self {
+        Self {
+            config: member(self.config, name),
+            wanted: member(self.wanted, name),
+            prior: member(self.prior, name),
+            stored: member(self.stored, name),
+        }
+    }
+}
 
 /// The lists that the main update sends back.
 pub(crate) fn lists_in_update(declaration: &'static Resource) -> Vec<List> {
@@ -31,19 +54,20 @@ pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
     if View::of(write.operation) != View::Whole || !write.exchange.is_main(write.operation) {
         return false;
     }
-    let planned = write.decision.content().plan;
-    let state = write.exchange.concurrent_changes().prior().clone();
+    let prior = write.exchange.concurrent_changes().prior().clone();
     lists_in_update(write.resource.declaration)
         .iter()
         .any(|list| {
-            let [plan, prior, read] =
-                [planned, &state, current].map(|object| Snapshot::of(list, object));
-            let mut known = prior.elements.iter();
-            known.any(|element| plan.has(list, element) && !read.has(list, element))
+            let planned = Snapshot::of(list, write.decision.content().plan);
+            let read = Snapshot::of(list, current);
+            let is_missing =
+                |element: &Value| planned.has(list, element) && !read.has(list, element);
+            Snapshot::of(list, &prior).elements.iter().any(is_missing)
         })
 }
 
-/// The JSON of `list` for the body of `decision`, from the `object` as it was just read.
+/// The JSON of `list` for the body of `decision`, from the parent `object` as it was just read. Records the secrets
+/// that this body may erase, for a warning.
 pub(crate) fn list_to_send_back(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -52,13 +76,13 @@ pub(crate) fn list_to_send_back(
     object: &Json,
 ) -> Option<Json> {
     let (attribute, content) = (list.attribute, decision.content());
-    let shown = object.pointer(&pointer::of_attribute(attribute))?;
+    let read = object.pointer(&pointer::of_attribute(attribute))?;
     let masks = Masks::of(resource.declaration.attributes, content, &Value::Null);
-    let mut json = masks.strip_value(shown, attribute);
+    let mut json = masks.strip_value(read, attribute);
     let update = resource.declaration.binding.update.as_ref();
-    let is_replaced = update.is_some_and(|update| View::of(update) == View::Whole)
+    let erases_omitted = update.is_some_and(|update| View::of(update) == View::Whole)
         || resource.memory().blanks_omitted();
-    if is_replaced && json != *shown {
+    if erases_omitted && json != *read {
         exchange.omitted_secrets().set_masked(masks, object.clone());
     }
     let Json::Array(all) = &mut json else {
@@ -70,22 +94,27 @@ pub(crate) fn list_to_send_back(
     for element in all {
         let stored = decode_quietly(list.element, element);
         let [config, wanted, prior] =
-            [&config, &wanted, &prior].map(|side| side.with_key(list, &stored).first().copied());
+            [&config, &wanted, &prior].map(|side| side.find(list, &stored));
         has_foreign |= wanted.or(prior).is_none();
         // An element that is to be removed stays whole, in case its removal fails.
-        let sides = [config, wanted.or(prior), prior, Some(&stored)];
-        let sides = sides.map(|side| side.unwrap_or(&Value::Null));
-        list.put_configured(decision, (list.members(), attribute.name), sides, element);
+        let wanted = wanted.or(prior);
+        let versions = Versions {
+            config: config.unwrap_or(&Value::Null),
+            wanted: wanted.unwrap_or(&Value::Null),
+            prior: prior.unwrap_or(&Value::Null),
+            stored: &stored,
+        };
+        list.put_configured(decision, list.members(), attribute.name, versions, element);
     }
-    if is_replaced && has_foreign {
-        let unseen = unseen_secrets(list.members(), shown, attribute.name);
+    if erases_omitted && has_foreign {
+        let unseen = unseen_secrets(list.members(), read, attribute.name);
         exchange.omitted_secrets().add_paths(unseen);
     }
     Some(json)
 }
 
-/// The addresses of the secrets that an update lacks in the elements that it replaces, by their own requests or by
-/// the `main` one.
+/// The addresses of the secrets, such as `pools.token`, that an update omits from elements that it overwrites, either by
+/// their own requests or by the `main` request of the parent.
 pub(crate) fn secrets_left_out_of_elements(
     declaration: &'static Resource,
     decision: &Decision,
@@ -100,7 +129,7 @@ pub(crate) fn secrets_left_out_of_elements(
         });
         let [wanted, prior] = [decision.wanted(), decision.content().prior]
             .map(|object| elements(member(object, name)));
-        for (element, partner) in wanted.iter().zip(list.partners(wanted, prior)) {
+        for (element, partner) in wanted.iter().zip(list.match_by_key(wanted, prior)) {
             let Some(before) = partner.map(|index| &prior[index]) else {
                 continue;
             };
@@ -118,30 +147,33 @@ pub(crate) fn secrets_left_out_of_elements(
 }
 
 impl List {
-    /// Puts the values of `members` that Terraform knows better than the read into `json`, the object at `outer`.
+    /// Corrects the `members` of `json`, the object at the address `outer`, where Terraform knows better than the read.
     fn put_configured(
         &self,
         decision: &Decision,
-        (members, outer): (&[Attribute], &str),
-        objects: Sides<'_>,
+        members: &[Attribute],
+        outer: &str,
+        object: Versions<'_>,
         json: &mut Json,
     ) {
         for attribute in members.iter().filter(|member| member.is_argument()) {
-            let sides @ [config, ..] = objects.map(|object| member(object, attribute.name));
+            let versions = object.of_member(attribute.name);
             let address = format!("{outer}.{}", attribute.name);
             let place = pointer::in_request(attribute);
             if let Kind::Object(inner) = attribute.kind
-                && let Some(object @ Json::Object(_)) = json.pointer_mut(&place)
+                && let Some(nested @ Json::Object(_)) = json.pointer_mut(&place)
             {
-                self.put_configured(decision, (inner, &address), sides, object);
+                self.put_configured(decision, inner, &address, versions, nested);
                 continue;
             }
-            let is_configured = !config.is_null() && !decision.is_ignored(&address);
-            let value = self.value_for_parent(attribute, sides, is_configured);
-            let known = value.filter(|value| !value.is_null() && !attribute.inline);
-            if let Some(property) =
-                known.and_then(|value| Kept::encoded(attribute, place, value, decision.phase))
-            {
+            let is_configured = !versions.config.is_null() && !decision.is_ignored(&address);
+            let Some(value) = self.value_for_parent(attribute, versions, is_configured) else {
+                continue;
+            };
+            if value.is_null() || attribute.inline {
+                continue;
+            }
+            if let Some(property) = Kept::encoded(attribute, place, value, decision.phase) {
                 json.insert(&property.pointer, property.value);
             }
         }
@@ -151,16 +183,24 @@ impl List {
     fn value_for_parent<'a>(
         &self,
         attribute: &Attribute,
-        [_, wanted, prior, stored]: Sides<'a>,
+        versions: Versions<'a>,
         is_configured: bool,
     ) -> Option<&'a Value> {
-        let is_fixed = self.is_fixed(attribute) || std::ptr::eq(attribute, self.key);
+        let Versions {
+            wanted,
+            prior,
+            stored,
+            ..
+        } = versions;
+        let is_fixed = self.is_fixed(attribute) || self.is_key(attribute);
         let holds_secret = may_be_secret(attribute) || attribute.kind.has(may_be_secret);
-        let is_hidden = holds_secret || !attribute.returned && !is_fixed;
+        let is_hidden = holds_secret || (!attribute.returned && !is_fixed);
         if !is_hidden {
+            // The plan does not change the value, so a read that has another one lags.
             let is_outdated = wanted == prior && changed(attribute, wanted, stored);
             return (is_configured && !is_fixed && is_outdated).then_some(wanted);
         }
+        // Only the replacement of the element may change a fixed value.
         let value = if is_fixed && !prior.is_null() {
             prior
         } else {

@@ -1,8 +1,12 @@
-//! A list of objects that have requests of their own: its operations, its key, and what they can change.
+//! Describes a list of objects that have requests of their own: its operations, its key, and which changes need a new
+//! element. It is derived from the declaration alone. No IO.
+//!
+//! In `pools = [{name = "web", size = 2, zone = "x"}]`, `name` is the key. If the update of a pool takes `size`, and only
+//! its addition takes `zone`, then `zone` is *fixed*: to change it, the pool is removed and added again.
 
+use super::operations;
 use crate::convergence::{is_respelled, is_unread};
 use crate::declaration::{Attribute, Equality, Kind, Operation, Resource, Sent, Validator};
-use crate::resource::members;
 use crate::value::pairing::Pairing;
 use crate::value::{collection, declared, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, address};
@@ -72,7 +76,7 @@ pub(crate) fn without_removed_members(
         if !planned.is_empty() && !kept.is_empty() {
             kept.retain(|old| {
                 planned.iter().any(|new| {
-                    list.key_of(new) == list.key_of(old) || list.have_like_keys(new, old)
+                    list.key_of(new) == list.key_of(old) || list.have_similar_keys(new, old)
                 })
             });
             put(&mut rest, name, collection(&list.attribute.kind, kept));
@@ -81,19 +85,32 @@ pub(crate) fn without_removed_members(
     rest
 }
 
+/// The first follow-up request with a placeholder for `edit` of `list`, such as `{pools.to-remove.id}`.
 pub(super) fn element_request(
     declaration: &'static Resource,
     list: &Attribute,
     edit: ElementEdit,
 ) -> Option<ElementRequest> {
-    declaration.binding.then.iter().find_map(|then| {
-        let all = members::inputs(declaration, &then.operation).filter_map(ElementEdit::parse);
-        let own = all.filter(|one| (one.0, one.1) == (list.name, edit));
-        let addresses = Vec::from_iter(own.map(|(_, _, address)| address));
-        let members = list.kind.members().iter();
-        let named = members.filter(|one| addresses.contains(&one.name));
-        (!addresses.is_empty()).then(|| ElementRequest {
-            operation: &then.operation,
+    declaration.binding.then.iter().find_map(|follow_up| {
+        let operation = &follow_up.operation;
+        let mut addresses = Vec::new();
+        for (name, found, address) in
+            operations::inputs(declaration, operation).filter_map(ElementEdit::parse)
+        {
+            if name == list.name && found == edit {
+                addresses.push(address);
+            }
+        }
+        if addresses.is_empty() {
+            return None;
+        }
+        let named = list
+            .kind
+            .members()
+            .iter()
+            .filter(|member| addresses.contains(&member.name));
+        Some(ElementRequest {
+            operation,
             edit,
             named: named.collect(),
         })
@@ -111,13 +128,13 @@ impl List {
     }
 
     /// Whether a server that normalises keys may take both elements for the same.
-    pub(crate) fn have_like_keys(&self, one: &Value, other: &Value) -> bool {
+    pub(crate) fn have_similar_keys(&self, one: &Value, other: &Value) -> bool {
         is_respelled(&self.key_of(one), &self.key_of(other))
     }
 
-    /// For each of `own`, the position in `others` of an element with its key. No position occurs twice.
-    pub(crate) fn partners(&self, own: &[Value], others: &[Value]) -> Vec<Option<usize>> {
-        let mut pairing = Pairing::new(self.element, self.attribute.sameness(), own, others);
+    /// For each of `sought`, the position in `others` of an element with its key. No position occurs twice.
+    pub(crate) fn match_by_key(&self, sought: &[Value], others: &[Value]) -> Vec<Option<usize>> {
+        let mut pairing = Pairing::new(self.element, self.attribute.sameness(), sought, others);
         pairing.by_key(self.key.name, false);
         pairing.partners
     }
@@ -131,7 +148,7 @@ impl List {
         })
     }
 
-    /// Whether the parent's create has the first elements.
+    /// Whether the body of the parent's create includes the list.
     pub(crate) fn is_in_create(&self) -> bool {
         matches!(self.attribute.sent, Sent::Always | Sent::OnCreate)
     }
@@ -142,14 +159,23 @@ impl List {
 
     /// Whether the request that adds an element has `member`, and none can change it.
     pub(crate) fn is_fixed(&self, member: &Attribute) -> bool {
-        let is_named = self.add.named.iter().any(|one| std::ptr::eq(*one, member));
-        member.is_argument()
-            && !member.write_only
-            && !self.can_update(member)
-            && (member.sent != Sent::Never || is_named)
-            && !std::ptr::eq(member, self.key)
+        if self.is_key(member) || self.can_update(member) {
+            return false;
+        }
+        let is_in_state = member.is_argument() && !member.write_only;
+        let is_parameter = self
+            .add
+            .named
+            .iter()
+            .any(|named| std::ptr::eq(*named, member));
+        is_in_state && (member.sent != Sent::Never || is_parameter)
     }
 
+    pub(crate) fn is_key(&self, member: &Attribute) -> bool {
+        std::ptr::eq(member, self.key)
+    }
+
+    /// The update of one element from `before` to `planned`.
     pub(crate) fn changes(&self, planned: &Value, before: &Value) -> Decision {
         Decision::of(self.members(), Content::update(planned, planned, before))
     }
@@ -160,7 +186,7 @@ impl List {
             let decision = self.changes(element, &prior[at]);
             decision.changes().count() == 0
         };
-        let mut pairs = planned.iter().zip(self.partners(planned, prior));
+        let mut pairs = planned.iter().zip(self.match_by_key(planned, prior));
         !prior.is_empty()
             && planned.len() == prior.len()
             && pairs.all(|(element, partner)| partner.is_some_and(|at| is_same(element, at)))
@@ -173,14 +199,12 @@ impl List {
         before: &Value,
     ) -> Vec<&'static Attribute> {
         let decision = self.changes(planned, before);
-        let changes = decision
-            .changes()
-            .filter(|one| !std::ptr::eq(*one, self.key));
+        let changes = decision.changes().filter(|one| !self.is_key(one));
         changes.filter(|one| self.can_update(one)).collect()
     }
 
-    /// The address of a change from `before` that needs a new element. If `before` `is_imported`, it lacks the values that
-    /// no read shows, and has the server's spelling of the others.
+    /// The address of the first fixed member that differs between `before` and `planned`. An imported state lacks the values
+    /// that no read shows, and has the server's spelling of the others, so such differences do not count there.
     pub(crate) fn fixed_change(
         &self,
         planned: &Value,
@@ -188,35 +212,40 @@ impl List {
         is_imported: bool,
     ) -> Option<String> {
         let mut found = None;
-        self.changes(planned, before).walk(&mut |one, chain, step| {
-            let may_be_stored = || {
-                chain.iter().any(|one| !one.returned)
-                    || is_unread(one, step.prior, step.wanted)
-                    || is_respelled(step.prior, step.wanted)
-            };
-            if !step.effect(one).is_change() || is_imported && may_be_stored() {
-                return false;
-            }
-            if self.is_fixed(one) {
-                found.get_or_insert_with(|| address(chain));
-            }
-            found.is_none()
-        });
+        self.changes(planned, before)
+            .walk(&mut |attribute, chain, step| {
+                let may_be_equal = || {
+                    chain.iter().any(|attribute| !attribute.returned)
+                        || is_unread(attribute, step.prior, step.wanted)
+                        || is_respelled(step.prior, step.wanted)
+                };
+                // The result tells `walk` whether to visit the members of this attribute.
+                if !step.effect(attribute).is_change() {
+                    return false;
+                }
+                if is_imported && may_be_equal() {
+                    return false;
+                }
+                if self.is_fixed(attribute) {
+                    found.get_or_insert_with(|| address(chain));
+                }
+                found.is_none()
+            });
         found
     }
 
     /// The name of a member whose configured value is not known yet, and whose change would need a new element.
     pub(crate) fn unknown_fixed_member(&self, config: &Value) -> Option<&'static str> {
-        let is_open = |one: &&Attribute| {
-            let mut inner = one.kind.members().iter();
-            !member(config, one.name).is_wholly_known()
-                && (self.is_fixed(one) || inner.any(|inner| self.holds_fixed(inner)))
-        };
-        self.members().iter().find(is_open).map(|one| one.name)
+        let mut members = self.members().iter();
+        let found = members.find(|attribute| {
+            !member(config, attribute.name).is_wholly_known()
+                && self.is_or_contains_fixed(attribute)
+        });
+        found.map(|attribute| attribute.name)
     }
 
-    fn holds_fixed(&self, member: &Attribute) -> bool {
+    fn is_or_contains_fixed(&self, member: &Attribute) -> bool {
         let mut inner = member.kind.members().iter();
-        self.is_fixed(member) || inner.any(|one| self.holds_fixed(one))
+        self.is_fixed(member) || inner.any(|one| self.is_or_contains_fixed(one))
     }
 }

@@ -1,5 +1,11 @@
-//! Plans the lists whose objects have requests of their own: each needs its own key, and one that no request can change
-//! is shown as new.
+//! Plans the lists whose objects have requests of their own. It checks that each element has a unique key, and shows an
+//! element as new if the apply will remove it and add it again.
+//!
+//! ```text
+//! ~ pools = [{ name = "web", zone = "x" -> "y", id = 12 -> (known after apply) }]
+//!
+//! Warning: The plan replaces an element
+//! ```
 
 use super::list::{self, List};
 use crate::convergence::plan::is_idle;
@@ -24,17 +30,38 @@ pub(crate) fn plan_members(
         list.check_keys(elements(config), &mut response.diagnostics);
         let plan = member(&response.plan, name);
         let is_changed = plan != prior && !elements(config).is_empty();
-        if is_changed && !prior.is_null() && response.requires_replace.is_empty() {
-            let (attributes, mut decided) = (declaration.attributes, response.plan.clone());
-            removal::mark(attributes, &record.memory, request.prior, &mut decided);
-            let planned = list.with_replacements(
-                [config, prior, plan, member(&decided, name)].map(elements),
-                record.memory.is_imported(),
-                &mut response.diagnostics,
-            );
-            put(&mut response.plan, name, planned);
+        let is_updated_in_place = !prior.is_null() && response.requires_replace.is_empty();
+        if !is_changed || !is_updated_in_place {
+            continue;
         }
+        let mut decided = response.plan.clone();
+        removal::mark(
+            declaration.attributes,
+            &record.memory,
+            request.prior,
+            &mut decided,
+        );
+        let update = ListUpdate {
+            config: elements(config),
+            prior: elements(prior),
+            plan: elements(plan),
+            decided: elements(member(&decided, name)),
+            is_imported: record.memory.is_imported(),
+        };
+        let planned = list.with_replacements(&update, &mut response.diagnostics);
+        put(&mut response.plan, name, planned);
     }
+}
+
+/// The planned update of one list.
+struct ListUpdate<'a> {
+    config: &'a [Value],
+    prior: &'a [Value],
+    plan: &'a [Value],
+    /// The plan as the apply will send it, with null for each removed argument.
+    decided: &'a [Value],
+    /// Whether `prior` comes from an import.
+    is_imported: bool,
 }
 
 /// An import has the server's order. If the configuration differs in nothing else, there is no update to plan.
@@ -47,22 +74,23 @@ fn keep_imported_order(
     if !record.memory.is_imported() || !request.config.is_wholly_known() {
         return;
     }
-    let (mut unmoved, mut has_moved) = (response.plan.clone(), false);
+    let (mut in_prior_order, mut is_reordered) = (response.plan.clone(), false);
     for list in list::object_lists(declaration) {
         let name = list.attribute.name;
         let [plan, prior] = [&response.plan, request.prior].map(|one| member(one, name));
         if plan != prior && list.is_reordering(elements(plan), elements(prior)) {
-            put(&mut unmoved, name, prior.clone());
-            has_moved = true;
+            put(&mut in_prior_order, name, prior.clone());
+            is_reordered = true;
         }
     }
     let attributes = declaration.attributes;
-    if has_moved && is_idle(attributes, &record.memory, request.prior, &unmoved) {
+    if is_reordered && is_idle(attributes, &record.memory, request.prior, &in_prior_order) {
         response.plan.clone_from(request.prior);
     }
 }
 
 impl List {
+    /// The path of an element for diagnostics. That of a set ends at the set, whose elements have no index.
     fn path(&self, index: usize) -> AttributePath {
         let list = AttributePath::root().attribute(self.attribute.name);
         match self.attribute.kind {
@@ -73,13 +101,13 @@ impl List {
 
     /// Reports each element that lacks a key of its own. A key may be a secret, so none is shown.
     fn check_keys(&self, config: &[Value], diagnostics: &mut Diagnostics) {
-        let (key_name, mut first_with) = (self.key.name, BTreeMap::new());
+        let (key_name, mut first_index_by_key) = (self.key.name, BTreeMap::new());
         for (index, element) in config.iter().enumerate() {
             let (key, path) = (self.key_of(element), self.path(index));
             if element.is_unknown() || !key.is_wholly_known() {
                 continue;
             }
-            let first = *first_with.entry(key.clone()).or_insert(index);
+            let first = *first_index_by_key.entry(key.clone()).or_insert(index);
             if key.is_null() {
                 let detail = format!("`{path}` needs a `{key_name}`, which identifies it.");
                 diagnostics.attribute_error(path, "Element without a key", detail);
@@ -94,16 +122,17 @@ impl List {
     }
 
     /// The planned list, in which the elements that are removed and added again have lost their computed values.
-    /// `decided` is the plan as the apply sees it, with null for each removed argument.
-    fn with_replacements(
-        &self,
-        [config, prior, plan, decided]: [&[Value]; 4],
-        is_imported: bool,
-        diagnostics: &mut Diagnostics,
-    ) -> Value {
+    fn with_replacements(&self, update: &ListUpdate<'_>, diagnostics: &mut Diagnostics) -> Value {
+        let ListUpdate {
+            config,
+            prior,
+            plan,
+            decided,
+            is_imported,
+        } = *update;
         let (mut planned, configs) = (plan.to_vec(), self.configs_of(plan, config));
-        for (index, partner) in self.partners(plan, prior).into_iter().enumerate() {
-            let Some(before) = partner.map(|at| &prior[at]) else {
+        for (index, in_prior) in self.match_by_key(plan, prior).into_iter().enumerate() {
+            let Some(before) = in_prior.map(|at| &prior[at]) else {
                 continue;
             };
             let (element, config) = (&mut planned[index], configs[index]);
@@ -135,14 +164,18 @@ impl List {
     }
 }
 
-/// Makes each value of `object` unknown that the server chooses for a new one.
+/// Makes the unconfigured values of `object` unknown that the server chooses for a new element.
 pub(super) fn forget_computed(members: &[Attribute], config: &Value, object: &mut Value) {
-    for one in members {
-        let config = member(config, one.name);
-        let value = object.as_object_mut().and_then(|all| all.get_mut(one.name));
+    for attribute in members {
+        let config = member(config, attribute.name);
+        let value = object
+            .as_object_mut()
+            .and_then(|all| all.get_mut(attribute.name));
         match value {
-            Some(value) if !config.is_null() => forget_inside(&one.kind, config, value),
-            Some(value) if one.may_be_computed() && one.provider_default().is_none() => {
+            Some(value) if !config.is_null() => forget_inside(&attribute.kind, config, value),
+            Some(value)
+                if attribute.may_be_computed() && attribute.provider_default().is_none() =>
+            {
                 *value = Value::unknown();
             }
             _ => {}

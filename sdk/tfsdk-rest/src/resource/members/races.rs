@@ -1,4 +1,10 @@
-//! Keeps the requests for a list of objects away from the elements that its plan has not shown. No IO.
+//! Finds the elements that someone else has added between the plan and the apply, by comparing the prior state with the
+//! first read of the apply. The plan has not shown them, so no request may overwrite or remove them. No IO.
+//!
+//! | Plan | Prior state | First read | Result |
+//! | --- | --- | --- | --- |
+//! | Add `web` | none | `web`, with other values | Error: plan again |
+//! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, if it is really another element |
 
 use super::session::Session;
 use super::slots::{Need, Slot};
@@ -11,74 +17,79 @@ use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::before;
 use crate::value::changes::value_changed;
 use crate::value::member;
+use tfsdk::Value;
 
 impl Session<'_> {
     /// Marks the slots whose key belongs to an element that someone else has added since the plan of an update.
     pub(crate) fn mark_races(&mut self) {
-        if self.exchange.concurrent_changes().is_adoption() {
+        if self.parent.exchange.concurrent_changes().is_adoption() {
             return;
         }
         let list = self.list;
-        let prior = Snapshot::of(list, self.exchange.concurrent_changes().prior());
-        let found = Snapshot::of(
-            list,
-            &before::before_writes(self.resource, self.exchange).state,
-        );
+        let (resource, exchange) = (self.parent.resource, self.parent.exchange);
+        let prior = Snapshot::of(list, exchange.concurrent_changes().prior());
+        let first_read = Snapshot::of(list, &before::before_writes(resource, exchange).state);
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
             let is_raced = match slot.need {
-                Need::Update => !prior.has(list, &slot.state) && found.has(list, &slot.state),
-                Need::Remove | Need::Replace => self.is_replaced(slot, &prior, &found),
+                Need::Update => !prior.has(list, &slot.state) && first_read.has(list, &slot.state),
+                Need::Remove | Need::Replace => self.is_replaced(slot, &prior, &first_read),
                 _ => false,
             };
             if is_raced {
-                self.slots[index].need = Need::NewPlan;
+                self.slots[index].need = Need::Raced;
             }
         }
     }
 
-    /// Records what the update of `slot` has overwritten, if its element was someone else's. A refresh hides those in a
-    /// shared list, so the plan has shown an addition, and so would any other.
+    /// Records, for a warning, the members that the update of `slot` has overwritten in someone else's element of a shared
+    /// list. A refresh hides such elements, so every plan shows an addition, and planning again would not help.
     pub(crate) fn note_takeover(&self, slot: usize) {
         let (list, element) = (self.list, &self.slots[slot].stored);
-        let prior = self.exchange.concurrent_changes().prior().clone();
-        let has_existed = !prior.is_null() && !element.is_null();
-        let is_foreign = shared_collections::is_shared(self.resource.declaration, list.attribute)
-            && !Snapshot::of(list, &prior).has(list, element);
-        if has_existed
-            && is_foreign
-            && let Some(trace) = self.traces.get(&slot)
-            && !trace.members.is_empty()
-        {
-            let key = self.exchange.shown(member(element, list.key.name));
-            self.exchange.ledger().add_takeover(Takeover {
+        let prior = self.parent.exchange.concurrent_changes().prior().clone();
+        if prior.is_null() || element.is_null() {
+            return;
+        }
+        let is_foreign =
+            shared_collections::is_shared(self.parent.resource.declaration, list.attribute)
+                && !Snapshot::of(list, &prior).has(list, element);
+        let Some(edit) = self.sent.get(&slot) else {
+            return;
+        };
+        if is_foreign && !edit.members.is_empty() {
+            let key = self.parent.exchange.shown(member(element, list.key.name));
+            self.parent.exchange.ledger().add_takeover(Takeover {
                 list: list.attribute.name,
                 key: format!("the `{}` {key}", list.key.name),
-                sent: Vec::from_iter(trace.members.iter().map(|one| one.name)),
+                sent: Vec::from_iter(edit.members.iter().map(|member| member.name)),
             });
         }
     }
 
-    /// Whether the first read has `found` another element under the key of `slot`. A new id alone does not prove that,
-    /// since some servers renew all ids with each write.
-    fn is_replaced(&self, slot: &Slot, prior: &Snapshot, found: &Snapshot) -> bool {
-        let (list, members) = (self.list, self.list.members());
-        let Some(current) = found.with_key(list, &slot.state).first().copied() else {
+    /// Whether `first_read` has another element under the key of `slot`.
+    fn is_replaced(&self, slot: &Slot, prior: &Snapshot, first_read: &Snapshot) -> bool {
+        let list = self.list;
+        let ids_differ = |old: &Value, new: &Value| {
+            has_another_id(list.members(), &list.remove.named, [old, new])
+        };
+        let Some(current) = first_read.find(list, &slot.state) else {
             return false;
         };
-        let has_new_id = [current, &slot.stored]
-            .into_iter()
-            .all(|read| has_another_id(members, &list.remove.named, [&slot.state, read]));
-        if !has_new_id {
+        if !ids_differ(&slot.state, current) || !ids_differ(&slot.state, &slot.stored) {
             return false;
         }
+
+        // Some servers renew all ids with each write, so a new id needs one more piece of evidence.
         let has_new_values = value_changed(list.element, Equality::Exact, current, &slot.state);
-        let has_stable_ids = prior.elements.iter().any(|old| {
-            let mut namesakes = found.with_key(list, old).into_iter();
-            namesakes.any(|new| !has_another_id(members, &list.remove.named, [old, new]))
+        let another_kept_its_id = prior.elements.iter().any(|old| {
+            first_read
+                .with_key(list, old)
+                .into_iter()
+                .any(|new| !ids_differ(old, new))
         });
-        let is_alone = prior.elements.len() == 1 && !self.exchange.ledger().has_written();
-        has_new_values || has_stable_ids || is_alone
+        let no_write_explains_it =
+            prior.elements.len() == 1 && !self.parent.exchange.ledger().has_written();
+        has_new_values || another_kept_its_id || no_write_explains_it
     }
 }
 

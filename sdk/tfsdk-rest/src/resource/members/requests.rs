@@ -1,14 +1,21 @@
-//! Builds the requests for one object of a list. The object is decided like one of its own, with its members as the
-//! attributes. No IO.
+//! Builds the requests for one object of a list. The object gets a [`Decision`] like a resource does, with its members as
+//! the attributes. No IO.
+//!
+//! If `size` changes from 1 to 2, and the server has a `zone` for which there is no attribute:
+//!
+//! | Placeholder | Body |
+//! | --- | --- |
+//! | `{pools.to-patch}` | `{"size": 2}` |
+//! | `{pools.to-put}` | `{"name": "web", "size": 2, "zone": "x"}` |
 
 use super::list::{ElementRequest, List};
+use super::snapshot::StoredElement;
 use crate::convergence::removal::Removal;
 use crate::convergence::{Memory, Theirs};
 use crate::declaration::{Body, Operation};
 use crate::exchange::PreRead;
 use crate::value::{member, put};
-use crate::wire::request::kept;
-use crate::wire::request::{Content, Decision, Element, is_json_patch};
+use crate::wire::request::{Content, Decision, Element, is_json_patch, kept};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::ElementEdit;
@@ -17,7 +24,19 @@ use tfsdk_conventions::placeholder::ElementEdit;
 pub(crate) struct Bodies {
     /// In the order in which they are tried. They differ in how they clear removed values.
     pub ways: Vec<Element>,
+    /// The element's properties without an attribute: those that are sent back, and those that are withheld.
     pub unmanaged: PreRead,
+}
+
+/// What the update of one element is built from.
+#[derive(Clone, Copy)]
+pub(crate) struct ElementUpdate<'a> {
+    /// The element's configuration, plan and state.
+    pub content: Content<'a>,
+    /// The element in a fresh read.
+    pub stored: &'a StoredElement,
+    /// The unconfigured values that others have changed since the plan. The update keeps them.
+    pub changes_of_others: Option<&'a Theirs>,
 }
 
 impl Bodies {
@@ -30,6 +49,7 @@ impl Bodies {
 }
 
 impl ElementRequest {
+    /// The operation with the kind of body that the element gets in place of its placeholder.
     pub(crate) fn style(&self) -> Operation {
         let body = match self.edit {
             ElementEdit::Patch if is_json_patch(&self.operation.body(Body::Changed)) => {
@@ -41,6 +61,7 @@ impl ElementRequest {
         self.operation.body(body)
     }
 
+    /// The element for the placeholder of this request, as `decision` has it.
     pub(crate) fn element(&self, decision: Decision) -> Element {
         Element {
             decision,
@@ -53,44 +74,28 @@ impl ElementRequest {
 
 impl List {
     /// The write that has all of `planned`, and the write-only values of `config`.
-    pub(crate) fn whole(&self, config: &Value, planned: &Value) -> Decision {
+    pub(crate) fn full_write(&self, config: &Value, planned: &Value) -> Decision {
         Decision::of(self.members(), Content::create(config, planned))
     }
 
-    /// The removal of `stored`, whose state also has the values that no read shows.
+    /// The removal of `stored`. The values that no read returns come from its `state`.
     pub(crate) fn removal(&self, state: &Value, stored: &Value) -> Element {
         let mut element = stored.clone();
         for one in self.members().iter().filter(|one| !one.returned) {
             put(&mut element, one.name, member(state, one.name).clone());
         }
-        self.remove.element(self.whole(&element, &element))
+        self.remove.element(self.full_write(&element, &element))
     }
 
-    /// The update from `state` to `planned`. `stored` and its `json` come from a fresh read, which has shown `theirs`.
-    pub(crate) fn update(
+    pub(crate) fn update_bodies(
         &self,
         request: &ElementRequest,
-        [config, planned, state]: [&Value; 3],
-        (stored, json): (&Value, &Json),
-        theirs: Option<&Theirs>,
+        update: ElementUpdate<'_>,
     ) -> Bodies {
         let (members, style) = (self.members(), request.style());
-        let mut decision = Decision::of(members, Content::update(config, planned, state));
-        if let Some(theirs) = theirs {
-            decision.keep_theirs(theirs);
-        }
-        decision.take_assigned(stored);
-        decision.hold(self.key.name, member(stored, self.key.name));
-        decision.omit_masks(config);
+        let decision = self.decide_update(update);
         let content = decision.content();
-        let mut unmanaged = PreRead::default();
-        for property in kept::of(members, content, json) {
-            if !property.can_be_sent(members, content) {
-                unmanaged.withhold([property]);
-            } else if request.edit == ElementEdit::Put || property.is_inside_property() {
-                unmanaged.keep([property]);
-            }
-        }
+        let unmanaged = self.unmanaged_properties(request, content, &update.stored.json);
         let removal = Removal {
             attributes: members,
             update: &style,
@@ -106,24 +111,55 @@ impl List {
         }
     }
 
-    /// The values for the path, query and headers of `request`, for an element of the object `known`.
+    fn decide_update(&self, update: ElementUpdate<'_>) -> Decision {
+        let stored = &update.stored.value;
+        let mut decision = Decision::of(self.members(), update.content);
+        if let Some(theirs) = update.changes_of_others {
+            decision.keep_theirs(theirs);
+        }
+        decision.take_assigned(stored);
+        // The server's spelling of the key, so that the update is no rename.
+        decision.hold(self.key.name, member(stored, self.key.name));
+        decision.omit_masks(update.content.config);
+        decision
+    }
+
+    /// A full body sends back all unmanaged properties of `stored`, and a patch those inside a property that it replaces.
+    fn unmanaged_properties(
+        &self,
+        request: &ElementRequest,
+        content: Content<'_>,
+        stored: &Json,
+    ) -> PreRead {
+        let mut unmanaged = PreRead::default();
+        for property in kept::of(self.members(), content, stored) {
+            if !property.can_be_sent(self.members(), content) {
+                unmanaged.withhold([property]);
+            } else if request.edit == ElementEdit::Put || property.is_inside_property() {
+                unmanaged.keep([property]);
+            }
+        }
+        unmanaged
+    }
+
+    /// The values for the path, query and headers of `request`: `parent`, in which the placeholder stands for `element`.
     pub(crate) fn arguments(
         &self,
-        known: &Value,
+        parent: &Value,
         request: &ElementRequest,
         element: &Element,
     ) -> Value {
         let content = element.decision.content();
-        let mut own = content.plan.clone();
+        let mut values = content.plan.clone();
         for secret in request.named.iter().filter(|one| one.write_only) {
             put(
-                &mut own,
+                &mut values,
                 secret.name,
                 member(content.config, secret.name).clone(),
             );
         }
-        let mut arguments = known.clone();
-        let edited = Value::object([(request.edit.step(), own)]);
+        let mut arguments = parent.clone();
+        let edited = Value::object([(request.edit.step(), values)]);
         put(&mut arguments, self.attribute.name, edited);
         arguments
     }

@@ -1,44 +1,60 @@
-//! Sends the request for one object of a list, and waits for it.
+//! Sends the request for one object of a list, interprets the response, and waits for it.
+//!
+//! | Response | Result |
+//! | --- | --- |
+//! | 2xx | Accepted. The request stays doubtful until `confirm` has waited for it |
+//! | 404 to a removal, or an error after an earlier attempt has added the element | Done, with nothing to wait for |
+//! | 409, unless an element with the key exists | A conflict, which `order` may resolve by a removal |
+//! | Any other | A failure |
 
 use super::attempt::{AddedBy, Change, MemberWrite};
 use super::list::ElementRequest;
+use super::parent::ParentWrite;
 use super::requests::Bodies;
-use super::session::{Session, Stop};
-use super::snapshot::Trace;
+use super::sent_edit::SentEdit;
+use super::session::{ElementFailure, Session};
 use crate::client::observe::Adaptation;
-use crate::declaration::Step;
-use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::update::decide::Way;
+use crate::resource::write::Write;
 use crate::resource::write::attempts::{self, Target};
-use crate::resource::write::{Write, follow_ups};
 use crate::value::{at, is_empty, member};
-use crate::wire::request::{Element, Phase};
+use crate::wire::request::Element;
 use tfsdk::Value;
 
 impl Session<'_> {
-    /// Sends `request` with the first of `bodies` that the server takes. From when it may be applied, `trace` is that of
-    /// `slot`. `None` if it was not accepted, but the list already is as it would leave it.
+    /// Sends `request` with the first of `bodies` that the server accepts. If it may have been applied, `edit` is recorded
+    /// for `slot`. Returns `None` if it was not accepted, but the list already shows its effect.
     pub(crate) async fn send(
         &mut self,
         slot: usize,
         request: &ElementRequest,
         bodies: &mut Bodies,
-        trace: Trace,
-    ) -> Result<Option<Accepted>, Stop> {
-        let (resource, exchange, ways) = (self.resource, self.exchange, self.ways(bodies));
+        edit: SentEdit,
+    ) -> Result<Option<Accepted>, ElementFailure> {
+        let ParentWrite {
+            resource,
+            exchange,
+            object,
+            ..
+        } = self.parent;
+        let ways = self.ways(bodies);
         let write = Write::new(
-            self.resource,
+            resource,
             exchange,
             request.operation,
-            self.known,
+            object,
             &ways[0].decision,
         );
         let mut target = MemberWrite::new(
             resource,
             exchange,
-            Change::Object(self.list, request, &trace),
+            Change::Object {
+                list: self.list,
+                request,
+                edit: &edit,
+            },
         );
         target.unmanaged = std::mem::take(&mut bodies.unmanaged);
         let reply = Box::pin(attempts::send_attempts(
@@ -49,17 +65,17 @@ impl Session<'_> {
         .await;
         bodies.unmanaged = std::mem::take(&mut target.unmanaged);
         if target.outcome.is_some() {
-            self.traces.insert(slot, trace.clone());
+            self.sent.insert(slot, edit.clone());
             self.snapshot = None;
         }
         match reply? {
             _ if target.added_by == Some(AddedBy::EarlierAttempt) => Ok(None),
-            Reply::Gone(_) if trace.is_removal() => {
+            Reply::Gone(_) if edit.is_removal() => {
                 self.snapshot = None;
                 Ok(None)
             }
             Reply::Gone(failure) => Err(failure.into()),
-            Reply::Refused(failure, refusal) if refusal != Refusal::Fault => Err(Stop {
+            Reply::Refused(failure, refusal) if refusal != Refusal::Fault => Err(ElementFailure {
                 failure,
                 is_conflict: refusal == Refusal::Conflict && target.added_by.is_none(),
             }),
@@ -67,9 +83,10 @@ impl Session<'_> {
         }
     }
 
+    /// One way for each body. A later one is sent only after a rejection, which is logged as an adaptation.
     fn ways(&self, bodies: &Bodies) -> Vec<Way> {
-        let way =
-            |element: &Element| Way::new(self.decision.of_object(self.known, element.clone()), []);
+        let (decision, parent) = (self.parent.decision, self.parent.object);
+        let way = |element: &Element| Way::new(decision.of_object(parent, element.clone()), []);
         let mut ways = Vec::from_iter(bodies.ways.iter().map(way));
         for later in ways.iter_mut().skip(1) {
             later.adaptations.push(Adaptation::ClearRejected);
@@ -77,7 +94,8 @@ impl Session<'_> {
         ways
     }
 
-    /// Records the secrets that a partial update has omitted, if it has reset another value of the element `before`.
+    /// Records, for a warning, the secrets that a partial update has probably erased. No read shows a secret, so the evidence
+    /// is another omitted member that had a value `before` and is empty now.
     pub(crate) async fn note_reset_secrets(
         &mut self,
         slot: usize,
@@ -89,7 +107,7 @@ impl Session<'_> {
         if omitted.is_empty() {
             return Ok(());
         }
-        let Some((after, _)) = self.locate(slot).await? else {
+        let Some(after) = self.locate(slot).await?.map(|found| found.value) else {
             return Ok(());
         };
         let sent = decision.sent_by(&element.style);
@@ -102,35 +120,24 @@ impl Session<'_> {
         for (address, _) in omitted {
             if has_reset && is_empty(at(&after, &address)) {
                 let address = format!("{}.{address}", list.attribute.name);
-                self.exchange.omitted_secrets().add_reset(address);
+                self.parent.exchange.omitted_secrets().add_reset(address);
             }
         }
         Ok(())
     }
 
-    /// Waits for what the response to the request for `slot` has started. That request is then no longer in doubt.
+    /// Waits for the `accepted` request for `slot`, which is then no longer doubtful.
     pub(crate) async fn confirm(
         &mut self,
         slot: usize,
         accepted: Option<Accepted>,
     ) -> Result<(), Failure> {
         if let Some(accepted) = &accepted {
-            let step = match self.decision.phase {
-                Phase::Create => Step::Create,
-                Phase::Update => Step::Update,
-            };
             self.is_processing |= accepted.response.status == 202;
-            let waited = follow_ups::await_follow_up(
-                self.resource,
-                self.exchange,
-                step,
-                accepted,
-                self.known,
-            );
-            Box::pin(waited).await.map_err(WaitFailure::failure)?;
+            self.parent.wait_for(accepted).await?;
         }
-        if let Some(trace) = self.traces.get_mut(&slot) {
-            trace.is_doubtful = false;
+        if let Some(edit) = self.sent.get_mut(&slot) {
+            edit.is_doubtful = false;
         }
         Ok(())
     }

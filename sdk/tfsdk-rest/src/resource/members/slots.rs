@@ -1,4 +1,12 @@
 //! Pairs the objects of a list in the plan, the prior state and a fresh read, and decides what each one needs. No IO.
+//!
+//! | Plan | Prior state | Server | Need |
+//! | --- | --- | --- | --- |
+//! | `web` | any | none | `Add` |
+//! | `web`, size 2 | `web`, size 1 | `web` | `Update`, or `Replace` if no request can change `size` |
+//! | `web`, size 2 | none | `web`, size 1 | `Update`, or `Conflict` if no request can change `size` |
+//! | none | `web` | `web` | `Remove` |
+//! | none | none | `web` | no slot, unless the server has put it into a new parent |
 
 use super::list::List;
 use crate::convergence::{is_respelled, is_unread};
@@ -17,7 +25,7 @@ pub(crate) enum Need {
     /// The plan showed it as new, but the server has one with its key that only a replacement can make equal.
     Conflict,
     /// Someone else has added an element with its key since the plan, and the request would overwrite or remove that.
-    NewPlan,
+    Raced,
 }
 
 /// One element that Terraform manages.
@@ -32,7 +40,7 @@ pub(crate) struct Slot {
     pub need: Need,
 }
 
-/// What the apply knows beside the lists.
+/// The circumstances of the write.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Situation {
     /// Whether this apply has created the parent.
@@ -45,141 +53,185 @@ pub(crate) struct Situation {
     pub is_imported: bool,
 }
 
-impl List {
-    /// The elements of `prior` in their order, then the further ones of `planned`, then those that the server has put
-    /// into a new parent. An update removes only what its plan showed, so the additions of others get no slot.
-    pub(crate) fn slots(
-        &self,
-        [planned, prior, stored]: [&[Value]; 3],
-        situation: Situation,
-    ) -> Vec<Slot> {
-        let slot = |planned, state: &Value| Slot {
+/// The three versions of a list.
+#[derive(Clone, Copy)]
+pub(crate) struct Lists<'a> {
+    pub planned: &'a [Value],
+    pub prior: &'a [Value],
+    pub stored: &'a [Value],
+}
+
+/// The positions of the slots that need requests, in their order.
+pub(crate) struct Schedule {
+    pub first: Vec<usize>,
+    pub last_removals: Vec<usize>,
+}
+
+impl Slot {
+    fn new(planned: Option<usize>, state: &Value) -> Self {
+        Self {
             planned,
             state: state.clone(),
             stored: Value::Null,
             need: Need::Nothing,
-        };
-        let mut slots = Vec::from_iter(prior.iter().map(|one| slot(None, one)));
-        for (index, partner) in self.partners(planned, prior).into_iter().enumerate() {
-            match partner {
+        }
+    }
+}
+
+impl List {
+    /// The elements of `prior` in their order, then the further ones of `planned`, then those that the server has put
+    /// into a new parent. An update removes only what its plan showed, so the additions of others get no slot.
+    pub(crate) fn slots(&self, lists: Lists<'_>, situation: Situation) -> Vec<Slot> {
+        let mut slots = Vec::from_iter(lists.prior.iter().map(|state| Slot::new(None, state)));
+        for (index, in_prior) in self
+            .match_by_key(lists.planned, lists.prior)
+            .into_iter()
+            .enumerate()
+        {
+            match in_prior {
                 Some(at) => slots[at].planned = Some(index),
-                None => slots.push(slot(Some(index), &Value::Null)),
+                None => slots.push(Slot::new(Some(index), &Value::Null)),
             }
         }
-        let was_sent = situation.is_new && self.is_in_create();
-        let unpaired = self.pair_stored(&mut slots, [planned, stored], was_sent);
-        if situation.is_new && !situation.has_existed && !situation.is_shared {
-            slots.extend(unpaired.into_iter().map(|one| Slot {
-                stored: one.clone(),
-                ..slot(None, one)
+        let unpaired = self.pair_stored(&mut slots, lists, situation);
+        let owns_all_elements = situation.is_new && !situation.has_existed && !situation.is_shared;
+        if owns_all_elements {
+            slots.extend(unpaired.into_iter().map(|stored| Slot {
+                stored: stored.clone(),
+                ..Slot::new(None, stored)
             }));
         }
         for slot in &mut slots {
-            self.decide(slot, slot.planned.map(|at| &planned[at]), situation);
+            if slot.stored.is_null() {
+                slot.state = Value::Null;
+            }
+            slot.need = match slot.planned {
+                Some(_) if slot.stored.is_null() => Need::Add,
+                Some(at) => self.need_of_existing(slot, &lists.planned[at], situation),
+                None if slot.stored.is_null() => Need::Nothing,
+                None => Need::Remove,
+            };
         }
         slots
     }
 
-    /// Gives each slot its stored element, and returns the others. The server may have respelled a key that it was sent.
+    /// Whether this apply has sent the planned elements already, in the body of the parent's create.
+    pub(crate) fn was_in_create(&self, situation: Situation) -> bool {
+        situation.is_new && self.is_in_create()
+    }
+
+    /// Gives each slot its stored element, and returns the stored elements that are left.
     fn pair_stored<'a>(
         &self,
         slots: &mut [Slot],
-        [planned, stored]: [&'a [Value]; 2],
-        was_sent: bool,
+        lists: Lists<'a>,
+        situation: Situation,
     ) -> Vec<&'a Value> {
-        let own = slots.iter().map(|slot| match slot.planned {
-            Some(at) if slot.state.is_null() => planned[at].clone(),
+        let sought = Vec::from_iter(slots.iter().map(|slot| match slot.planned {
+            Some(at) if slot.state.is_null() => lists.planned[at].clone(),
             _ => slot.state.clone(),
-        });
-        let own = Vec::from_iter(own);
-        let mut free = Vec::from_iter(stored.iter().map(Some));
-        for (slot, partner) in slots.iter_mut().zip(self.partners(&own, stored)) {
-            let found = partner.and_then(|at| free[at].take());
+        }));
+        let mut unpaired = Vec::from_iter(lists.stored.iter().map(Some));
+        for (slot, position) in slots
+            .iter_mut()
+            .zip(self.match_by_key(&sought, lists.stored))
+        {
+            let found = position.and_then(|at| unpaired[at].take());
             slot.stored = found.cloned().unwrap_or_default();
         }
-        for (slot, own) in slots.iter_mut().zip(&own) {
-            if slot.stored.is_null() && (was_sent || !slot.state.is_null()) {
-                let mut all = free.iter_mut();
-                let found = all.find_map(|one| one.take_if(|one| self.have_like_keys(own, one)));
+        // The server may have respelled a key, but only one that it was sent.
+        for (slot, sought) in slots.iter_mut().zip(&sought) {
+            let was_sent = self.was_in_create(situation) || !slot.state.is_null();
+            if slot.stored.is_null() && was_sent {
+                let found = unpaired.iter_mut().find_map(|candidate| {
+                    candidate.take_if(|stored| self.have_similar_keys(sought, stored))
+                });
                 slot.stored = found.cloned().unwrap_or_default();
             }
         }
-        free.into_iter().flatten().collect()
+        unpaired.into_iter().flatten().collect()
     }
 
-    fn decide(&self, slot: &mut Slot, planned: Option<&Value>, situation: Situation) {
-        let Some(planned) = planned.filter(|_| !slot.stored.is_null()) else {
-            slot.need = match (planned, slot.stored.is_null()) {
-                (Some(_), _) => Need::Add,
-                (None, false) => Need::Remove,
-                (None, true) => Need::Nothing,
-            };
-            if slot.stored.is_null() {
-                slot.state = Value::Null;
-            }
-            return;
-        };
-        let was_sent = situation.is_new && self.is_in_create();
+    /// The need of a `planned` element that the server has. If the prior state lacks it, `slot` gets its first state.
+    fn need_of_existing(&self, slot: &mut Slot, planned: &Value, situation: Situation) -> Need {
+        let was_in_create = self.was_in_create(situation);
         let is_taken_over = slot.state.is_null();
         if is_taken_over {
-            slot.state = as_configured(self.members(), planned, &slot.stored, was_sent);
+            slot.state = as_configured(self.members(), planned, &slot.stored, was_in_create);
             put(
                 &mut slot.state,
                 self.key.name,
                 member(planned, self.key.name).clone(),
             );
         }
-        let fixed = self.fixed_change(planned, &slot.state, situation.is_imported);
-        // A replacement would end like the create, so the comparison after it reports such a value.
-        let may_replace = !was_sent && !situation.has_existed;
-        slot.need = match fixed {
-            Some(_) if is_taken_over && !situation.is_new => Need::Conflict,
-            Some(_) if may_replace => Need::Replace,
-            _ if self.updated_members(planned, &slot.state).is_empty() => Need::Nothing,
-            _ => Need::Update,
-        };
+        if self
+            .fixed_change(planned, &slot.state, situation.is_imported)
+            .is_some()
+        {
+            if is_taken_over && !situation.is_new {
+                return Need::Conflict;
+            }
+            // Adding it again would end like the create did, and no plan has shown the elements of an existing object.
+            // In both cases, the comparison after the write reports the value.
+            if !was_in_create && !situation.has_existed {
+                return Need::Replace;
+            }
+        }
+        if self.updated_members(planned, &slot.state).is_empty() {
+            Need::Nothing
+        } else {
+            Need::Update
+        }
     }
 
-    /// The positions of the slots that need requests, in their order, and those of the removals that can wait.
+    /// Orders the slots. Those that will fail come first, before anything is changed.
     ///
     /// Removals come last, because APIs refuse to be left without elements, and so that a refused addition loses nothing.
     /// But `Web` is removed before `web` is added, or a server that ignores case would lose both.
-    pub(crate) fn schedule(&self, slots: &[Slot], planned: &[Value]) -> (Vec<usize>, Vec<usize>) {
-        let with = |need| (0..slots.len()).filter(move |at| slots[*at].need == need);
-        let added = Vec::from_iter(with(Need::Add).filter_map(|at| slots[at].planned));
+    pub(crate) fn schedule(&self, slots: &[Slot], planned: &[Value]) -> Schedule {
+        let needing = |need| (0..slots.len()).filter(move |at| slots[*at].need == need);
+        let added = Vec::from_iter(needing(Need::Add).filter_map(|at| slots[at].planned));
         let is_readded = |at: &usize| {
             let mut added = added.iter();
-            added.any(|new| self.have_like_keys(&slots[*at].stored, &planned[*new]))
+            added.any(|new| self.have_similar_keys(&slots[*at].stored, &planned[*new]))
         };
-        let (early, late): (Vec<_>, Vec<_>) = with(Need::Remove).partition(is_readded);
-        let others = [Need::Update, Need::Add, Need::Replace].into_iter();
-        let all = with(Need::Conflict)
-            .chain(with(Need::NewPlan))
-            .chain(early)
-            .chain(others.flat_map(with));
-        (all.collect(), late)
+        let (early, late): (Vec<_>, Vec<_>) = needing(Need::Remove).partition(is_readded);
+        let mut first = Vec::from_iter(needing(Need::Conflict).chain(needing(Need::Raced)));
+        first.extend(early);
+        for need in [Need::Update, Need::Add, Need::Replace] {
+            first.extend(needing(need));
+        }
+        Schedule {
+            first,
+            last_removals: late,
+        }
     }
 }
 
-/// `stored` as the state of an element that has none yet: without the unconfigured values, and in the planned spelling.
-/// If the parent's create `was_sent` with it, it has the values that no read shows.
-fn as_configured(members: &[Attribute], planned: &Value, stored: &Value, was_sent: bool) -> Value {
-    let shown = members.iter().filter(|one| one.is_shown());
-    Value::object(shown.map(|one| {
-        let [planned, stored] = [planned, stored].map(|object| member(object, one.name));
-        let is_hidden = !one.returned || is_unread(one, stored, planned);
-        let value = match (one.kind, planned, stored) {
+/// The first state of an element that the server already has: `stored` without the unconfigured values, and in the planned
+/// spelling. A value that no read shows is as planned if the parent's create has sent it, and otherwise null.
+fn as_configured(
+    members: &[Attribute],
+    planned: &Value,
+    stored: &Value,
+    was_in_create: bool,
+) -> Value {
+    let shown = members.iter().filter(|attribute| attribute.is_shown());
+    Value::object(shown.map(|attribute| {
+        let [planned, stored] = [planned, stored].map(|object| member(object, attribute.name));
+        let is_hidden = !attribute.returned || is_unread(attribute, stored, planned);
+        let value = match (attribute.kind, planned, stored) {
             (_, Value::Unknown(_), _) => stored.clone(),
             (_, Value::Null, _) => Value::Null,
-            _ if is_hidden && was_sent && one.sent != Sent::OnUpdate => planned.clone(),
+            _ if is_hidden && was_in_create && attribute.sent != Sent::OnUpdate => planned.clone(),
             _ if is_hidden => Value::Null,
             (Kind::Object(inner), _, Value::Object(_)) => {
-                as_configured(inner, planned, stored, was_sent)
+                as_configured(inner, planned, stored, was_in_create)
             }
-            _ if is_respelled(planned, stored) && !one.is_strict() => planned.clone(),
+            _ if is_respelled(planned, stored) && !attribute.is_strict() => planned.clone(),
             _ => stored.clone(),
         };
-        (one.name, value)
+        (attribute.name, value)
     }))
 }
 
@@ -228,7 +280,7 @@ mod tests {
         fn only_what_the_plan_showed_is_removed(planned in pools(), prior in pools(), stored in pools()) {
             let list = object_lists(&RESOURCE).remove(0);
             let lists = [&planned, &prior, &stored].map(values);
-            let slots = list.slots(lists.each_ref().map(Vec::as_slice), Situation::default());
+            let slots = list.slots(Lists { planned: &lists[0], prior: &lists[1], stored: &lists[2] }, Situation::default());
             prop_assert_eq!(slots.iter().filter(|slot| slot.planned.is_some()).count(), planned.len());
             for slot in &slots {
                 let own = slot.planned.map_or(&slot.stored, |at| &lists[0][at]);
@@ -243,7 +295,7 @@ mod tests {
                 };
                 prop_assert_eq!(slot.need, wanted);
             }
-            let (first, last) = list.schedule(&slots, &lists[0]);
+            let Schedule { first, last_removals: last } = list.schedule(&slots, &lists[0]);
             let due = slots.iter().filter(|slot| slot.need != Need::Nothing);
             prop_assert_eq!(first.len() + last.len(), due.count());
             prop_assert!(first.iter().all(|at| slots[*at].need != Need::Remove));

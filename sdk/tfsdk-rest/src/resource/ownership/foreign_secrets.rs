@@ -1,19 +1,37 @@
 //! Warns in a plan if its apply must send back the elements of others (`own: listed`) without their secrets, which
 //! reads omit or mask. Afterwards, it would be too late to save them.
+//!
+//! ```text
+//! configuration: accounts = [{name = "ann", password = "s3"}]
+//! read:          [{"name": "ann"}, {"name": "eve"}]
+//! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
+//! ```
 
 use super::shared_collections;
-use crate::declaration::Resource;
-use crate::declaration::{Attribute, OnDestroy, Operation};
+use crate::declaration::{Attribute, OnDestroy, Operation, Resource};
 use crate::hooks::Known;
 use crate::resource::members::adoption;
 use crate::resource::update::decide;
 use crate::resource::{RestResource, delete, identity, read, write};
 use crate::value::secrets::may_be_secret;
-use crate::value::{at, declared, is_empty, untyped};
-use crate::wire::request::{Content, Decision, Masks, View, unseen_secrets};
+use crate::value::{at, declared, untyped};
+use crate::wire::request::{Content, Decision, Masks, unseen_secrets};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+
+/// The write that a plan leads to.
+struct PlannedApply {
+    decision: Decision,
+    operations: Vec<&'static Operation>,
+}
+
+/// A shared collection in the body of an operation.
+struct SentCollection {
+    operation: &'static Operation,
+    address: &'static str,
+    attribute: &'static Attribute,
+}
 
 /// Reads the object if the plan writes a shared collection that can hold secrets.
 pub(crate) async fn warn_of_foreign_secrets(
@@ -27,36 +45,50 @@ pub(crate) async fn warn_of_foreign_secrets(
     if !listed.any(holds_secrets) || !response.requires_replace.is_empty() {
         return;
     }
-    let Some((decision, operations)) = planned_writes(resource, request, &response.plan) else {
+    let Some(apply) = planned_apply(resource, request, &response.plan) else {
         return;
     };
-    let mut due = Vec::new();
-    for operation in operations {
-        let shared = shared_collections::shared_in(declaration, operation, &decision).into_iter();
-        let shared = shared.filter(|(_, attribute)| holds_secrets(attribute));
-        due.extend(shared.map(|collection| (operation, collection)));
+    let mut at_risk = Vec::new();
+    for operation in apply.operations {
+        for (address, attribute) in
+            shared_collections::shared_in(declaration, operation, &apply.decision)
+        {
+            if holds_secrets(attribute) {
+                at_risk.push(SentCollection {
+                    operation,
+                    address,
+                    attribute,
+                });
+            }
+        }
     }
-    let content = decision.content();
-    let known = match content.prior.is_null() {
-        true => content.plan,
-        false => content.prior,
+    if at_risk.is_empty() {
+        return;
+    }
+
+    let content = apply.decision.content();
+    let object = if content.prior.is_null() {
+        content.plan
+    } else {
+        content.prior
     };
-    let has_ids = identity::missing_identity(declaration, known).is_empty();
-    let (Ok(client), true) = (resource.client(), has_ids && !due.is_empty()) else {
+    if !identity::missing_identity(declaration, object).is_empty() {
+        return;
+    }
+    let Ok(client) = resource.client() else {
         return;
     };
-    let values = Known::nothing().prior(known);
+    let values = Known::nothing().prior(object);
     let exchange = resource.exchange(client, request.context, values);
     // The apply reads the object again, and reports a failure.
-    let Ok(Some(current)) = read::fetch(declaration, &exchange, known).await else {
+    let Ok(Some(current)) = read::fetch(declaration, &exchange, object).await else {
         return;
     };
     let mut secrets = BTreeSet::new();
-    for (operation, collection) in due {
-        secrets.extend(unsendable(
+    for collection in at_risk {
+        secrets.extend(missing_secrets(
             declaration,
-            operation,
-            collection,
+            &collection,
             content,
             &current.value,
         ));
@@ -74,66 +106,74 @@ pub(crate) async fn warn_of_foreign_secrets(
     }
 }
 
-/// The decision of the apply and its operations, if those write an object that exists.
-fn planned_writes(
+/// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
+/// object that always exists.
+fn planned_apply(
     resource: &RestResource,
     request: &ModifyPlanRequest<'_>,
     plan: &Value,
-) -> Option<(Decision, Vec<&'static Operation>)> {
+) -> Option<PlannedApply> {
     let declaration = resource.declaration;
     let (binding, prior) = (declaration.binding, request.prior);
-    let decision = match binding.on_destroy {
-        _ if plan == prior => return None,
-        _ if prior.is_null() => {
-            let decision = write::decision(declaration, Content::create(request.config, plan));
-            return adoption::always_exists(declaration)
-                .then(|| (decision, Vec::from_iter(&binding.create)));
+    if plan == prior {
+        return None;
+    }
+    if prior.is_null() {
+        if !adoption::always_exists(declaration) {
+            return None;
         }
-        OnDestroy::Reset(values) if plan.is_null() => {
-            let reset = delete::with_values(declaration, prior, values);
-            write::decision(declaration, Content::update(&reset, &reset, prior))
-        }
-        _ if plan.is_null() => return None,
-        _ => decide::decide(
+        return Some(PlannedApply {
+            decision: write::decision(declaration, Content::create(request.config, plan)),
+            operations: Vec::from_iter(&binding.create),
+        });
+    }
+    let decision = if plan.is_null() {
+        let OnDestroy::Reset(values) = binding.on_destroy else {
+            return None;
+        };
+        let reset = delete::with_values(declaration, prior, values);
+        write::decision(declaration, Content::update(&reset, &reset, prior))
+    } else {
+        decide::decide(
             resource,
             Content::update(request.config, plan, prior),
             Default::default(),
-        ),
+        )
     };
     let operations = decide::update_requests(resource, &decision)
         .operations()
         .collect();
-    Some((decision, operations))
+    Some(PlannedApply {
+        decision,
+        operations,
+    })
 }
 
-/// The paths of the secrets that the foreign elements of `current` lack when `operation` sends them back.
-fn unsendable(
+/// The paths of the secrets that `current`, the object as it was read, omits or masks in the foreign elements.
+fn missing_secrets(
     declaration: &'static Resource,
-    operation: &Operation,
-    (name, attribute): (&str, &'static Attribute),
+    collection: &SentCollection,
     content: Content<'_>,
     current: &Value,
 ) -> Vec<String> {
-    let (own, stored) = (
-        [content.plan, content.prior].map(|object| at(object, name)),
-        at(current, name),
-    );
-    let (_, foreign) = shared_collections::split(declaration, (name, attribute), &own, stored);
-    if !resends_foreign(operation, &foreign) {
+    let SentCollection {
+        operation,
+        address,
+        attribute,
+    } = *collection;
+    let owned = [at(content.plan, address), at(content.prior, address)];
+    let stored = at(current, address);
+    let (_, foreign) = shared_collections::split(declaration, (address, attribute), &owned, stored);
+    if !shared_collections::resends_foreign(operation, &foreign) {
         return Vec::new();
     }
     let mut masks = Masks::of(declaration.attributes, content, current);
     masks.is_foreign = true;
     let [all, foreign] = [stored, &foreign].map(|one| untyped::json(one).unwrap_or_default());
-    let mut secrets = unseen_secrets(attribute.kind.members(), &all, name);
+    let mut secrets = unseen_secrets(attribute.kind.members(), &all, address);
     let masked = masks.masked_in(&foreign, attribute).into_iter();
-    secrets.extend(masked.map(|path| format!("{name}/{path}")));
+    secrets.extend(masked.map(|path| format!("{address}/{path}")));
     secrets
-}
-
-/// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
-pub(super) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
-    !is_empty(foreign) && (View::of(operation) != View::Merge || foreign.as_map().is_none())
 }
 
 fn holds_secrets(attribute: &Attribute) -> bool {

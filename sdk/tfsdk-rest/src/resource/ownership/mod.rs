@@ -1,4 +1,10 @@
-//! Handles the collections that Terraform shares with others, of which it manages only the configured elements.
+//! Handles the collections that Terraform *shares* with others: those with `own: listed` in the mapping (`owns_listed` in
+//! the declaration), and the labels of Kubernetes-style objects. The elements that the plan or the prior state has are
+//! *managed*. The others are *foreign*: a read hides them, and a write sends them back unchanged.
+//!
+//! ```text
+//! server: [ann, eve]    state: [ann]    plan: [bob]    request: [bob, eve]
+//! ```
 //!
 //! | Question | Module |
 //! | --- | --- |

@@ -1,5 +1,10 @@
 //! Labels and annotations that the system adds to Kubernetes-style objects. Unless they are configured, they are
 //! no drift, and updates keep them.
+//!
+//! | Key | Belongs to |
+//! | --- | --- |
+//! | `deployment.kubernetes.io/revision` | the system, unless it is configured |
+//! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured one is drift |
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::declared;
@@ -7,32 +12,36 @@ use tfsdk::Value;
 
 /// The addresses of the maps that an object shares with the system.
 pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
-    // Under mapping version 1, the version is an argument and plans show every key.
-    let applies =
-        declared(attributes, "metadata.resource_version").is_some_and(|one| !one.is_argument());
-    let is_shared = move |name: &&str| {
-        declared(attributes, name)
-            .is_some_and(|one| one.is_argument() && matches!(one.kind, Kind::Map(_)))
+    // Such an object has a resource version. Under mapping version 1, that is an argument and plans show every key.
+    let version = declared(attributes, "metadata.resource_version");
+    let is_kubernetes_style = version.is_some_and(|version| !version.is_argument());
+    let is_map_argument = move |address: &str| {
+        declared(attributes, address)
+            .is_some_and(|map| map.is_argument() && matches!(map.kind, Kind::Map(_)))
     };
-    let names = ["metadata.labels", "metadata.annotations"].into_iter();
-    names.filter(move |_| applies).filter(is_shared)
+    let addresses = ["metadata.labels", "metadata.annotations"].into_iter();
+    addresses.filter(move |address| is_kubernetes_style && is_map_argument(address))
 }
 
-/// The entries that are Terraform's, and the system's. Keys in `known` are Terraform's.
-pub(crate) fn split(known: &[&Value], stored: &Value) -> (Value, Value) {
+/// The entries that are Terraform's, and the system's. A key that one of the `owned` maps has is Terraform's.
+pub(crate) fn split(owned: &[&Value], stored: &Value) -> (Value, Value) {
     let Some(entries) = stored.as_map() else {
         return (stored.clone(), Value::Null);
     };
-    let known_maps = || known.iter().filter_map(|one| one.as_map());
-    let is_known = |key: &String| known_maps().any(|one| one.contains_key(key));
-    let (system, own): (std::collections::BTreeMap<_, _>, _) = entries
+    let owned_maps = || owned.iter().filter_map(|one| one.as_map());
+    let is_owned = |key: &String| owned_maps().any(|one| one.contains_key(key));
+    let (system, managed): (std::collections::BTreeMap<_, _>, _) = entries
         .clone()
         .into_iter()
-        .partition(|(key, _)| is_reserved(key) && !is_known(key));
-    match own.is_empty() && !system.is_empty() && known_maps().next().is_none() {
-        true => (Value::Null, Value::Map(system)),
-        false => (Value::Map(own), Value::Map(system)),
-    }
+        .partition(|(key, _)| is_reserved(key) && !is_owned(key));
+    // An unconfigured map stays null if it has only the keys of the system.
+    let stays_null = managed.is_empty() && !system.is_empty() && owned_maps().next().is_none();
+    let managed = if stays_null {
+        Value::Null
+    } else {
+        Value::Map(managed)
+    };
+    (managed, Value::Map(system))
 }
 
 /// Whether the key's prefix is reserved for core components, and not one of those that users set.

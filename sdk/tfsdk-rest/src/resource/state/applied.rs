@@ -1,5 +1,10 @@
-//! Records what a successful write has applied, whatever the mapping makes of it. A later release of the provider may
-//! need it: an argument that it resets on removal, say, was perhaps a plain one before.
+//! Saves in the private state which arguments the last successful write had configured (its *outline*: names, no values),
+//! and interprets that record under the current schema. A later release of the provider may treat an argument differently.
+//!
+//! | The last apply had | The current release | So |
+//! | --- | --- | --- |
+//! | `ttl`, a plain optional argument | resets `ttl` when it is removed | `ttl` is marked as configured, and its removal is noticed |
+//! | `seed`, write-only | keeps `seed` in the state, where it is null | that null does not prove that the object has no seed |
 
 use crate::convergence::{create_only, ignored, mark_configured};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
@@ -11,6 +16,7 @@ use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
+/// Saves the outline of `config` after a successful create or update.
 pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     let declaration = resource.declaration;
     let mut record = resource.private.get();
@@ -20,7 +26,7 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     record.configured = Some(ignored::outline(declaration.attributes, config));
 }
 
-/// Completes `record` with what the last applied configuration means under this mapping.
+/// Completes `record` with the entries that this release would have saved for the last applied configuration.
 pub(crate) fn recall_applied(
     declaration: &'static Resource,
     record: &mut Record,
@@ -34,22 +40,30 @@ pub(crate) fn recall_applied(
     if lacks_sent_value(attributes, outline, prior) {
         record.created = false;
     }
-    if Kind::Object(attributes).has(keeps_prior) && *outline != ignored::outline(attributes, config)
-    {
-        let applied = ignored::configured_part(attributes, outline, prior);
-        let create_only = create_only::configured(declaration, &applied);
-        record.create_only.extend(create_only);
-        if Kind::Object(attributes).has(|one| keeps_prior(one) && one.is_reset()) {
-            let memory = Arc::make_mut(&mut record.memory);
-            mark_configured(attributes, [&applied, prior], memory);
-        }
+    // For other arguments, the prior state itself shows whether they were configured.
+    let object = Kind::Object(attributes);
+    if !object.has(is_optional_computed) || *outline == ignored::outline(attributes, config) {
+        return;
+    }
+    let applied = ignored::configured_part(attributes, outline, prior);
+    record
+        .create_only
+        .extend(create_only::configured(declaration, &applied));
+    if object.has(|attribute| is_optional_computed(attribute) && attribute.is_reset()) {
+        mark_configured(
+            attributes,
+            [&applied, prior],
+            Arc::make_mut(&mut record.memory),
+        );
     }
 }
 
-/// Records the write-only values whose version is among the attributes that the schema has just gained.
+/// Records the write-only arguments that have just gained a version attribute, such as `password_version`, among the
+/// attributes `added` to the schema. The value that was last sent for them is unknown.
 pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
+    let is_added = |name: &str| added.iter().any(|added| added == name);
     for (secret, version) in resource.declaration.binding.versions {
-        if added.iter().any(|one| one == version) && !added.iter().any(|one| one == secret) {
+        if is_added(version) && !is_added(secret) {
             resource
                 .private
                 .get()
@@ -59,22 +73,24 @@ pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
     }
 }
 
-fn keeps_prior(attribute: &Attribute) -> bool {
+fn is_optional_computed(attribute: &Attribute) -> bool {
     attribute.presence == Presence::OptionalComputed
 }
 
-/// Whether `state` lacks a create-only value that was sent, as it does if that was write-only then. Null in the state
-/// no longer proves that the object has none.
+/// Whether `outline` has a create-only argument that no read returns and `state` lacks, because it was write-only then.
 fn lacks_sent_value(attributes: &[Attribute], outline: &Json, state: &Value) -> bool {
-    attributes.iter().any(
-        |one| match (outline.get(one.name), member(state, one.name)) {
-            (None, _) => false,
-            (Some(_), Value::Null) => one.replaces && !one.returned && !one.write_only,
-            (Some(Json::Array(outlines)), value) => {
-                let mut all = outlines.iter().zip(elements(value));
-                all.any(|(outline, element)| lacks_sent_value(one.kind.members(), outline, element))
+    attributes.iter().any(|attribute| {
+        let Some(configured) = outline.get(attribute.name) else {
+            return false;
+        };
+        let members = attribute.kind.members();
+        match (configured, member(state, attribute.name)) {
+            (_, Value::Null) => attribute.replaces && !attribute.returned && !attribute.write_only,
+            (Json::Array(outlines), collection) => {
+                let mut pairs = outlines.iter().zip(elements(collection));
+                pairs.any(|(outline, element)| lacks_sent_value(members, outline, element))
             }
-            (Some(outline), value) => lacks_sent_value(one.kind.members(), outline, value),
-        },
-    )
+            (outline, object) => lacks_sent_value(members, outline, object),
+        }
+    })
 }

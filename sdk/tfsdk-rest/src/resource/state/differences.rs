@@ -1,5 +1,12 @@
 //! Words the warning for a value that the server has not stored as planned, and makes the [`Finding`] that later plans
 //! repeat. `settle` calls it for each difference that remains after the repairs.
+//!
+//! ```text
+//! Warning: The API did not store a value as planned
+//! `size` was planned as 2, but the API returns 1. If the next plan shows a diff, configure a value that the API keeps.
+//! ```
+//!
+//! The summary and the second sentence depend on the [`Cause`], and the last on what the configuration has.
 
 use super::settle::{UNTIL_RESPELLED, Written};
 use crate::convergence::findings::{Finding, Mismatch};
@@ -7,7 +14,8 @@ use crate::convergence::{Difference, observations};
 use crate::failure::paragraph;
 use crate::resource::write;
 use crate::value::Resemblance;
-use tfsdk::Diagnostics;
+use crate::wire::request::Content;
+use tfsdk::{Diagnostics, Value};
 
 /// Emits the warning for one difference between the plan and the stored object.
 pub(super) fn warn(
@@ -17,7 +25,12 @@ pub(super) fn warn(
 ) -> Finding {
     let declaration = written.resource.declaration;
     let (exchange, path) = (written.exchange, &difference.path);
-    let objects @ [_, _, plan] = written.objects();
+    let Content {
+        config,
+        prior,
+        plan,
+        ..
+    } = written.content;
     let address = observations::address(declaration, path);
     if let Some(misfit) = exchange.unreadable(path) {
         // The API has a value, and only the provider reads it as null.
@@ -25,78 +38,16 @@ pub(super) fn warn(
         let observation = exchange.observation_of(&misfit, plan);
         return Finding::new(address, difference.mismatch, observation.as_ref());
     }
-    let observation = exchange.case(declaration, path, objects, |case| {
+    let observation = exchange.case(declaration, path, [config, prior, plan], |case| {
         case.of_difference(difference)
     });
-    let [planned, returned] = match &difference.values {
-        Some((planned, returned)) => exchange
-            .shown_pair([planned, returned])
-            .map(|one| one.to_string()),
-        None => ["(sensitive value)"; 2].map(str::to_owned),
-    };
-    let [config, prior, plan] = objects.map(|object| {
-        object
-            .get(path)
-            .filter(|value| !value.is_null() && !value.is_unknown())
-    });
-    let is_similar = difference.mismatch == Mismatch::Similar;
-    let is_removed = prior.is_some() && plan.is_none();
-    let chain = observations::chain(declaration, path);
-    let ledger = exchange.ledger().clone();
-    let is_sent = ledger
-        .accepted()
-        .any(|entry| write::had(declaration, entry, &chain))
-        || ledger
-            .edited_collections()
-            .any(|name| difference.is_in(name));
-    let theirs = exchange.concurrent_changes().unconfigured().cloned();
-    let is_kept_for_others = !is_similar
-        && prior.is_some()
-        && plan == prior
-        && theirs.is_some_and(|theirs| theirs.has_changed(path));
-    let (summary, cause) = match (is_similar, is_removed || is_sent) {
-        _ if is_kept_for_others => (
-            "The API has a value that was not planned",
-            " The read before the update showed that someone else has changed it since the plan.",
-        ),
-        (true, _) => (
-            "The API stored a similar value",
-            " The provider cannot prove that both mean the same.",
-        ),
-        (_, true) => ("The API did not store a value as planned", ""),
-        (_, false) => (
-            "The API has a value that was not planned",
-            " The request did not include the value, so the API or someone else has set it.",
-        ),
-    };
-    // The plan may have shown a removed value as known after apply.
-    let contrast = match config.is_none() && is_removed {
-        true => {
-            format!("was removed from the configuration, but the API returns {returned}")
-        }
-        false => describe_contrast(&planned, &returned),
-    };
-    let action = match (config, is_removed) {
-        _ if difference.resemblance == Resemblance::Similar => UNTIL_RESPELLED,
-        _ if difference.resemblance == Resemblance::Extended => {
-            "The next plan shows the added elements. Configure them, or apply that plan to remove them."
-        }
-        _ if is_similar => {
-            "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
-             a value that the API keeps."
-        }
-        (Some(_), _) if !is_kept_for_others => {
-            "If the next plan shows a diff, configure a value that the API keeps."
-        }
-        (Some(_), _) => "Apply again to restore the configured value.",
-        (None, true) => {
-            "If the next plan shows a diff, configure the API's value, or clear it \
-             outside Terraform."
-        }
-        _ => "Run `terraform apply -refresh-only` to record the API's value.",
-    };
+    let argument = Argument::at(written.content, difference);
+    let contrast = describe_contrast(written, difference, &argument);
+    let cause = Cause::of(written, difference, &argument);
+    let (summary, explanation) = (cause.summary(), cause.explanation());
+    let advice = advice(difference, &argument, cause);
     let detail = format!(
-        "`{}` {contrast}.{cause} {action}{}",
+        "`{}` {contrast}.{explanation} {advice}{}",
         exchange.shown_text(&path.to_string()),
         paragraph(declaration.type_name, observation.as_ref())
     );
@@ -104,10 +55,150 @@ pub(super) fn warn(
     Finding::new(address, difference.mismatch, observation.as_ref())
 }
 
-/// Completes a sentence about an attribute. Responses often omit what is decoded as null.
-fn describe_contrast(planned: &str, returned: &str) -> String {
-    match (planned, returned) {
-        (_, "null") => format!("was planned as {planned}, but the API returns no value for it"),
-        _ => format!("was planned as {planned}, but the API returns {returned}"),
+/// The value at the path of a difference. Null and unknown are `None`.
+struct Argument<'a> {
+    config: Option<&'a Value>,
+    prior: Option<&'a Value>,
+    plan: Option<&'a Value>,
+}
+
+impl<'a> Argument<'a> {
+    fn at(content: Content<'a>, difference: &Difference) -> Self {
+        let value_in = |object: &'a Value| {
+            object
+                .get(&difference.path)
+                .filter(|value| !value.is_null() && !value.is_unknown())
+        };
+        Self {
+            config: value_in(content.config),
+            prior: value_in(content.prior),
+            plan: value_in(content.plan),
+        }
+    }
+
+    /// The plan may have shown a removed value as null, or as known after apply.
+    fn is_removed(&self) -> bool {
+        self.prior.is_some() && self.plan.is_none()
+    }
+
+    fn is_unchanged(&self) -> bool {
+        self.prior.is_some() && self.plan == self.prior
+    }
+}
+
+/// Why the server has another value than the plan.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cause {
+    /// It has stored the value in a spelling that may mean the same.
+    Similar,
+    /// Someone else has changed it since the plan, and the update has kept that.
+    ChangedByOthers,
+    /// A request has set or removed it, without that effect.
+    NotStored,
+    /// No request has included it.
+    NotSent,
+}
+
+impl Cause {
+    fn of(written: Written<'_>, difference: &Difference, argument: &Argument<'_>) -> Self {
+        if difference.mismatch == Mismatch::Similar {
+            return Self::Similar;
+        }
+        let of_others = written
+            .exchange
+            .concurrent_changes()
+            .unconfigured()
+            .cloned();
+        if argument.is_unchanged()
+            && of_others.is_some_and(|changes| changes.has_changed(&difference.path))
+        {
+            return Self::ChangedByOthers;
+        }
+        if argument.is_removed() || was_sent(written, difference) {
+            Self::NotStored
+        } else {
+            Self::NotSent
+        }
+    }
+
+    fn summary(self) -> &'static str {
+        match self {
+            Self::Similar => "The API stored a similar value",
+            Self::NotStored => "The API did not store a value as planned",
+            Self::ChangedByOthers | Self::NotSent => "The API has a value that was not planned",
+        }
+    }
+
+    fn explanation(self) -> &'static str {
+        match self {
+            Self::Similar => " The provider cannot prove that both mean the same.",
+            Self::ChangedByOthers => {
+                " The read before the update showed that someone else has changed it since the plan."
+            }
+            Self::NotStored => "",
+            Self::NotSent => {
+                " The request did not include the value, so the API or someone else has set it."
+            }
+        }
+    }
+}
+
+/// Whether an accepted request has included the value, or has added or removed an element of its collection.
+fn was_sent(written: Written<'_>, difference: &Difference) -> bool {
+    let declaration = written.resource.declaration;
+    let chain = observations::chain(declaration, &difference.path);
+    let ledger = written.exchange.ledger().clone();
+    ledger
+        .accepted()
+        .any(|entry| write::had(declaration, entry, &chain))
+        || ledger
+            .edited_collections()
+            .any(|name| difference.is_in(name))
+}
+
+/// Completes a sentence about an attribute.
+fn describe_contrast(
+    written: Written<'_>,
+    difference: &Difference,
+    argument: &Argument<'_>,
+) -> String {
+    let exchange = written.exchange;
+    let [planned, returned] = match &difference.values {
+        Some((planned, returned)) => exchange
+            .shown_pair([planned, returned])
+            .map(|one| one.to_string()),
+        None => ["(sensitive value)"; 2].map(str::to_owned),
+    };
+    if argument.config.is_none() && argument.is_removed() {
+        format!("was removed from the configuration, but the API returns {returned}")
+    } else if returned == "null" {
+        // Responses often omit what is decoded as null.
+        format!("was planned as {planned}, but the API returns no value for it")
+    } else {
+        format!("was planned as {planned}, but the API returns {returned}")
+    }
+}
+
+fn advice(difference: &Difference, argument: &Argument<'_>, cause: Cause) -> &'static str {
+    if difference.resemblance == Resemblance::Similar {
+        return UNTIL_RESPELLED;
+    }
+    if difference.resemblance == Resemblance::Extended {
+        return "The next plan shows the added elements. Configure them, or apply that plan to remove them.";
+    }
+    let is_configured = argument.config.is_some();
+    match cause {
+        Cause::Similar => {
+            "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
+             a value that the API keeps."
+        }
+        Cause::ChangedByOthers if is_configured => "Apply again to restore the configured value.",
+        _ if is_configured => {
+            "If the next plan shows a diff, configure a value that the API keeps."
+        }
+        _ if argument.is_removed() => {
+            "If the next plan shows a diff, configure the API's value, or clear it outside Terraform."
+        }
+        _ => "Run `terraform apply -refresh-only` to record the API's value.",
     }
 }

@@ -1,5 +1,11 @@
 //! Handles a create or update that Ctrl-C ends early. The next run can resume a wait and read the object, but has no
 //! configuration to build requests from. So the write fails only if some of its requests were not sent yet.
+//!
+//! | Interrupted | Result |
+//! | --- | --- |
+//! | While waiting, after the last request | A warning. The state has the planned values |
+//! | A create, before a follow-up request | An error. The object is saved as tainted, without the unsent values |
+//! | An update, before a follow-up request | An error that names the unsent requests |
 
 use super::settle;
 use crate::convergence::{Memory, compare_first};
@@ -14,19 +20,20 @@ use std::sync::Arc;
 use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
-/// Saves how the server rewrote values in `seen`, the last response for a new object, so that they cause no diff.
+/// Saves in the memory how the server has rewritten values of a new object, so that they cause no diff. There was no read,
+/// so the evidence is `last_response`, completed from `state`.
 pub(crate) fn learn_unconfirmed(
     resource: &RestResource,
     content: Content<'_>,
     state: &Value,
-    seen: Option<&Decoded>,
+    last_response: Option<&Decoded>,
 ) {
     let declaration = resource.declaration;
     let (attributes, mut stored) = (declaration.attributes, state.clone());
-    let seen = seen.map_or(&Value::Null, |seen| &seen.value);
+    let returned = last_response.map_or(&Value::Null, |response| &response.value);
     for name in attributes.iter().map(|one| one.name) {
-        if !member(seen, name).is_null() {
-            put(&mut stored, name, member(seen, name).clone());
+        if !member(returned, name).is_null() {
+            put(&mut stored, name, member(returned, name).clone());
         }
     }
     identity::keep_identity(declaration, &mut stored, state);
@@ -81,7 +88,9 @@ pub(crate) fn stopped_create(
 /// Fails if requests were still to follow the update.
 pub(crate) fn stopped_update(follow_ups: &[FollowUp], members: &Applied) -> Result<(), Failure> {
     let mut due = Vec::from_iter(follow_ups.iter().map(|one| one.operation.path));
-    due.extend(members.is_due().then_some("the operations for its members"));
+    if members.is_due() {
+        due.push("the operations for its members");
+    }
     match due.is_empty() {
         true => Ok(()),
         false => Err(Failure::new(format!(

@@ -8,11 +8,13 @@
 //! | Which configuration did the last successful write apply? | `applied` |
 //! | What is saved when Ctrl-C ends a create or an update? | `interrupted` |
 //! | How is an older state migrated, or moved from another resource type? | `upgrade` |
+//! | What does one migration step do? | `migration` |
 //! | Can a state from a provider of another source branch be used? | `other_history` |
 
 pub(crate) mod applied;
 mod differences;
 pub(crate) mod interrupted;
+mod migration;
 pub(crate) mod other_history;
 pub(crate) mod settle;
 mod similarities;

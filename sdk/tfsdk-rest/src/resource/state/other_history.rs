@@ -1,7 +1,16 @@
 //! Upgrades or refuses a state from a provider that was built from another source branch. Two branches may reach the
 //! same schema version by different migration steps, so the version does not show which steps a state has had.
+//!
+//! ```text
+//! branch A, version 1: renames `pass` to `password`
+//! branch B, version 1: renames `size` to `capacity`
+//! merged:              has both steps
+//! ```
+//!
+//! A state from B still has `pass`, so that step is applied now. If Terraform has already dropped `pass`, the state is refused,
+//! because no read returns a password.
 
-use super::upgrade::{apply, path_of};
+use super::migration::{apply, path_of};
 use crate::declaration::{Attribute, Migration, Resource};
 use crate::value::holds_secrets;
 use crate::wire::identity;
@@ -10,7 +19,9 @@ use tfsdk::value::json::Json;
 
 /// The addresses at which a state differs from the schema.
 struct Differences {
+    /// In the state, but not in the schema.
     surplus: Vec<String>,
+    /// In the schema, but not in the state.
     missing: Vec<String>,
 }
 
@@ -49,6 +60,7 @@ pub(crate) fn reconcile(
     );
 }
 
+/// The attribute address for the path of a step: `rules.*.port` becomes `rules.port`.
 fn address(path: &str) -> String {
     path.replace(".*", "")
 }
@@ -65,27 +77,39 @@ impl Differences {
             Migration::Drop(_) => None,
             _ => return,
         };
-        let is_known = |to: &String| find(resource.attributes, to).is_some();
-        let has_target = target
+        let is_in_schema = |address: &String| find(resource.attributes, address).is_some();
+        let state_has_target = target
             .as_ref()
-            .is_some_and(|to| is_known(to) && !self.missing.contains(to));
-        if !has_target && apply(step, state).is_ok() {
-            self.surplus.remove(at);
-            self.missing.retain(|one| Some(one) != target.as_ref());
-            self.surplus.extend(target.filter(|to| !is_known(to)));
+            .is_some_and(|to| is_in_schema(to) && !self.missing.contains(to));
+        if state_has_target || apply(step, state).is_err() {
+            return;
+        }
+        self.surplus.remove(at);
+        if let Some(target) = target {
+            self.missing.retain(|missing| *missing != target);
+            // A later step may move it on.
+            if !is_in_schema(&target) {
+                self.surplus.push(target);
+            }
         }
     }
 
     /// A missing attribute that no read restores, if the state seems to have it under another name.
     fn lost(&self, resource: &Resource, version: i64) -> Option<&String> {
-        let outer = |address: &str| address.rfind('.').map(|dot| address[..dot].to_owned());
+        let has_skipped_a_move = self.lacks_a_target(resource, version);
+        self.missing.iter().find(|missing| {
+            is_only_in_state(resource, missing)
+                && (has_skipped_a_move || self.has_surplus_beside(missing))
+        })
+    }
+
+    /// Whether the object that lacks `missing` has a surplus attribute, which may be its old name.
+    fn has_surplus_beside(&self, missing: &str) -> bool {
         // The provider itself adds `timeouts` and `*_all`, so they are never the old name of a property.
-        let is_property = |name: &&String| *name != "timeouts" && !name.ends_with("_all");
-        let unknown = self.surplus.iter().filter(is_property);
-        let has_skipped = self.lacks_a_target(resource, version);
-        let missing = self.missing.iter();
-        let mut lost = missing.filter(|one| is_only_in_state(resource, one));
-        lost.find(|lost| has_skipped || unknown.clone().any(|one| outer(one) == outer(lost)))
+        let is_property = |name: &str| name != "timeouts" && !name.ends_with("_all");
+        self.surplus
+            .iter()
+            .any(|surplus| is_property(surplus) && parent_of(surplus) == parent_of(missing))
     }
 
     /// Whether the state lacks the target of a move up to its `version`, and so has skipped that step. In a state of
@@ -94,8 +118,11 @@ impl Differences {
         let mut targets = Vec::new();
         for (since, steps) in resource.upgrades {
             for step in *steps {
+                // A later step may move or drop an earlier target.
                 targets.retain(|one| *one != address(path_of(*step)));
-                if let (Migration::Move(_, to), true) = (step, *since <= version) {
+                if let Migration::Move(_, to) = step
+                    && *since <= version
+                {
                     targets.push(address(to));
                 }
             }
@@ -113,10 +140,15 @@ fn find(attributes: &'static [Attribute], address: &str) -> Option<&'static Attr
     }
 }
 
+/// Whether no read can restore the attribute at `address`: it identifies the object, is a secret, or is not returned.
 fn is_only_in_state(resource: &Resource, address: &str) -> bool {
     let is_unread = |one: &Attribute| {
         !one.write_only && (one.sensitive || !one.returned || holds_secrets(&one.kind))
     };
     identity(resource).contains(&address)
         || find(resource.attributes, address).is_some_and(is_unread)
+}
+
+fn parent_of(address: &str) -> Option<&str> {
+    address.rsplit_once('.').map(|(parent, _)| parent)
 }

@@ -1,5 +1,13 @@
 //! Lists the values that a write would warn of as *similar*: stored in another spelling that may or may not mean the
 //! same. For tools that send requests themselves, such as the live test.
+//!
+//! Each comes with the narrowest mapping entry that would accept it:
+//!
+//! | Sent | Stored | Entry |
+//! | --- | --- | --- |
+//! | `"Web"` | `"web"` | `{equal: case_insensitive}` |
+//! | `["b", "a"]` | `["a", "b"]` | `{order: ignore}` |
+//! | `"secret"` | `"****"` | `{sensitive: true}` |
 
 use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
@@ -11,6 +19,15 @@ use crate::value::{View, equal, untyped};
 use crate::wire::response::decode;
 use tfsdk::value::json::Json;
 use tfsdk::{Step, Value};
+
+const SIMILAR: &str = "{equal: similar}";
+const FORMATS: [(Equality, &str); 5] = [
+    (Equality::CaseInsensitive, "{equal: case_insensitive}"),
+    (Equality::Form(Form::Decimal), "{equal: decimal}"),
+    (Equality::Form(Form::DnsName), "{equal: dns_name}"),
+    (Equality::Form(Form::Duration), "{equal: duration}"),
+    (Equality::Form(Form::Quantity), "{equal: quantity}"),
+];
 
 impl Codec {
     /// The values of `object` that are only similar to those of `config`. `object` is JSON without its envelope, read
@@ -44,39 +61,52 @@ impl Codec {
 /// The narrowest mapping entry that would accept the similar value. Providers do not suggest it: only a tool that has
 /// tried several values can tell whether it hides a real difference.
 fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static str {
-    const SIMILAR: &str = "{equal: similar}";
-    const FORMATS: [(Equality, &str); 5] = [
-        (Equality::CaseInsensitive, "{equal: case_insensitive}"),
-        (Equality::Form(Form::Decimal), "{equal: decimal}"),
-        (Equality::Form(Form::DnsName), "{equal: dns_name}"),
-        (Equality::Form(Form::Duration), "{equal: duration}"),
-        (Equality::Form(Form::Quantity), "{equal: quantity}"),
-    ];
     let Some((sent, stored)) = &difference.values else {
         return SIMILAR;
     };
+    if attribute.is_argument() && is_masked([sent, stored]) {
+        return "{sensitive: true}";
+    }
+    if is_subset(attribute, sent, stored) {
+        return "{equal: subset}";
+    }
+    let is_equal_as = |equality| equal(&attribute.kind, equality, sent, stored, View::Returned);
+    if is_plain_string(attribute)
+        && let Some((_, entry)) = FORMATS.iter().find(|(equality, _)| is_equal_as(*equality))
+    {
+        return entry;
+    }
+    if can_ignore_order(attribute, difference) && is_equal_as(Equality::Unordered) {
+        return "{order: ignore}";
+    }
+    SIMILAR
+}
+
+fn is_plain_string(attribute: &Attribute) -> bool {
+    matches!(attribute.kind, Kind::String) && attribute.sameness() == Equality::Exact
+}
+
+/// Whether both are JSON documents, and the server has only added properties.
+fn is_subset(attribute: &Attribute, sent: &Value, stored: &Value) -> bool {
     let kind = &attribute.kind;
-    let accepts = |equality, stored| equal(kind, equality, sent, stored, View::Returned);
-    let is_plain = matches!(kind, Kind::String) && attribute.sameness() == Equality::Exact;
-    let is_document = is_plain && sent.as_str().and_then(json_text::parse_document).is_some()
-        || matches!(kind, Kind::Json | Kind::Dynamic);
-    let sent_part = json_text::stated_part(kind, sent, stored).filter(|_| is_document);
-    // `order: ignore` would replace any other declared equality.
-    let has_order = matches!(kind, Kind::List(_))
+    let is_document = match kind {
+        Kind::Json | Kind::Dynamic => true,
+        _ => {
+            is_plain_string(attribute)
+                && sent.as_str().and_then(json_text::parse_document).is_some()
+        }
+    };
+    is_document
+        && json_text::stated_part(kind, sent, stored)
+            .is_some_and(|part| equal(kind, Equality::Json, sent, &part, View::Returned))
+}
+
+/// Whether `difference` is in a whole list without a declared equality, which `order: ignore` would replace.
+fn can_ignore_order(attribute: &Attribute, difference: &Difference) -> bool {
+    matches!(attribute.kind, Kind::List(_))
         && matches!(
             attribute.sameness(),
             Equality::Exact | Equality::MatchedBy(_)
         )
-        && matches!(difference.path.steps().last(), Some(Step::Attribute(_)));
-    let is_subset = sent_part
-        .as_ref()
-        .is_some_and(|part| accepts(Equality::Json, part));
-    let fits = |(one, _): &&(Equality, &str)| is_plain && accepts(*one, stored);
-    match FORMATS.iter().find(fits) {
-        _ if attribute.is_argument() && is_masked([sent, stored]) => "{sensitive: true}",
-        _ if is_subset => "{equal: subset}",
-        Some((_, entry)) => entry,
-        None if has_order && accepts(Equality::Unordered, stored) => "{order: ignore}",
-        None => SIMILAR,
-    }
+        && matches!(difference.path.steps().last(), Some(Step::Attribute(_)))
 }

@@ -1,22 +1,30 @@
 //! Plans switched values: shows a removal as null, and refuses a value that no operation sets.
+//!
+//! | Switches | Configuration | Plan |
+//! | --- | --- | --- |
+//! | `attach`, `detach` | `host` is removed | `host = "a" -> null`, and not "known after apply" |
+//! | `activate`, `deactivate` | `status = "LOCKED"` | Error: No operation sets this value of `status` |
 
-use super::route::Values;
+use super::declared;
+use super::route::{Routes, Values};
+use super::wanted::wanted_values;
 use crate::declaration::{Switched, When};
+use crate::resource::RestResource;
 use crate::resource::write::FollowUp;
-use crate::resource::{RestResource, switches};
 use crate::value::{at, planned_at, put};
 use crate::wire::request::Content;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
-/// Plans null for each removed argument that a switch clears, where `plan` leaves its value to the server.
+/// Plans null for each removed argument that a switch clears. `before_resets` has the switched values from before the
+/// step that leaves removed arguments to the server, so a value that differs in `plan` was removed.
 pub(crate) fn plan_switched_removals(
     resource: &RestResource,
     before_resets: &Values,
     plan: &mut Value,
 ) {
     for (address, before) in before_resets {
-        if switches::is_removable(resource, address) && planned_at(plan, address) != before {
+        if declared::is_removable(resource, address) && planned_at(plan, address) != before {
             put(plan, address, Value::Null);
         }
     }
@@ -25,8 +33,8 @@ pub(crate) fn plan_switched_removals(
 /// Whether an update with the requests that are `due` switches a value, or may once `config` is known.
 pub(crate) fn may_switch(resource: &RestResource, config: &Value, due: &[FollowUp]) -> bool {
     let mut changing = due.iter().filter(|follow_up| !follow_up.names.is_empty());
-    changing.any(|follow_up| switches::switch_of(resource, follow_up.operation).is_some())
-        || switches::switched_values(&resource.options, config)
+    changing.any(|follow_up| declared::switch_of(resource, follow_up.operation).is_some())
+        || declared::switched_values(&resource.options, config)
             .values()
             .any(Value::is_unknown)
 }
@@ -37,23 +45,14 @@ pub(crate) fn check_planned_switches(
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
-    let routes = switches::routes(resource, When::Update);
+    let routes = declared::routes(resource, When::Update);
     let content = Content::update(request.config, &response.plan, request.prior);
-    for (address, wanted) in switches::wanted_values(resource, content) {
+    for (address, wanted) in wanted_values(resource, content) {
         let stays = routes.is_same(address, &wanted, at(request.prior, address));
         if stays || routes.leading_to(address, &wanted).is_some() {
             continue;
         }
-        let effects = routes
-            .switches
-            .iter()
-            .filter_map(|switch| switch.effect_on(address));
-        let mut possible = Vec::from_iter(effects.map(|effect| match effect {
-            Switched::To(text) => text,
-            _ => "null",
-        }));
-        possible.sort_unstable();
-        possible.dedup();
+        let possible = reachable_values(&routes, address);
         let steps = address.split('.');
         response.diagnostics.attribute_error(
             steps.fold(AttributePath::root(), |path, step| path.attribute(step)),
@@ -65,4 +64,19 @@ pub(crate) fn check_planned_switches(
             ),
         );
     }
+}
+
+/// The values that switches can give `address`, sorted, for a message.
+fn reachable_values(routes: &Routes, address: &str) -> Vec<&'static str> {
+    let effects = routes
+        .switches
+        .iter()
+        .filter_map(|switch| switch.effect_on(address));
+    let mut values = Vec::from_iter(effects.map(|effect| match effect {
+        Switched::To(text) => text,
+        _ => "null",
+    }));
+    values.sort_unstable();
+    values.dedup();
+    values
 }

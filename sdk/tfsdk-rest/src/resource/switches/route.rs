@@ -1,4 +1,12 @@
-//! Finds the shortest sequence of switches that takes an object to its wanted values. No IO.
+//! Finds the shortest sequence of switches from the current values to a goal, by a breadth-first search. No IO.
+//!
+//! ```text
+//! stop      sets status to STOPPED
+//! resize    sets size to the configured value, requires status = STOPPED
+//! start     sets status to RUNNING
+//!
+//! current: RUNNING, size 1    goal: RUNNING, size 2    route: stop, resize, start
+//! ```
 
 use crate::declaration::{Attribute, Switch, Switched};
 use crate::value::{View, declared, equal, from_text, is_zero};
@@ -18,7 +26,7 @@ pub(crate) struct Routes {
 }
 
 impl Routes {
-    /// The value that `effect` stands for; null for [`Switched::Configured`].
+    /// The value of a constant `effect`, in the type of the attribute; null for any other effect.
     pub(crate) fn constant(&self, address: &str, effect: Switched) -> Value {
         match (effect, declared(self.attributes, address)) {
             (Switched::To(text), Some(attribute)) => from_text(&attribute.kind, text),
@@ -26,6 +34,7 @@ impl Routes {
         }
     }
 
+    /// Whether reads return the attribute at `address`.
     pub(crate) fn is_read(&self, address: &str) -> bool {
         declared(self.attributes, address).is_some_and(|attribute| attribute.returned)
     }
@@ -36,7 +45,8 @@ impl Routes {
             return false;
         };
         if left.is_null() || right.is_null() {
-            return left == right || attribute.returned && is_zero(left) && is_zero(right);
+            let are_both_empty = attribute.returned && is_zero(left) && is_zero(right);
+            return left == right || are_both_empty;
         }
         equal(
             &attribute.kind,
@@ -63,6 +73,7 @@ impl Routes {
         })
     }
 
+    /// The switches that set `address` to any value.
     pub(crate) fn setting(&self, address: &str) -> impl Iterator<Item = &'static Switch> {
         let switches = self.switches.iter().copied();
         switches.filter(move |switch| switch.effect_on(address).is_some())
@@ -70,11 +81,17 @@ impl Routes {
 
     /// The addresses of `switch`, and all that a route to them may depend on or change.
     pub(crate) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
-        let (mut found, mut open) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
-        while let Some(address) = open.pop() {
+        let (mut found, mut unvisited) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
+        while let Some(address) = unvisited.pop() {
             if found.insert(address) {
                 for other in self.setting(address) {
-                    open.extend(other.sets.iter().chain(other.requires).map(|(own, _)| *own));
+                    unvisited.extend(
+                        other
+                            .sets
+                            .iter()
+                            .chain(other.requires)
+                            .map(|(address, _)| *address),
+                    );
                 }
             }
         }
@@ -96,10 +113,11 @@ impl Routes {
         effects.collect()
     }
 
-    /// `None` if there is no route. It has no switch that only sets attributes outside of `goal`.
+    /// The shortest route, or `None`. It has no switch that only sets attributes outside of `goal`.
     pub(crate) fn find(&self, current: &Values, goal: &Values) -> Option<Vec<&'static Switch>> {
         let mut usable = self.switches.clone();
-        usable.retain(|switch| serves(switch, goal));
+        usable.retain(|switch| is_useful_for(switch, goal));
+        // Each combination of values found so far, with the route to it. It is also the queue of the search.
         let mut reached = vec![(current.clone(), Vec::new())];
         for index in 0..MAX_STATES {
             let (values, route) = reached.get(index)?.clone();
@@ -120,11 +138,15 @@ impl Routes {
         None
     }
 
-    /// Whether `values` meet the requirements of `switch`. The server judges those that neither a read nor the state has.
+    /// Whether `values` meet the requirements of `switch`. Several for one address are alternatives. One on a value that
+    /// neither a read nor the state has is left to the server.
     fn allows(&self, switch: &Switch, values: &Values) -> bool {
         switch.requires.iter().all(|(address, _)| {
             let is_unknown = !self.is_read(address) && self.has(values, address, &Value::Null);
-            let mut allowed = switch.requires.iter().filter(|(own, _)| own == address);
+            let mut allowed = switch
+                .requires
+                .iter()
+                .filter(|(required, _)| required == address);
             is_unknown
                 || allowed
                     .any(|(_, value)| self.has(values, address, &self.constant(address, *value)))
@@ -133,12 +155,12 @@ impl Routes {
 }
 
 /// Whether `switch` sets an attribute of `goal`, and has a value to send if it needs one.
-fn serves(switch: &Switch, goal: &Values) -> bool {
-    let is_sent = |address: &&str| switch.effect_on(address) == Some(Switched::Configured);
-    let sent = Vec::from_iter(switch.addresses().filter(is_sent));
-    if sent.is_empty() {
+fn is_useful_for(switch: &Switch, goal: &Values) -> bool {
+    let takes_value = |address: &&str| switch.effect_on(address) == Some(Switched::Configured);
+    let inputs = Vec::from_iter(switch.addresses().filter(takes_value));
+    if inputs.is_empty() {
         return switch.addresses().any(|address| goal.contains_key(address));
     }
-    let mut values = sent.iter().filter_map(|address| goal.get(address));
+    let mut values = inputs.iter().filter_map(|address| goal.get(address));
     values.any(|value| !value.is_null())
 }

@@ -1,4 +1,10 @@
 //! Merges the provider's default entries (`default_labels`) with a resource's own (`labels`), and separates them again.
+//!
+//! ```text
+//! defaults: {env = "prod", team = "a"}    own: {team = "b"}    merged: {env = "prod", team = "b"}
+//! ```
+//!
+//! An entry of the resource overrides the default with its key. Elements of lists and sets are entries too.
 
 use crate::declaration::Kind;
 use crate::value::{elements, member};
@@ -14,8 +20,27 @@ pub(crate) struct Entries {
     pair: Option<[&'static str; 2]>,
 }
 
-/// A key and its entry. The key is `None` for an element that is null or unknown.
-type Entry<'a> = (Option<&'a str>, &'a Value);
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Entry<'a> {
+    /// `None` for an element that is null or unknown.
+    key: Option<&'a str>,
+    /// The value in a map, or the whole element of a list or set.
+    value: &'a Value,
+}
+
+/// `labels` and `labels_all` in an earlier state or plan.
+#[derive(Clone, Copy)]
+pub(crate) struct Previous<'a> {
+    pub own: &'a Value,
+    pub all: &'a Value,
+}
+
+impl Previous<'_> {
+    pub(crate) const NONE: Previous<'static> = Previous {
+        own: &Value::Null,
+        all: &Value::Null,
+    };
+}
 
 impl Entries {
     pub(crate) fn of(kind: Kind) -> Self {
@@ -49,74 +74,104 @@ impl Entries {
         if defaults.is_unknown() || own.is_unknown() {
             return Value::unknown();
         }
-        let (own_entries, mut added) = (self.split(own), self.split(defaults));
+        let (own_entries, mut added) = (self.entries(own), self.entries(defaults));
         if added.is_empty() {
             return own.clone();
         }
-        added.retain(|(key, _)| key.is_some() && !has(&own_entries, *key));
-        let (before, others): (Vec<_>, Vec<_>) =
-            (self.split(prior).into_iter()).partition(|one| !added.contains(one));
-        let has_all = others.len() == added.len() && added.iter().all(|one| others.contains(one));
-        if before == own_entries && has_all {
+        added.retain(|default| default.key.is_some() && !has_key(&own_entries, default.key));
+
+        let (prior_defaults, prior_own): (Vec<_>, Vec<_>) = self
+            .entries(prior)
+            .into_iter()
+            .partition(|entry| added.contains(entry));
+        let has_same_defaults = prior_defaults.len() == added.len()
+            && added.iter().all(|default| prior_defaults.contains(default));
+        if prior_own == own_entries && has_same_defaults {
             return prior.clone();
         }
         self.collected(own_entries.into_iter().chain(added))
     }
 
     /// Like `merged`, for a configuration. The result is unknown if a key is, because it may turn out to equal another.
-    pub(crate) fn configured(self, defaults: &Value, own: &Value, prior: &Value) -> Value {
-        let key = |one| self.pair.map_or(one, |[key, _]| member(one, key));
+    pub(crate) fn merged_config(self, defaults: &Value, own: &Value, prior: &Value) -> Value {
         let mut both = elements(defaults).iter().chain(elements(own));
-        match !self.is_empty(defaults) && both.any(|one| one.is_unknown() || key(one).is_unknown())
-        {
-            true => Value::unknown(),
-            false => self.merged(defaults, own, prior),
+        let has_unknown_key =
+            both.any(|element| element.is_unknown() || self.key_of(element).is_unknown());
+        if has_unknown_key && !self.is_empty(defaults) {
+            return Value::unknown();
         }
+        self.merged(defaults, own, prior)
     }
 
-    /// The resource's own entries among `all`. `known` and `known_all` are the prior `labels` and `labels_all`.
-    pub(crate) fn own(
-        self,
-        all: &Value,
-        defaults: &Value,
-        (known, known_all): (&Value, &Value),
-    ) -> Value {
+    /// The resource's own entries among `all`. A key stays on the side on which it was in `previous`. An entry with a new
+    /// key is the resource's own, unless it equals a default.
+    pub(crate) fn own(self, all: &Value, defaults: &Value, previous: Previous<'_>) -> Value {
         if all.is_unknown() {
             return Value::unknown();
         }
-        let [mut own, defaults, before, all_before] =
-            [all, defaults, known, known_all].map(|one| self.split(one));
+        let (previous_own, previous_all) = (self.entries(previous.own), self.entries(previous.all));
+        let defaults = self.entries(defaults);
+        let mut own = self.entries(all);
         let count = own.len();
         own.retain(|entry| {
-            has(&before, entry.0) || !has(&all_before, entry.0) && !defaults.contains(entry)
+            let is_new = !has_key(&previous_all, entry.key);
+            has_key(&previous_own, entry.key) || (is_new && !defaults.contains(entry))
         });
-        match own.is_empty() {
-            _ if own.len() == count && all_before.len() == before.len() => all.clone(),
-            true if self.is_empty(known) => known.clone(),
-            true if known.is_unknown() => Value::Null,
-            _ => self.collected(own.into_iter()),
+
+        let involves_defaults = own.len() != count || previous_all.len() != previous_own.len();
+        if !involves_defaults {
+            return all.clone();
         }
+        // Null and `{}` stay as they were configured.
+        if own.is_empty() && self.is_empty(previous.own) {
+            return previous.own.clone();
+        }
+        if own.is_empty() && previous.own.is_unknown() {
+            return Value::Null;
+        }
+        self.collected(own.into_iter())
     }
 
+    /// Whether `value` is null, or known to have no entries.
     pub(crate) fn is_empty(self, value: &Value) -> bool {
         !value.is_unknown()
             && value.as_map().is_none_or(BTreeMap::is_empty)
             && elements(value).is_empty()
     }
 
-    /// The entries of `value` with their keys. A string element is its own key.
-    fn split(self, value: &Value) -> Vec<Entry<'_>> {
-        let key = |one| self.pair.map_or(one, |[key, _]| member(one, key)).as_str();
-        match value {
-            Value::Map(all) => all.iter().map(|(key, one)| (Some(&**key), one)).collect(),
-            _ => elements(value).iter().map(|one| (key(one), one)).collect(),
+    fn entries(self, collection: &Value) -> Vec<Entry<'_>> {
+        match collection {
+            Value::Map(all) => all
+                .iter()
+                .map(|(key, value)| Entry {
+                    key: Some(key),
+                    value,
+                })
+                .collect(),
+            _ => elements(collection)
+                .iter()
+                .map(|value| Entry {
+                    key: self.key_of(value).as_str(),
+                    value,
+                })
+                .collect(),
+        }
+    }
+
+    /// The key of an element of a list or set. A string is its own key.
+    fn key_of(self, element: &Value) -> &Value {
+        match self.pair {
+            Some([key, _]) => member(element, key),
+            None => element,
         }
     }
 
     fn collected<'a>(self, entries: impl Iterator<Item = Entry<'a>>) -> Value {
         match self.kind {
-            Kind::Map(_) => Value::map(entries.filter_map(|(key, one)| Some((key?, one.clone())))),
-            _ => self.sequence(entries.map(|(_, one)| one.clone()).collect()),
+            Kind::Map(_) => {
+                Value::map(entries.filter_map(|entry| Some((entry.key?, entry.value.clone()))))
+            }
+            _ => self.sequence(entries.map(|entry| entry.value.clone()).collect()),
         }
     }
 
@@ -125,8 +180,8 @@ impl Entries {
     }
 }
 
-fn has(entries: &[Entry<'_>], key: Option<&str>) -> bool {
-    entries.iter().any(|one| one.0 == key)
+fn has_key(entries: &[Entry<'_>], key: Option<&str>) -> bool {
+    entries.iter().any(|entry| entry.key == key)
 }
 
 #[cfg(test)]
@@ -153,8 +208,8 @@ mod tests {
                     _ => entries.converted(one),
                 });
                 let all = entries.merged(&before, &known, &Value::Null);
-                prop_assert!(entries.split(&known).iter().all(|one| entries.split(&all).contains(one)));
-                prop_assert_eq!(entries.own(&all, &now, (&known, &all)), known);
+                prop_assert!(entries.entries(&known).iter().all(|one| entries.entries(&all).contains(one)));
+                prop_assert_eq!(entries.own(&all, &now, Previous { own: &known, all: &all }), known);
             }
         }
     }

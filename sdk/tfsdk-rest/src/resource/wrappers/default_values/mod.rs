@@ -7,15 +7,17 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | How are the provider's entries merged with the resource's own, and separated again? | `entries` |
-//! | How are configurations, plans and states converted between the two views? | `split` |
+//! | How are configurations and states converted between the two views? | `split` |
+//! | How do the defaults get into a plan? | `plan` |
 
 mod entries;
+mod plan;
 mod split;
 
 pub(crate) use entries::Entries;
 pub(crate) use split::Split;
 
-use super::presented;
+use super::forward;
 use crate::client::Client;
 use crate::declaration;
 use async_trait::async_trait;
@@ -58,7 +60,9 @@ impl WithDefaultsType {
 
 /// The computed `*_all` attribute for the collection at `address`; sensitive if that, a parent or a member is.
 fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
-    let (mut members, mut own, mut sensitive) = (Some(&schema.block.attributes), None, false);
+    let mut members = Some(&schema.block.attributes);
+    let mut collection = None;
+    let mut sensitive = false;
     for name in address.split('.') {
         let found = members?.get(name)?;
         members = match &found.kind {
@@ -66,9 +70,9 @@ fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
             AttributeKind::Type(_) => None,
         };
         sensitive |= found.sensitive;
-        own = Some(found);
+        collection = Some(found);
     }
-    let kind = AttributeKind::Type(own?.value_type());
+    let kind = AttributeKind::Type(collection?.value_type());
     let mut all = Attribute::new(kind, Presence::Computed).keeps_prior_value();
     all.sensitive = sensitive || members.is_some_and(|all| all.values().any(|one| one.sensitive));
     Some(all.description(all_description(address)))
@@ -119,18 +123,22 @@ impl Resource for WithDefaults {
 
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         let split = &self.split;
-        let presented = [request.config, request.prior];
         let config = &split.declared_config(request.config, request.prior);
         let prior = &split.declared_state(request.prior);
         let proposed = take(&mut response.plan);
-        response.plan = split.declared_proposal(&proposed, presented);
+        response.plan = split.declared_proposal(&proposed, request.config, request.prior);
         let declared = ModifyPlanRequest {
             config,
             prior,
             ..request
         };
         self.inner.modify_plan(declared, response).await;
-        response.plan = split.presented_plan(take(&mut response.plan), &proposed, presented);
+        response.plan = split.presented_plan(
+            take(&mut response.plan),
+            &proposed,
+            request.config,
+            request.prior,
+        );
     }
 
     fn time_limit(&self, operation: Operation) -> Option<Duration> {
@@ -147,7 +155,7 @@ impl Resource for WithDefaults {
             ..request
         };
         let present = |state| split.as_planned(state, request.plan);
-        presented::create(&*self.inner, declared, response, present, |_| {}).await;
+        forward::create(&*self.inner, declared, response, present, |_| {}).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -170,7 +178,8 @@ impl Resource for WithDefaults {
             prior: &prior,
             ..request
         };
-        let state = presented::update(&*self.inner, declared, response).await;
+        let state = forward::update(&*self.inner, declared, response).await;
+        // After an error, the state need not match the plan.
         response.state = match response.diagnostics.has_errors() {
             true => split.presented(state, request.prior),
             false => split.as_planned(state, request.plan),

@@ -1,5 +1,11 @@
 //! Converts values and paths between nested attributes (the *declared* form, which the resource's code uses) and blocks
-//! (the *presented* form, which Terraform sees). For example, `{size = 1}` becomes `[{size = 1}]`.
+//! (the *presented* form, which Terraform sees).
+//!
+//! | Declared | Presented as a list block |
+//! | --- | --- |
+//! | `disk = {size = 1}` | `disk = [{size = 1}]` |
+//! | `disk = null` | `disk = []` |
+//! | the path `disk.size` | `disk[0].size` |
 
 use crate::declaration::{Attribute, Kind, Nesting, Presence};
 use std::collections::BTreeMap;
@@ -10,13 +16,16 @@ use tfsdk::{AttributePath, Step, Value};
 #[derive(Debug, Default)]
 pub(crate) struct Blocks(BTreeMap<&'static str, Node>);
 
+/// One attribute that is a block, or contains one.
 #[derive(Debug, Default)]
 pub(crate) struct Node {
+    /// `None` if it only contains blocks.
     pub nesting: Option<Nesting>,
-    /// The declared value is one object, and the presented one a collection.
+    /// Whether the declared value is one object, and the presented one a collection.
     pub wraps: bool,
-    /// Terraform has no computed blocks, so it is presented as an attribute of a plain type.
+    /// Whether the server may choose the value. It is then presented as an attribute (see `computed_blocks`).
     pub is_computed: bool,
+    /// Whether it cannot be configured at all.
     is_read_only: bool,
     pub inside: Blocks,
 }
@@ -54,10 +63,12 @@ impl Blocks {
         self.0.iter().map(|(name, node)| (*name, node))
     }
 
+    /// The presented form of an object.
     pub(crate) fn wrapped(&self, declared: Value) -> Value {
         self.convert(declared, Node::wrapped)
     }
 
+    /// The declared form of an object.
     pub(crate) fn unwrapped(&self, presented: Value) -> Value {
         self.convert(presented, Node::unwrapped)
     }
@@ -93,15 +104,21 @@ impl Blocks {
             };
             let node = blocks.and_then(|blocks| blocks.get(name));
             blocks = node.map(|node| &node.inside);
-            match node.filter(|node| node.wraps && steps.peek().is_some()) {
-                Some(node) if node.nesting == Some(Nesting::Set) => break,
-                Some(_) => path.push(Step::Index(0)),
-                None => {}
+            let leads_inside = steps.peek().is_some();
+            if let Some(node) = node
+                && node.wraps
+                && leads_inside
+            {
+                if node.nesting == Some(Nesting::Set) {
+                    break;
+                }
+                path.push(Step::Index(0));
             }
         }
         path
     }
 
+    /// Drops the index after each block that wraps one object.
     pub(crate) fn declared_path(&self, presented: &AttributePath) -> AttributePath {
         let (mut path, mut blocks) = (AttributePath::root(), Some(self));
         let mut steps = presented.steps().iter();
@@ -122,8 +139,10 @@ impl Blocks {
 impl Node {
     /// Whether the presented value is a collection that is empty where the declared one is null.
     fn is_never_null(&self) -> bool {
-        matches!(self.nesting, Some(Nesting::List | Nesting::Set))
-            && (self.wraps || !self.is_computed || self.is_read_only)
+        let is_collection = matches!(self.nesting, Some(Nesting::List | Nesting::Set));
+        // In an optional and computed list, null leaves the elements to the server, and `[]` removes them.
+        let null_differs_from_empty = !self.wraps && self.is_computed && !self.is_read_only;
+        is_collection && !null_differs_from_empty
     }
 
     fn collection(&self, element: Option<Value>) -> Value {
@@ -143,10 +162,11 @@ impl Node {
 
     fn unwrapped(&self, presented: Value) -> Value {
         match self.inside.unwrapped(presented) {
-            Value::List(all) | Value::Set(all)
-                if self.wraps || all.is_empty() && self.is_never_null() =>
-            {
+            Value::List(all) | Value::Set(all) if self.wraps => {
                 all.into_iter().next().unwrap_or_default()
+            }
+            Value::List(all) | Value::Set(all) if all.is_empty() && self.is_never_null() => {
+                Value::Null
             }
             value => value,
         }

@@ -1,5 +1,10 @@
 //! Adds and removes derived attributes: computed strings that a template joins from other attributes, such as an `id`
 //! of `{stand}/{name}`. Terraform sees them (the *presented* form); the resource's code does not (the *declared* form).
+//!
+//! | Direction | Before | After |
+//! | --- | --- | --- |
+//! | To Terraform | `stand = "a", name = "tea"` | also `id = "a/tea"` |
+//! | From a state that another provider wrote | `id = "a/tea", name = "tea"` | `stand = "a", name = "tea"` |
 
 use super::Translator;
 use crate::failure::Failure;
@@ -19,7 +24,7 @@ impl Translator {
             let Some(Value::String(text)) = taken else {
                 continue;
             };
-            let missing = self.missing(template, object);
+            let missing = self.missing_identifiers(template, object);
             if missing.is_empty() {
                 continue;
             }
@@ -36,7 +41,7 @@ impl Translator {
     /// Fails if a derived value would have to identify the object, but does not match its template.
     pub(crate) fn check_derived(&self, presented: &Value, declared: &Value) -> Result<(), Failure> {
         for (name, template) in self.layout.derived {
-            if let Some(source) = self.missing(template, declared).first()
+            if let Some(source) = self.missing_identifiers(template, declared).first()
                 && !member(presented, name).is_null()
             {
                 return Err(Failure::of_attribute(
@@ -52,7 +57,8 @@ impl Translator {
         Ok(())
     }
 
-    fn missing(&self, template: &'static str, object: &Value) -> Vec<&'static str> {
+    /// The identifying attributes in `template` for which `object` has null or `""`.
+    fn missing_identifiers(&self, template: &'static str, object: &Value) -> Vec<&'static str> {
         let identity = identity(self.resource);
         let is_missing = |source: &&str| {
             let value = planned_at(object, source);
@@ -61,19 +67,20 @@ impl Translator {
         parameters(template).filter(is_missing).collect()
     }
 
-    /// Adds the derived attributes to `object`. A value in `known` is kept while its sources are unchanged, because
+    /// Adds the derived attributes to `object`. A value in `previous` is kept while its sources are unchanged, because
     /// another provider may have spelled it differently.
-    pub(crate) fn add_derived(&self, object: &mut Value, known: &Value) {
+    pub(crate) fn add_derived(&self, object: &mut Value, previous: &Value) {
         if self.layout.derived.is_empty() || object.as_object().is_none() {
             return;
         }
-        let before = self.declared(known);
+        let previous_sources = self.declared(previous);
         for (name, template) in self.layout.derived {
-            let stored = member(known, name);
-            let stays = stored.as_str().is_some()
-                && parameters(template)
-                    .all(|one| planned_at(object, one) == planned_at(&before, one));
-            let value = match stays {
+            let stored = member(previous, name);
+            let is_unchanged = stored.as_str().is_some()
+                && parameters(template).all(|source| {
+                    planned_at(object, source) == planned_at(&previous_sources, source)
+                });
+            let value = match is_unchanged {
                 true => stored.clone(),
                 false => joined(template, object),
             };

@@ -4,21 +4,30 @@
 //! The wrapped resource sees only *declared* values, in which a block is an object or a collection. Terraform sees only
 //! *presented* values.
 //!
+//! ```text
+//! declared:  stand = "a", name = "tea", cup = {size = 1}
+//! presented: stand = "a", name = "tea", cup = [{size = 1}], id = "a/tea"
+//! ```
+//!
 //! | Question | Module |
 //! | --- | --- |
+//! | What does the provider register? | `resource_type` |
 //! | How does each RPC convert its values? | `resource` |
+//! | How does a computed block look, which Terraform does not support? | `computed_blocks` |
 //! | Which schema does Terraform see? | `schema` |
 //! | How do values and paths change between nested attributes and blocks? | `blocks` |
 //! | Which strings are joined from other attributes? | `derived` |
 //! | Which differences has only the conversion caused? | `zeros` |
 
 mod blocks;
+mod computed_blocks;
 mod derived;
 mod resource;
+mod resource_type;
 mod schema;
 mod zeros;
 
-pub(crate) use resource::LaidOutType;
+pub(crate) use resource_type::LaidOutType;
 
 use crate::declaration::{Layout, Predecessor, Resource};
 use blocks::Blocks;
@@ -41,6 +50,7 @@ impl Translator {
         }
     }
 
+    /// Whether states may come from an SDKv2 provider, which stores `""`, 0 and `[]` for unset arguments.
     fn stores_zeros(&self) -> bool {
         self.layout.predecessor == Some(Predecessor::SdkV2)
     }
@@ -52,9 +62,9 @@ impl Translator {
         declared
     }
 
-    /// The presented form. `known` is a presented plan or state whose derived values stay while they apply.
-    pub(crate) fn presented(&self, mut declared: Value, known: &Value) -> Value {
-        self.add_derived(&mut declared, known);
+    /// The presented form. `previous` is a presented plan or state whose derived values stay while they apply.
+    pub(crate) fn presented(&self, mut declared: Value, previous: &Value) -> Value {
+        self.add_derived(&mut declared, previous);
         self.blocks.wrapped(declared)
     }
 }

@@ -1,101 +1,59 @@
 //! Wraps a resource that has a [`Layout`]. Each RPC converts Terraform's values (*presented*, with blocks and derived
 //! attributes) to the *declared* attributes, calls [`RestResource`], and converts the result back.
+//!
+//! ```text
+//! Terraform's plan    cup = [{size = 1}]
+//! RestResource        cup = {size = 1}, and a warning at `cup.size`
+//! Terraform's state   cup = [{size = 1}], and that warning at `cup[0].size`
+//! ```
 
 use super::Translator;
-use super::zeros::{Known, restore};
-use crate::client::Client;
+use super::zeros::{Reference, restore};
 use crate::convergence::takeover;
-use crate::declaration::Layout;
 use crate::hooks;
-use crate::resource::wrappers::presented;
-use crate::resource::{RestResource, RestResourceType, move_state};
+use crate::resource::wrappers::forward;
+use crate::resource::{RestResource, move_state};
 use crate::value::is_zero;
 use async_trait::async_trait;
 use std::mem::take;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
-use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
     ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
-    ReadResponse, ReconcileStateRequest, Resource, ResourceType, UpdateRequest, UpdateResponse,
+    ReadResponse, ReconcileStateRequest, Resource, UpdateRequest, UpdateResponse,
     UpgradeIdentityRequest, UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
     ValidateRequest,
 };
-use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
 use tfsdk::{AttributePath, Diagnostic, Diagnostics, Value};
 
 /// Identity versions below this belong to the provider that this one replaces. Terraform upgrades a stored identity
 /// only if its version is lower, and otherwise fails on attributes that the new schema lacks.
-const FOREIGN_IDENTITIES: i64 = 100;
+pub(super) const FOREIGN_IDENTITIES: i64 = 100;
 
-#[derive(Debug)]
-pub(crate) struct LaidOutType {
-    inner: RestResourceType,
-    layout: &'static Layout,
-    translator: OnceLock<Arc<Translator>>,
-}
-
-impl LaidOutType {
-    pub(crate) fn new(inner: RestResourceType, layout: &'static Layout) -> Self {
-        Self {
-            inner,
-            layout,
-            translator: OnceLock::new(),
-        }
-    }
-
-    fn translator(&self) -> &Arc<Translator> {
-        self.translator
-            .get_or_init(|| Arc::new(Translator::new(self.inner.declaration, self.layout)))
-    }
-}
-
-impl ResourceType<Client> for LaidOutType {
-    fn type_name(&self) -> &str {
-        self.inner.type_name()
-    }
-
-    fn can_rebuild_schema(&self) -> bool {
-        self.inner.can_rebuild_schema()
-    }
-
-    fn schema(&self) -> Schema {
-        self.translator().schema(self.inner.schema())
-    }
-
-    fn identity_schema(&self) -> Option<IdentitySchema> {
-        let schema = self.inner.identity_schema()?;
-        let version = schema.version + FOREIGN_IDENTITIES;
-        Some(match self.layout.predecessor {
-            Some(_) => schema.version(version).mutable(),
-            None => schema,
-        })
-    }
-
-    fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
-        Box::new(LaidOut {
-            inner: RestResource {
-                has_predecessor: self.layout.predecessor.is_some(),
-                ..self.inner.instance(data)
-            },
-            translator: self.translator().clone(),
-        })
-    }
-}
-
-struct LaidOut {
-    inner: RestResource,
-    translator: Arc<Translator>,
+pub(super) struct LaidOut {
+    pub inner: RestResource,
+    pub translator: Arc<Translator>,
 }
 
 impl Translator {
     /// The presented form of a result that must match `plan`.
     fn as_planned(&self, declared: Value, plan: &Value) -> Value {
         let mut presented = self.presented(declared, plan);
-        restore(&self.blocks, Known::Plan, plan, &mut presented);
+        restore(&self.blocks, Reference::Plan, plan, &mut presented);
         presented
+    }
+
+    /// Converts the paths that force a replacement. A change from SDKv2's `""` to null forces none.
+    fn declare_replacements(&self, prior: &Value, response: &mut ModifyPlanResponse) {
+        let paths = &mut response.requires_replace;
+        for path in paths.iter_mut() {
+            *path = self.blocks.declared_path(path);
+        }
+        if self.stores_zeros() {
+            paths.retain(|path| !(is_empty_at(prior, path) && is_empty_at(&response.plan, path)));
+        }
     }
 
     fn present_paths(&self, diagnostics: &mut Diagnostics) {
@@ -107,12 +65,9 @@ impl Translator {
     }
 }
 
-/// Whether the value at `path` is empty in both objects, so that a change is only one such as `""` to null.
-fn stays_empty(path: &AttributePath, objects: [&Value; 2]) -> bool {
-    objects.iter().all(|object| {
-        let value = object.get(path).unwrap_or(&Value::Null);
-        value.as_object().is_none() && is_zero(value)
-    })
+fn is_empty_at(object: &Value, path: &AttributePath) -> bool {
+    let value = object.get(path).unwrap_or(&Value::Null);
+    value.as_object().is_none() && is_zero(value)
 }
 
 #[async_trait]
@@ -131,14 +86,7 @@ impl Resource for LaidOut {
         let proposed = take(&mut response.plan);
         let declared_proposal = translator.declared(&proposed);
         response.plan = declared_proposal.clone();
-        for path in &mut response.requires_replace {
-            *path = translator.blocks.declared_path(path);
-        }
-        if translator.stores_zeros() {
-            let objects = [&prior, &response.plan];
-            let paths = &mut response.requires_replace;
-            paths.retain(|path| !stays_empty(path, objects));
-        }
+        translator.declare_replacements(&prior, response);
         let declared = ModifyPlanRequest {
             config: &config,
             prior: &prior,
@@ -153,7 +101,12 @@ impl Resource for LaidOut {
         );
 
         let mut plan = translator.presented(take(&mut response.plan), request.prior);
-        restore(&translator.blocks, Known::Proposal, &proposed, &mut plan);
+        restore(
+            &translator.blocks,
+            Reference::Proposal,
+            &proposed,
+            &mut plan,
+        );
         response.plan = plan;
         for path in &mut response.requires_replace {
             *path = translator.blocks.presented_path(path);
@@ -175,7 +128,7 @@ impl Resource for LaidOut {
         };
         let present = |state| translator.as_planned(state, request.plan);
         let paths = |all: &mut Diagnostics| translator.present_paths(all);
-        presented::create(&self.inner, declared, response, present, paths).await;
+        forward::create(&self.inner, declared, response, present, paths).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -191,7 +144,12 @@ impl Resource for LaidOut {
         if let Some(state) = response.state.take() {
             let mut state = translator.presented(state, request.prior);
             if translator.stores_zeros() {
-                restore(&translator.blocks, Known::State, request.prior, &mut state);
+                restore(
+                    &translator.blocks,
+                    Reference::StateInRead,
+                    request.prior,
+                    &mut state,
+                );
             }
             response.state = Some(state);
         }
@@ -201,7 +159,12 @@ impl Resource for LaidOut {
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let translator = &self.translator;
         let mut plan = request.plan.clone();
-        restore(&translator.blocks, Known::Prior, request.prior, &mut plan);
+        restore(
+            &translator.blocks,
+            Reference::StateInUpdate,
+            request.prior,
+            &mut plan,
+        );
         let [config, mut plan, mut prior] =
             [request.config, &plan, request.prior].map(|one| translator.declared(one));
         if translator.stores_zeros() {
@@ -214,7 +177,8 @@ impl Resource for LaidOut {
             prior: &prior,
             ..request
         };
-        let state = presented::update(&self.inner, declared, response).await;
+        let state = forward::update(&self.inner, declared, response).await;
+        // After an error, the state need not match the plan.
         response.state = match response.diagnostics.has_errors() {
             true => translator.presented(state, request.prior),
             false => translator.as_planned(state, request.plan),
@@ -262,7 +226,7 @@ impl Resource for LaidOut {
             request.version -= FOREIGN_IDENTITIES;
         }
         match request.version {
-            // The next read fills it in.
+            // The predecessor's identity is dropped, and the next read fills in the new one.
             ..0 => response.json = Some("{}".to_owned()),
             _ => self.inner.upgrade_identity(request, response).await,
         }

@@ -1,105 +1,114 @@
-//! Undoes differences that only the conversion to and from blocks has caused. Terraform may have `""` or `[]` where the
-//! resource's code has null, or the reverse, and rejects a result that differs from its plan.
+//! Undoes differences that only the conversion between presented and declared values has caused. Terraform rejects a result
+//! that differs from its plan, even if only by `[]` for null. So values are copied back from a *reference*: the plan or
+//! the state that Terraform has passed in.
+//!
+//! ```text
+//! plan: tags = [], note = ""    result: tags = null, note = null    restored: tags = [], note = ""
+//! ```
 
 use super::blocks::{Blocks, Node};
 use crate::value::{is_zero, member, pair};
 use tfsdk::Value;
 
-/// The kind of value that a result is compared with, which decides what is copied from it.
+/// What the reference is, which decides what is copied from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Known {
+pub(crate) enum Reference {
     /// The prior state, in a read. Its zero values stay where the response has none.
-    State,
+    StateInRead,
     /// The framework's proposed plan. Its empty values stay, and its computed blocks unless they become unknown.
     Proposal,
     /// A plan, which the result must match: in the spelling of empty values, and in computed blocks.
     Plan,
     /// The prior state, in an update. Members that a planned computed block omits keep their prior values.
-    Prior,
-    /// The same, inside such a block.
-    PriorMembers,
+    StateInUpdate,
+    /// The prior state, inside such a computed block: every null is filled in.
+    InComputedBlock,
 }
 
-/// Copies values from `known` to `result` as `role` specifies. Both have the form that Terraform sees.
-pub(super) fn restore(blocks: &Blocks, role: Known, known: &Value, result: &mut Value) {
-    Restorer { role }.value(None, Some(blocks), known, result);
+/// Copies values from `reference` to `result` as `kind` specifies. Both have the form that Terraform sees.
+pub(super) fn restore(blocks: &Blocks, kind: Reference, reference: &Value, result: &mut Value) {
+    Restorer { kind }.restore(None, Some(blocks), reference, result);
 }
 
 struct Restorer {
-    role: Known,
+    kind: Reference,
 }
 
 impl Restorer {
-    fn value(
+    /// `node` describes the value itself if it is or contains a block, and `blocks` its members.
+    fn restore(
         &self,
         node: Option<&Node>,
         blocks: Option<&Blocks>,
-        known: &Value,
+        reference: &Value,
         result: &mut Value,
     ) {
-        if known == result {
+        if reference == result {
             return;
         }
-        if self.role == Known::Prior && node.is_some_and(|node| node.is_computed) {
-            let role = Known::PriorMembers;
-            return Self { role }.value(None, None, known, result);
+        if self.kind == Reference::StateInUpdate && node.is_some_and(|node| node.is_computed) {
+            let kind = Reference::InComputedBlock;
+            return Self { kind }.restore(None, None, reference, result);
         }
-        if self.takes_whole(node, known, result) {
-            return result.clone_from(known);
+        if self.copies_reference(node, reference, result) {
+            return result.clone_from(reference);
         }
-        match (known, &mut *result) {
+        match (reference, &mut *result) {
             (Value::Object(_), Value::Object(members)) => {
                 for (name, value) in members {
                     let node = blocks.and_then(|blocks| blocks.get(name));
                     let inside = node.map(|node| &node.inside);
-                    self.value(node, inside, member(known, name), value);
+                    self.restore(node, inside, member(reference, name), value);
                 }
             }
             (Value::Map(entries), Value::Map(results)) => {
                 for (key, value) in results {
-                    if let Some(known @ Value::Object(_)) = entries.get(key) {
-                        self.value(None, blocks, known, value);
+                    if let Some(reference @ Value::Object(_)) = entries.get(key) {
+                        self.restore(None, blocks, reference, value);
                     }
                 }
             }
             (Value::List(elements), Value::List(results)) if elements.len() == results.len() => {
-                self.objects(blocks, elements, results, (0..elements.len()).map(Some));
+                self.restore_elements(blocks, elements, results, (0..elements.len()).map(Some));
             }
             (Value::Set(elements), Value::Set(results)) => {
                 let partners = pair(results, elements);
-                self.objects(blocks, elements, results, partners.into_iter());
+                self.restore_elements(blocks, elements, results, partners.into_iter());
                 *result = Value::set(std::mem::take(results));
             }
             _ => {}
         }
     }
 
-    fn objects(
+    /// Restores each object in `results` from the element of `reference` at its position in `partners`.
+    fn restore_elements(
         &self,
         blocks: Option<&Blocks>,
-        known: &[Value],
+        reference: &[Value],
         results: &mut [Value],
         partners: impl Iterator<Item = Option<usize>>,
     ) {
         for (result, partner) in results.iter_mut().zip(partners) {
-            if let Some(known @ Value::Object(_)) = partner.map(|at| &known[at]) {
-                self.value(None, blocks, known, result);
+            if let Some(reference @ Value::Object(_)) = partner.map(|at| &reference[at]) {
+                self.restore(None, blocks, reference, result);
             }
         }
     }
 
-    fn takes_whole(&self, node: Option<&Node>, known: &Value, result: &Value) -> bool {
+    /// Whether `result` is replaced by `reference` as a whole.
+    fn copies_reference(&self, node: Option<&Node>, reference: &Value, result: &Value) -> bool {
         let is_empty = |value: &Value| value.as_object().is_none() && is_zero(value);
-        let both_empty = is_empty(known) && is_empty(result);
-        let is_plain = node.is_some_and(|node| node.is_computed);
-        match self.role {
-            Known::Prior => false,
-            Known::PriorMembers => result.is_null(),
-            Known::State => result.is_null() && is_empty(known),
-            Known::Proposal => {
-                both_empty || is_plain && !known.is_unknown() && !result.is_unknown()
+        let both_empty = is_empty(reference) && is_empty(result);
+        let is_computed_block = node.is_some_and(|node| node.is_computed);
+        match self.kind {
+            Reference::StateInUpdate => false,
+            Reference::InComputedBlock => result.is_null(),
+            Reference::StateInRead => result.is_null() && is_empty(reference),
+            Reference::Proposal => {
+                let are_known = !reference.is_unknown() && !result.is_unknown();
+                both_empty || (is_computed_block && are_known)
             }
-            Known::Plan => both_empty || is_plain && known.is_wholly_known(),
+            Reference::Plan => both_empty || (is_computed_block && reference.is_wholly_known()),
         }
     }
 }

@@ -1,0 +1,240 @@
+//! Walks a sample object through its lifecycle, and collects the request of each declared operation.
+//!
+//! | Step | Requests |
+//! | --- | --- |
+//! | Create | The create, the lookup, the follow-up requests, and those for one element of each collection |
+//! | Read | The read and the further reads |
+//! | Update | The update of every argument except the id, and its follow-up requests |
+//! | Destroy | The delete with the requests around it, or the update that resets the object |
+//! | List | Its first page |
+
+use super::build::build;
+use super::{Purpose, SampleRequest};
+use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, When};
+use crate::exchange::further_reads;
+use crate::hooks::{Expressions, Known, Owner, Transforms};
+use crate::resource::members::{self, Edit};
+use crate::resource::update::decide;
+use crate::resource::write::{self, follow_ups};
+use crate::resource::{RestResource, delete, switches};
+use crate::value::sample::{self, Version};
+use crate::value::{elements, member, put};
+use crate::wire;
+use crate::wire::request::{Content, Decision, Source, encoded};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+pub(super) fn requests(resource: &RestResource, expressions: Expressions) -> Vec<SampleRequest> {
+    let declaration = resource.declaration;
+    let mut run = Run {
+        resource,
+        expressions,
+        state: sample::object(declaration.attributes, Version::First, &|_| false),
+        requests: Vec::new(),
+    };
+    run.create();
+    run.read();
+    run.update();
+    run.delete();
+    run.without_body(Purpose::List, declaration.binding.list.as_ref());
+    run.requests
+}
+
+struct Run<'a> {
+    resource: &'a RestResource,
+    expressions: Expressions,
+    /// The object as created.
+    state: Value,
+    requests: Vec<SampleRequest>,
+}
+
+impl Run<'_> {
+    fn create(&mut self) {
+        let (declaration, state) = (self.resource.declaration, self.state.clone());
+        let mut plan = state.clone();
+        let (binding, attributes) = (declaration.binding, declaration.attributes.iter());
+        for computed in attributes.filter(|one| one.presence == Presence::Computed) {
+            put(&mut plan, computed.name, Value::unknown());
+        }
+        let content = Some(Content::of_arguments(&plan));
+        self.push(Purpose::Create, binding.create.as_ref(), &plan, content);
+        self.push(Purpose::Find, binding.find, &plan, None);
+        let created = Content::update(&state, &state, &Value::Null);
+        self.follow_ups(When::Create, &state, created);
+        for attribute in declaration.attributes {
+            self.object_requests(attribute);
+            self.scalar_requests(attribute, created);
+        }
+    }
+
+    /// The requests that add and remove the sample's elements of `attribute`, if it has such operations.
+    fn scalar_requests(&mut self, attribute: &'static Attribute, created: Content<'_>) {
+        let (declaration, state) = (self.resource.declaration, self.state.clone());
+        for element in elements(member(&state, attribute.name)) {
+            for (edit, purpose) in [
+                (Edit::Add, Purpose::Add(attribute.name)),
+                (Edit::Remove, Purpose::Remove(attribute.name)),
+            ] {
+                let operation = members::member_request(declaration, attribute, edit);
+                let arguments = edit.arguments(&state, attribute, element);
+                let decision =
+                    write::decision(declaration, created).of_element(&state, attribute, element);
+                self.push(purpose, operation, &arguments, Some(decision.content()));
+            }
+        }
+    }
+
+    /// The requests for one object of `attribute`, if it has its own.
+    fn object_requests(&mut self, attribute: &'static Attribute) {
+        let Some(list) = members::list::object_list(self.resource.declaration, attribute) else {
+            return;
+        };
+        let (name, members) = (attribute.name, list.members());
+        let created = sample::object(members, Version::First, &|_| false);
+        let planned = sample::object(members, Version::Changed, &|one| {
+            list.can_update(one) && one.name != list.key.name
+        });
+        let whole = list.full_write(&created, &created);
+        let change = Decision::of(members, Content::update(&planned, &planned, &created));
+        let parent = write::decision(self.resource.declaration, Content::unchanged(&self.state));
+        for (purpose, request, decision) in [
+            (Purpose::Add(name), Some(&list.add), whole.clone()),
+            (Purpose::Change(name), list.update.as_ref(), change),
+            (Purpose::Remove(name), Some(&list.remove), whole),
+        ] {
+            if let Some(request) = request {
+                let element = request.element(decision);
+                let arguments = list.arguments(&self.state, request, &element);
+                let decision = parent.of_object(&self.state, element);
+                self.push_decided(
+                    purpose,
+                    Some(request.operation),
+                    &arguments,
+                    Some(&decision),
+                );
+            }
+        }
+    }
+
+    fn read(&mut self) {
+        let declaration = self.resource.declaration;
+        self.without_body(Purpose::Read, declaration.binding.read.as_ref());
+        for read in further_reads::of(declaration) {
+            let purpose = Purpose::FurtherRead(further_reads::supplied(read));
+            self.without_body(purpose, Some(read));
+        }
+    }
+
+    fn update(&mut self) {
+        let (declaration, prior) = (self.resource.declaration, self.state.clone());
+        let identity = wire::identity(self.resource.declaration);
+        let plan = sample::object(declaration.attributes, Version::Changed, &|one| {
+            !identity.contains(&one.name)
+        });
+        let content = Content::update(&plan, &plan, &prior);
+        let arguments = decide::update_arguments(self.resource.declaration, content);
+        let update = declaration.binding.update.as_ref();
+        self.push(Purpose::Update, update, &arguments, Some(content));
+        self.follow_ups(When::Update, &arguments, content);
+    }
+
+    fn delete(&mut self) {
+        let (declaration, state) = (self.resource.declaration, self.state.clone());
+        let (binding, unchanged) = (declaration.binding, Content::unchanged(&state));
+        match binding.on_destroy {
+            OnDestroy::Delete => {
+                self.follow_ups(When::BeforeDelete, &state, unchanged);
+                let delete = binding.delete.as_ref();
+                self.push(Purpose::Delete, delete, &state, Some(unchanged));
+                self.follow_ups(When::Delete, &state, unchanged);
+            }
+            OnDestroy::Reset(values) => {
+                let plan = delete::with_values(self.resource.declaration, &state, values);
+                let content = Some(Content::update(&plan, &plan, &state));
+                self.push(Purpose::Delete, binding.update.as_ref(), &state, content);
+            }
+            OnDestroy::Forget | OnDestroy::Error => {}
+        }
+    }
+
+    /// The follow-up requests at `when`. A switch gets the values that it sets.
+    fn follow_ups(&mut self, when: When, arguments: &Value, content: Content<'_>) {
+        for operation in follow_ups::requests_around(self.resource.declaration, when) {
+            let switched = switches::sample_of_switch(self.resource, operation, arguments);
+            let (arguments, content) = match &switched {
+                Some(values) => (values, Content::update(values, values, content.prior)),
+                None => (arguments, content),
+            };
+            self.push(
+                Purpose::Then(when),
+                Some(operation),
+                arguments,
+                Some(content),
+            );
+        }
+    }
+
+    fn without_body(&mut self, purpose: Purpose, operation: Option<&'static Operation>) {
+        self.push(purpose, operation, &self.state.clone(), None);
+    }
+
+    /// Adds the request of `operation`, if the resource has it. `arguments` fill its path and query, and `content` its body.
+    fn push(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+    ) {
+        let decision = content.map(|content| write::decision(self.resource.declaration, content));
+        self.push_decided(purpose, operation, arguments, decision.as_ref());
+    }
+
+    fn push_decided(
+        &mut self,
+        purpose: Purpose,
+        operation: Option<&'static Operation>,
+        arguments: &Value,
+        decision: Option<&Decision>,
+    ) {
+        let Some(operation) = operation else {
+            return;
+        };
+        let declaration = self.resource.declaration;
+        let source = Source {
+            attributes: declaration.attributes,
+            path_parameters: declaration.binding.path_parameters,
+            arguments,
+        };
+        let content = decision.map(Decision::content);
+        let known = content.map_or_else(Known::nothing, |of| {
+            Known::nothing()
+                .config(of.config)
+                .plan(of.plan)
+                .prior(of.prior)
+        });
+        let transforms = Transforms::new(Owner::Resource(declaration), self.expressions, known);
+        let transforms = transforms.map(Transforms::without_hooks);
+        let request = build(
+            operation,
+            source,
+            decision,
+            transforms,
+            &self.current(purpose),
+        );
+        self.requests.push(SampleRequest {
+            purpose,
+            operation,
+            request,
+        });
+    }
+
+    /// The `$current` of expressions: the sample object, or null before its create. An object without a delete always exists.
+    fn current(&self, purpose: Purpose) -> Json {
+        let declaration = self.resource.declaration;
+        if purpose == Purpose::Create && declaration.binding.delete.is_some() {
+            return Json::Null;
+        }
+        encoded(&Kind::Object(declaration.attributes), &self.state).unwrap_or_default()
+    }
+}

@@ -1,0 +1,102 @@
+//! Builds the requests of a resource's lifecycle for a sample object, without sending them. `gen explain --requests`
+//! prints them.
+//!
+//! In the sample, a string is its attribute's name in upper case, or one of its allowed values. Requests that depend on
+//! a response, such as polls, retries and further pages, are left out.
+//!
+//! ```text
+//! Create    POST   /drinks       {"name": "NAME"}
+//! Read      GET    /drinks/ID
+//! Delete    DELETE /drinks/ID
+//! ```
+//!
+//! `lifecycle` decides which requests there are, and `build` builds each.
+
+mod build;
+mod lifecycle;
+
+use super::RestResource;
+use super::options::Options;
+use crate::client::observe::HttpRequest;
+use crate::declaration::{Attribute, Extensions, Operation, Resource, When};
+use crate::hooks::Owner;
+use crate::value::sample::{self, Version};
+use crate::wire::request::{Content, Decision, Source};
+use tfsdk::value::json::Json;
+
+/// Why a request is sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Purpose {
+    /// The create.
+    Create,
+    /// The lookup of an object whose id is unknown.
+    Find,
+    /// A follow-up request of a create, an update or a delete.
+    Then(When),
+    /// Adds an element to the set of this name.
+    Add(&'static str),
+    /// Removes an element from the set of this name.
+    Remove(&'static str),
+    /// Updates an object in the list of this name.
+    Change(&'static str),
+    /// The main read.
+    Read,
+    /// A read of these attributes.
+    FurtherRead(&'static [&'static str]),
+    /// An update of every argument that can be updated.
+    Update,
+    /// The delete, or the update that resets the object instead.
+    Delete,
+    /// The first page of the list.
+    List,
+}
+
+/// One request of the lifecycle.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct SampleRequest {
+    /// Why it is sent.
+    pub purpose: Purpose,
+    /// Its declaration.
+    pub operation: &'static Operation,
+    /// The request, or the error that the provider would report instead.
+    pub request: Result<HttpRequest, String>,
+}
+
+/// The requests of a resource, in the order of its lifecycle.
+pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
+    of_extended_resource(declaration, &Extensions::new())
+}
+
+/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is the sample object.
+pub fn of_extended_resource(
+    declaration: &'static Resource,
+    extensions: &Extensions,
+) -> Vec<SampleRequest> {
+    let resource = RestResource {
+        options: Options::of(declaration.type_name, extensions),
+        ..RestResource::new(declaration, None)
+    };
+    let expressions = Owner::Resource(declaration).expressions(extensions);
+    lifecycle::requests(&resource, expressions)
+}
+
+/// The request of a data source, an action or an ephemeral resource.
+///
+/// # Errors
+/// The error that the provider would report.
+pub fn of_operation(
+    operation: &'static Operation,
+    attributes: &'static [Attribute],
+    path_parameters: &'static [(&'static str, &'static str)],
+) -> Result<HttpRequest, String> {
+    let arguments = &sample::object(attributes, Version::First, &|_| false);
+    let source = Source {
+        attributes,
+        path_parameters,
+        arguments,
+    };
+    let decision = Decision::of(attributes, Content::of_arguments(arguments));
+    build::build(operation, source, Some(&decision), None, &Json::Null)
+}

@@ -1,0 +1,211 @@
+//! Takes one element of a list through the requests that its [`Need`] asks for. Each step returns the next need.
+//!
+//! ```text
+//! Replace ──remove──▶ Add ──add──▶ Update ──update──▶ Nothing
+//! ```
+//!
+//! An update follows an addition only if a configured member is accepted by the update alone.
+
+use super::new_state::fill_unknown_inside;
+use super::plan::forget_computed;
+use super::races;
+use super::requests::{Bodies, ElementUpdate};
+use super::sent_edit::SentEdit;
+use super::session::{ElementFailure, Session};
+use super::slots::Need;
+use super::snapshot::Snapshot;
+use crate::convergence::Theirs;
+use crate::declaration::Sent;
+use crate::exchange::Accepted;
+use crate::failure::Failure;
+use crate::resource::state::settle;
+use crate::value::{collection, member, pointer, put};
+use crate::wire::request::Content;
+use crate::wire::request::kept::Kept;
+use crate::wire::response;
+use tfsdk::Value;
+
+impl Session<'_> {
+    /// Sends requests until the element needs nothing. After a failure, it can go on from there.
+    pub(super) async fn advance(&mut self, slot: usize) -> Result<(), ElementFailure> {
+        loop {
+            self.slots[slot].need = match self.slots[slot].need {
+                Need::Nothing => return Ok(()),
+                Need::Add => Box::pin(self.add(slot)).await?,
+                Need::Update => Box::pin(self.update(slot)).await?,
+                Need::Remove => Box::pin(self.remove(slot)).await?,
+                Need::Replace => {
+                    Box::pin(self.remove(slot)).await?;
+                    Need::Add
+                }
+                Need::Raced => return Err(races::outdated_plan().into()),
+                Need::Conflict => {
+                    let text = "The API already has an element with this key, and no request can give it the \
+                                planned values.";
+                    let advice = "The state now has it, so the next plan shows its replacement.";
+                    return Err(Failure::new(text).or_advise(advice).into());
+                }
+            };
+        }
+    }
+
+    async fn add(&mut self, slot: usize) -> Result<Need, ElementFailure> {
+        let (list, planned, config) = (self.list, self.planned_of(slot), self.config_of(slot));
+        self.await_removal_of_key(planned).await?;
+        let state = self.state_after_add(slot);
+        let mut body = Bodies::only(list.add.element(list.full_write(config, planned)));
+        let accepted = self
+            .send(slot, &list.add, &mut body, SentEdit::added(&state))
+            .await?;
+        self.slots[slot].state = state;
+        if let Some(accepted) = &accepted {
+            let returned = self.element_in_response(accepted, planned);
+            fill_unknown_inside(&mut self.slots[slot].state, &returned);
+        }
+        self.slots[slot].stored = Value::Null;
+        self.count += 1;
+        self.added.insert(slot);
+        self.confirm(slot, accepted).await?;
+        let missing = list.updated_members(planned, &self.slots[slot].state);
+        let needs_update = missing
+            .iter()
+            .any(|one| !member(config, one.name).is_null());
+        Ok(if needs_update {
+            Need::Update
+        } else {
+            Need::Nothing
+        })
+    }
+
+    /// A removal that is still being processed would also delete a new `element` with its key.
+    async fn await_removal_of_key(&mut self, element: &Value) -> Result<(), Failure> {
+        let mut removals = self.sent.values().filter(|edit| edit.is_removal());
+        if removals.any(|removal| self.list.have_similar_keys(&removal.element, element)) {
+            self.await_sent_edits().await?;
+        }
+        Ok(())
+    }
+
+    /// The planned element as its addition leaves it: computed values are unknown, and update-only members are null.
+    fn state_after_add(&self, slot: usize) -> Value {
+        let (members, config) = (self.list.members(), self.config_of(slot));
+        let mut state = self.planned_of(slot).clone();
+        forget_computed(members, config, &mut state);
+        for attribute in members {
+            if attribute.sent == Sent::OnUpdate && !member(config, attribute.name).is_null() {
+                put(&mut state, attribute.name, Value::Null);
+            }
+        }
+        state
+    }
+
+    /// The element in the response to its addition, which may have a secret that no read shows; null if it has none.
+    fn element_in_response(&self, accepted: &Accepted, planned: &Value) -> Value {
+        let (exchange, attribute) = (self.parent.exchange, self.list.attribute);
+        let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
+        let json = response::unwrap(&body, self.list.add.operation.unwraps);
+        // The response may be the element, or the parent with its whole list.
+        let in_parent =
+            json.and_then(|json| json.pointer(&pointer::of_attribute(attribute))?.as_array());
+        let candidates = in_parent.into_iter().flatten().chain(json);
+        let mut decoded = candidates
+            .filter_map(|json| exchange.decoded_element(attribute, json))
+            .map(|json| response::decode(self.list.members(), &json, "").value);
+        let element = decoded.rfind(|element| self.list.have_similar_keys(element, planned));
+        let element = element.unwrap_or_default();
+        let list = collection(&attribute.kind, vec![element.clone()]);
+        exchange.mask_secrets_of(&Value::object([(attribute.name, list)]));
+        element
+    }
+
+    async fn update(&mut self, slot: usize) -> Result<Need, ElementFailure> {
+        let list = self.list;
+        let Some(request) = &list.update else {
+            return Ok(Need::Nothing);
+        };
+        let Some(stored) = self.locate(slot).await? else {
+            let text = "The API no longer returns the element.";
+            return Err(Failure::new(text).or_advise("Plan and apply again.").into());
+        };
+        let (decided, state) = (self.decided_of(slot), self.slots[slot].state.clone());
+        let theirs = self.changes_of_others(slot);
+        let update = ElementUpdate {
+            content: Content::update(self.config_of(slot), decided, &state),
+            stored: &stored,
+            changes_of_others: theirs.as_ref(),
+        };
+        let mut bodies = list.update_bodies(request, update);
+        let edit = SentEdit::updated(
+            &stored.value,
+            list.updated_members(decided, &state),
+            decided,
+        );
+        let accepted = self.send(slot, request, &mut bodies, edit).await?;
+        self.note_takeover(slot);
+        self.confirm(slot, accepted).await?;
+
+        self.slots[slot].state = decided.clone();
+        fill_unknown_inside(&mut self.slots[slot].state, &state);
+        self.note_reset_secrets(slot, &bodies.ways[0], &stored.value)
+            .await?;
+        self.note_erased(slot, &bodies.unmanaged.take_withheld())
+            .await?;
+        Ok(Need::Nothing)
+    }
+
+    /// Records, for a warning, the unmanaged properties that the update has `withheld` and the element has lost by that.
+    async fn note_erased(&mut self, slot: usize, withheld: &[Kept]) -> Result<(), Failure> {
+        if withheld.is_empty() {
+            return Ok(());
+        }
+        self.await_sent_edits().await?;
+        let after = self.locate(slot).await?.unwrap_or_default().json;
+        let erased = withheld.iter().filter(|property| {
+            let is_gone = after
+                .pointer(&property.pointer)
+                .is_none_or(|value| value.is_null());
+            is_gone && !property.value.is_null()
+        });
+        let list = pointer::of_attribute(self.list.attribute);
+        let paths = erased.map(|property| format!("{}/*{}", &list[1..], property.pointer));
+        self.parent.exchange.omitted_secrets().add_paths(paths);
+        Ok(())
+    }
+
+    /// The unconfigured and ignored values of the element in which the last read differs from the state.
+    fn changes_of_others(&self, slot: usize) -> Option<Theirs> {
+        let (list, state) = (self.list, &self.slots[slot].state);
+        let read = self.snapshot.as_ref()?;
+        let refreshed = settle::refreshed(
+            self.parent.resource,
+            self.parent.decision.content().prior,
+            read.object.clone(),
+        );
+        let refreshed = Snapshot::of(list, &refreshed);
+        let current = refreshed.find(list, state)?.clone();
+        let name = list.attribute.name;
+        let is_ignored =
+            |member: &str| self.parent.decision.is_ignored(&format!("{name}.{member}"));
+        Theirs::find(
+            list.members(),
+            [self.config_of(slot), state],
+            current,
+            is_ignored,
+        )
+    }
+
+    async fn remove(&mut self, slot: usize) -> Result<Need, ElementFailure> {
+        if let Some(found) = self.locate(slot).await? {
+            let stored = found.value;
+            let (list, edit) = (self.list, SentEdit::removed(&stored));
+            let mut body = Bodies::only(list.removal(&self.slots[slot].state, &stored));
+            let sent = self.send(slot, &list.remove, &mut body, edit).await;
+            // No other removal can resolve a conflict of this one.
+            let accepted = sent.map_err(|failed| failed.failure)?;
+            self.confirm(slot, accepted).await?;
+        }
+        self.slots[slot].state = Value::Null;
+        self.count = self.count.saturating_sub(1);
+        Ok(Need::Nothing)
+    }
+}

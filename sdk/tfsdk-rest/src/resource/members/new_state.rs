@@ -1,0 +1,108 @@
+//! Decides which elements of a list go into the state after its write.
+//!
+//! After a failure, each slot has the result of its last confirmed request. A *doubtful* request, such as one that has timed
+//! out, may or may not have been applied, so one more read decides:
+//!
+//! | Doubtful request | The state has |
+//! | --- | --- |
+//! | Removal | the element, unless the read lacks it |
+//! | Update | the old element, without the changed values that no read could correct |
+//! | Addition | the element if the read shows it, or if the list is shared |
+
+use super::sent_edit::SentEdit;
+use super::session::Session;
+use super::slots::Situation;
+use super::snapshot::Snapshot;
+use crate::convergence::forget_unread;
+use crate::resource::state::settle::{fill_unknown, plan_or_prior};
+use crate::value::member;
+use tfsdk::Value;
+
+impl Session<'_> {
+    /// The planned elements, with their unknown values filled in from the responses.
+    pub(super) fn state_after_success(&self) -> Vec<Value> {
+        let mut all = self.planned.to_vec();
+        for slot in &self.slots {
+            if let Some(element) = slot.planned.map(|at| &mut all[at]) {
+                fill_unknown_inside(element, &slot.state);
+                *element = plan_or_prior(self.list.members(), element, &slot.state);
+            }
+        }
+        all
+    }
+
+    pub(super) async fn state_after_failure(&mut self, situation: Situation) -> Vec<Value> {
+        let read = if self.sent.is_empty() {
+            None
+        } else {
+            self.read().await.ok()
+        };
+        let mut all = Vec::new();
+        for (index, slot) in self.slots.iter().enumerate() {
+            let state = match self.sent.get(&index) {
+                Some(edit) if edit.is_doubtful => {
+                    self.after_doubtful(index, edit, read.as_ref(), situation)
+                }
+                _ => slot.state.clone(),
+            };
+            if state.is_null() {
+                continue;
+            }
+            let stored = read.as_ref().and_then(|read| read.find(self.list, &state));
+            all.push(plan_or_prior(
+                self.list.members(),
+                &state,
+                stored.unwrap_or(&Value::Null),
+            ));
+        }
+        all
+    }
+
+    /// The state of `slot` after the doubtful `edit`; null for no element. `read` is `None` if it has failed too.
+    fn after_doubtful(
+        &self,
+        slot: usize,
+        edit: &SentEdit,
+        read: Option<&Snapshot>,
+        situation: Situation,
+    ) -> Value {
+        let mut state = self.slots[slot].state.clone();
+        let is_applied = read.is_some_and(|read| edit.is_shown(self.list, read));
+        if edit.is_removal() {
+            return if is_applied { Value::Null } else { state };
+        }
+        if edit.is_addition() {
+            // A later refresh finds a missing element, but in a shared list it would take it for someone else's.
+            let must_keep = is_applied || situation.is_shared;
+            if state.is_null() {
+                return if must_keep {
+                    edit.element.clone()
+                } else {
+                    Value::Null
+                };
+            }
+            // The server has accepted the addition, so only a read can disprove it.
+            return if must_keep || read.is_none() {
+                state
+            } else {
+                Value::Null
+            };
+        }
+        let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
+        forget_unread(
+            self.list.members(),
+            &changed,
+            self.decided_of(slot),
+            &mut state,
+        );
+        state
+    }
+}
+
+/// Replaces the unknown values of `object`, and of its nested objects, with those of `known`.
+pub(super) fn fill_unknown_inside(object: &mut Value, known: &Value) {
+    fill_unknown(object, known);
+    for (name, inner) in object.as_object_mut().into_iter().flatten() {
+        fill_unknown_inside(inner, member(known, name));
+    }
+}

@@ -1,0 +1,95 @@
+//! Finds the operations that add and remove elements among a resource's follow-up requests (`binding.then`). A placeholder
+//! in a parameter or in the body template shows what an operation does. No IO.
+//!
+//! | Placeholder | The operation |
+//! | --- | --- |
+//! | `{users.added}`, `{users.removed}` | adds or removes one scalar of `users`: an [`Edit`] |
+//! | `{pools.to-add}`, `{pools.to-patch}`, `{pools.to-remove}` | adds, updates or removes one object of `pools`: an [`ElementEdit`] |
+
+use super::list;
+use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
+use crate::resource::write;
+use crate::value::put;
+use tfsdk::Value;
+use tfsdk_conventions::placeholder::{self, ElementEdit};
+
+/// What a request does to a scalar element.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Edit {
+    Add,
+    Remove,
+}
+
+impl Edit {
+    /// The suffix of the placeholder for the element, as in `{members.added}`.
+    fn placeholder(self) -> &'static str {
+        match self {
+            Self::Add => "added",
+            Self::Remove => "removed",
+        }
+    }
+
+    /// The values for the path and query: `parent`, in which the placeholder stands for `element`.
+    pub(crate) fn arguments(self, parent: &Value, attribute: &Attribute, element: &Value) -> Value {
+        let mut arguments = parent.clone();
+        let edited = Value::object([(self.placeholder(), element.clone())]);
+        put(&mut arguments, attribute.name, edited);
+        arguments
+    }
+}
+
+/// Whether the elements of `attribute`, scalars or objects, have requests of their own.
+pub(crate) fn has_members(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    member_request(declaration, attribute, Edit::Add).is_some()
+        || has_objects(declaration, attribute)
+}
+
+/// Whether `attribute` is a list of objects with requests of their own.
+pub(crate) fn has_objects(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    list::element_request(declaration, attribute, ElementEdit::Add).is_some()
+}
+
+/// Whether `operation` adds, updates or removes one element.
+pub(crate) fn edits_members(declaration: &'static Resource, operation: &Operation) -> bool {
+    let edits_scalar = declaration.attributes.iter().any(|attribute| {
+        performs(declaration, operation, attribute, Edit::Add)
+            || performs(declaration, operation, attribute, Edit::Remove)
+    });
+    edits_scalar
+        || inputs(declaration, operation).any(|address| ElementEdit::parse(address).is_some())
+}
+
+/// The operation that performs `edit` on a scalar of `attribute`.
+pub(crate) fn member_request(
+    declaration: &'static Resource,
+    attribute: &Attribute,
+    edit: Edit,
+) -> Option<&'static Operation> {
+    let follow_ups = declaration.binding.then.iter();
+    let mut all = follow_ups.map(|then| &then.operation);
+    all.find(|operation| performs(declaration, operation, attribute, edit))
+}
+
+fn performs(
+    declaration: &'static Resource,
+    operation: &Operation,
+    attribute: &Attribute,
+    edit: Edit,
+) -> bool {
+    let is_collection = matches!(attribute.kind, Kind::Set(_) | Kind::List(_));
+    let wanted = Some((attribute.name, edit.placeholder()));
+    is_collection && inputs(declaration, operation).any(|address| address.split_once('.') == wanted)
+}
+
+/// The addresses in the parameters and the body template of `operation`.
+pub(super) fn inputs(
+    declaration: &'static Resource,
+    operation: &Operation,
+) -> impl Iterator<Item = &'static str> {
+    let template = match operation.body {
+        Body::Fixed(text) => text,
+        _ => "",
+    };
+    let in_body = placeholder::in_template(template);
+    write::parameters(declaration, operation).chain(in_body)
+}

@@ -1,0 +1,74 @@
+//! The create or update of the parent, as the requests for its elements need it: they read the parent, wait like its other
+//! follow-up requests, and say in an error how far they have come.
+//!
+//! ```text
+//! … "bob" was not added to `users`. The state has the changes that succeeded before it.
+//! ```
+
+use crate::declaration::{Resource, Step};
+use crate::exchange::poll::WaitFailure;
+use crate::exchange::{Accepted, Exchange, check_types};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::waiting::consistency;
+use crate::resource::write::follow_ups;
+use crate::wire::request::{Content, Decision, Phase};
+use crate::wire::response::Decoded;
+use tfsdk::Value;
+
+/// A create or an update whose main request has been sent.
+#[derive(Clone, Copy)]
+pub(crate) struct ParentWrite<'a> {
+    pub resource: &'a RestResource,
+    pub exchange: &'a Exchange<'a>,
+    /// The configuration, plan and prior state of the RPC.
+    pub content: Content<'a>,
+    pub decision: &'a Decision,
+    /// The parent's values so far, including its id.
+    pub object: &'a Value,
+}
+
+impl ParentWrite<'_> {
+    /// Waits for whatever the `accepted` request for an element has started, such as a task.
+    pub(super) async fn wait_for(self, accepted: &Accepted) -> Result<(), Failure> {
+        let step = match self.decision.phase {
+            Phase::Create => Step::Create,
+            Phase::Update => Step::Update,
+        };
+        let waited =
+            follow_ups::await_follow_up(self.resource, self.exchange, step, accepted, self.object);
+        Box::pin(waited).await.map_err(WaitFailure::failure)
+    }
+}
+
+/// Reads the parent. Its main request may have added elements, such as the user who has created it.
+pub(super) async fn read_parent(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    parent: &Value,
+) -> Result<Decoded, Failure> {
+    let Some(stored) = consistency::fetch_new(declaration, exchange, parent).await? else {
+        return Err(Failure::new(
+            "The API reports that the object does not exist, so its members were not \
+                 changed. Plan and apply again to recreate it.",
+        ));
+    };
+    check_types(exchange, &stored)?;
+    Ok(stored)
+}
+
+/// Adds to `failure` whether the `change` of `element`, such as "added to `users`", may have happened.
+pub(super) fn explain_edit(
+    failure: Failure,
+    element: &str,
+    change: &str,
+    may_be_applied: bool,
+) -> Failure {
+    let outcome = match may_be_applied || failure.follows_doubtful_attempt() {
+        true => "may or may not have been",
+        false => "was not",
+    };
+    failure.and(&format!(
+        "{element} {outcome} {change}. The state has the changes that succeeded before it."
+    ))
+}

@@ -1,0 +1,77 @@
+//! Decides from the plan and the prior state which collections need requests for their elements, and holds the value that
+//! each has reached. No IO.
+//!
+//! If `users` goes from `[ann]` to `[ann, bob, cy]` and the request for `cy` fails, the state gets `[ann, bob]`.
+
+use super::{has_members, list};
+use crate::declaration::{Attribute, Resource, Sent};
+use crate::value::{changed, member, put};
+use tfsdk::Value;
+
+/// The collections that a write changes, and how far it has come with each.
+#[derive(Debug)]
+pub(crate) struct Applied {
+    pub(super) collections: Vec<Progress>,
+}
+
+#[derive(Debug)]
+pub(super) struct Progress {
+    pub attribute: &'static Attribute,
+    /// The managed elements that the server has so far. It starts as the prior state.
+    pub state: Value,
+}
+
+impl Applied {
+    /// Whether any collection needs requests.
+    pub(crate) fn is_due(&self) -> bool {
+        !self.collections.is_empty()
+    }
+
+    /// Writes the collections to `state`, so that after a failure it has only the changes that succeeded.
+    pub(crate) fn keep_in(&self, state: &mut Value) {
+        for progress in &self.collections {
+            put(state, progress.attribute.name, progress.state.clone());
+        }
+    }
+}
+
+/// The collections that `plan` changes, with their elements in `prior`.
+pub(crate) fn changed_members(
+    declaration: &'static Resource,
+    plan: &Value,
+    prior: &Value,
+) -> Applied {
+    let mut collections = Vec::new();
+    for attribute in declaration.attributes {
+        let (planned, before) = (member(plan, attribute.name), member(prior, attribute.name));
+        if has_members(declaration, attribute) && needs_requests(attribute, planned, before) {
+            collections.push(Progress {
+                attribute,
+                state: before.clone(),
+            });
+        }
+    }
+    Applied { collections }
+}
+
+fn needs_requests(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
+    // Null to `[]` counts: it removes the elements that the server adds to a new object.
+    let is_newly_set = prior.is_null() && !planned.is_null();
+    !planned.is_unknown() && (is_newly_set || changed(attribute, planned, prior))
+}
+
+/// The collections of a new object that still need requests after its create.
+pub(crate) fn members_after_create(declaration: &'static Resource, config: &Value) -> Applied {
+    let mut applied = changed_members(declaration, config, &Value::Null);
+    applied
+        .collections
+        .retain(|progress| !is_complete_in_create(declaration, progress.attribute));
+    applied
+}
+
+/// Whether `attribute` is a list of objects that the create's body has with all their members.
+fn is_complete_in_create(declaration: &'static Resource, attribute: &'static Attribute) -> bool {
+    list::object_list(declaration, attribute).is_some_and(|list| {
+        list.is_in_create() && !list.element.has(|member| member.sent == Sent::OnUpdate)
+    })
+}

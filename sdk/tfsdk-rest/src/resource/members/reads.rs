@@ -1,0 +1,107 @@
+//! Reads a list of objects between the requests that change it. The server may give its elements new ids with each
+//! request, so every update and removal looks its element up again. Reads may lag, so they are repeated until they show
+//! the requests so far.
+//!
+//! ```text
+//! DELETE /clusters/7/pools/11
+//! GET    /clusters/7    [{id: 11, name: old}, {id: 12, name: web}]    lags, so read again
+//! GET    /clusters/7    [{id: 13, name: web}]
+//! PATCH  /clusters/7/pools/13
+//! ```
+
+use super::parent::read_parent;
+use super::sent_edit::SentEdit;
+use super::session::Session;
+use super::snapshot::{Snapshot, StoredElement};
+use crate::failure::Failure;
+use crate::resource::waiting::consistency;
+use crate::value::projection;
+use tfsdk::value::json::Json;
+
+impl Session<'_> {
+    /// Reads the parent once.
+    pub(crate) async fn read(&self) -> Result<Snapshot, Failure> {
+        let (exchange, list) = (self.parent.exchange, self.list);
+        let reader = exchange.capturing(Vec::new(), true);
+        let found = Box::pin(read_parent(
+            self.parent.resource.declaration,
+            &reader,
+            self.parent.object,
+        ))
+        .await?;
+        let captured = reader.into_captured();
+        exchange.note_read_of_members(&found.value, &captured);
+        exchange.mask_secrets_of(&found.value);
+        let all = projection::read(list.attribute, &captured.json);
+        let all = all.as_deref().and_then(Json::as_array).unwrap_or_default();
+        Ok(Snapshot {
+            json: all.to_vec(),
+            elements: Snapshot::of(list, &found.value).elements,
+            object: found.value,
+        })
+    }
+
+    /// Reads until `is_current` holds, or for as long as reads may lag. Returns the last read.
+    pub(crate) async fn read_until(
+        &self,
+        is_current: impl Fn(&Snapshot) -> bool,
+    ) -> Result<Snapshot, Failure> {
+        let mut retries =
+            consistency::read_retries(self.parent.resource.declaration, self.parent.exchange);
+        if self.is_processing {
+            retries.extend(
+                consistency::lag(self.parent.resource.declaration, self.parent.exchange) * 4,
+            );
+        }
+        loop {
+            let snapshot = self.read().await?;
+            if is_current(&snapshot) || !retries.pause().await {
+                return Ok(snapshot);
+            }
+        }
+    }
+
+    /// Reads until the list shows all requests so far. Does nothing if no request was sent since the last read.
+    pub(crate) async fn await_sent_edits(&mut self) -> Result<(), Failure> {
+        if self.snapshot.is_some() {
+            return Ok(());
+        }
+        let due = self.sent.values().filter(|one| one.is_visible());
+        let due = Vec::from_iter(due.filter(|edit| !self.is_key_reused(edit)));
+        let list = self.list;
+        let has_all = |read: &Snapshot| due.iter().all(|edit| edit.is_shown(list, read));
+        self.snapshot = Some(self.read_until(has_all).await?);
+        self.is_processing = false;
+        Ok(())
+    }
+
+    /// Whether `edit` is a removal that a read may never show, because a remaining element has a similar key.
+    fn is_key_reused(&self, edit: &SentEdit) -> bool {
+        let mut staying = self.slots.iter().filter(|slot| !slot.state.is_null());
+        edit.is_removal()
+            && staying.any(|one| self.list.have_similar_keys(&one.state, &edit.element))
+    }
+
+    /// The element of `slot` as the server has it after all requests so far; `None` if it is gone.
+    pub(crate) async fn locate(&mut self, slot: usize) -> Result<Option<StoredElement>, Failure> {
+        self.await_sent_edits().await?;
+        let (list, slot) = (self.list, &self.slots[slot]);
+        let Some(snapshot) = &self.snapshot else {
+            return Ok(None);
+        };
+        // After an addition, the spelling in which the server has stored the key is not known yet.
+        let mut found = match slot.stored.is_null() {
+            true => snapshot.with_key(list, &slot.state),
+            false => snapshot.with_exact_key(list, &slot.stored),
+        };
+        if found.len() > 1 {
+            found.retain(|one| **one == slot.stored);
+            if found.is_empty() {
+                let text = "The API has several elements with one key, so the provider cannot identify this one.";
+                return Err(Failure::new(text).or_advise("Remove the others outside Terraform."));
+            }
+        }
+        let found = found.first().copied();
+        Ok(found.map(|one| snapshot.with_json(list, one)))
+    }
+}

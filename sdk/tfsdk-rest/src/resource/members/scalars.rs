@@ -1,0 +1,168 @@
+//! Sends the requests for sets of scalars, one at a time, and keeps the value for the state current after each.
+//!
+//! ```text
+//! prior: [ann]    plan: [bob]    server: [ann, eve]
+//!
+//! PUT    /teams/7/members/bob     state: [ann, bob]
+//! DELETE /teams/7/members/ann     state: [bob]        eve stays, because the plan did not show her
+//! ```
+
+use super::attempt::{AddedBy, Change, MemberWrite};
+use super::parent::{ParentWrite, explain_edit, read_parent};
+use super::pending::Progress;
+use super::scalar_edits::{edits_between, in_prior_spelling, intersection};
+use super::{Edit, adoption, member_request};
+use crate::convergence::is_respelled;
+use crate::declaration::Attribute;
+use crate::exchange::Reply;
+use crate::failure::Failure;
+use crate::resource::concurrency::shared_object;
+use crate::resource::preserve::read_first;
+use crate::resource::update::decide::Way;
+use crate::resource::write::Write;
+use crate::resource::write::attempts::{self, Target};
+use crate::value::{collection, elements, member};
+use crate::wire::request::Phase;
+use tfsdk::Value;
+
+/// Reads the parent once, and brings each of `sets` to its plan.
+pub(super) async fn write_sets(
+    parent: ParentWrite<'_>,
+    sets: Vec<&mut Progress>,
+) -> Result<(), Failure> {
+    let ParentWrite {
+        resource,
+        exchange,
+        content,
+        ..
+    } = parent;
+    let stored = read_parent(resource.declaration, exchange, parent.object)
+        .await?
+        .value;
+    if has_existed(parent) {
+        let attributes = sets.iter().map(|set| set.attribute);
+        read_first::mark_contested(
+            resource,
+            exchange,
+            attributes,
+            content.prior,
+            stored.clone(),
+        );
+    }
+    for set in sets {
+        let read = elements(member(&stored, set.attribute.name));
+        write_set(parent, set, read).await?;
+    }
+    Ok(())
+}
+
+/// Whether the parent is older than this apply.
+fn has_existed(parent: ParentWrite<'_>) -> bool {
+    parent.content.phase == Phase::Update || adoption::always_exists(parent.resource.declaration)
+}
+
+async fn write_set(
+    parent: ParentWrite<'_>,
+    set: &mut Progress,
+    read: &[Value],
+) -> Result<(), Failure> {
+    let attribute = set.attribute;
+    let is_shared = parent
+        .resource
+        .declaration
+        .binding
+        .owns_listed
+        .contains(&attribute.name);
+    let plan = member(parent.content.plan, attribute.name);
+    let (prior, planned) = (elements(&set.state), elements(plan));
+    let stored = in_prior_spelling(attribute, prior, planned, read);
+    // A new parent also loses the elements that the server has added. Any other loses only those that the plan showed.
+    let removable = if has_existed(parent) || is_shared {
+        prior.to_vec()
+    } else {
+        stored.clone()
+    };
+
+    let mut managed = intersection(attribute, &stored, &[planned, &removable].concat());
+    for (edit, element) in edits_between(attribute, &stored, planned, &removable) {
+        set.state = collection(&attribute.kind, managed.clone());
+        let position = stored.iter().position(|other| *other == element);
+        let in_server_spelling = position.map_or(&element, |index| &read[index]);
+        if let Err(failure) = edit_element(parent, attribute, edit, in_server_spelling).await {
+            // `Bob` conflicts with the `bob` that someone else has added.
+            let is_duplicate = edit == Edit::Add
+                && failure.status() == Some(409)
+                && read.iter().any(|other| is_respelled(other, &element));
+            if !(is_shared && is_duplicate) {
+                return Err(failure);
+            }
+        }
+        match edit {
+            Edit::Add => managed.push(element),
+            Edit::Remove => managed.retain(|other| *other != element),
+        }
+    }
+    set.state = plan.clone();
+    Ok(())
+}
+
+/// Sends the request for one element, and waits for it. Does nothing if the API has no operation for `edit`.
+async fn edit_element(
+    parent: ParentWrite<'_>,
+    attribute: &'static Attribute,
+    edit: Edit,
+    element: &Value,
+) -> Result<(), Failure> {
+    let ParentWrite {
+        resource,
+        exchange,
+        object,
+        ..
+    } = parent;
+    let Some(operation) = member_request(resource.declaration, attribute, edit) else {
+        return Ok(());
+    };
+    let ways = [Way::new(
+        parent.decision.of_element(object, attribute, element),
+        [],
+    )];
+    let write = Write::new(resource, exchange, operation, object, &ways[0].decision);
+    let mut target = MemberWrite::new(
+        resource,
+        exchange,
+        Change::Scalar {
+            set: attribute,
+            edit,
+            element,
+        },
+    );
+    let reply = Box::pin(attempts::send_attempts(
+        write,
+        &ways,
+        Target::Member(&mut target),
+    ))
+    .await;
+
+    let (may_be_applied, added_by) = (target.outcome.is_some(), target.added_by);
+    let completion = async {
+        let accepted = match reply? {
+            Reply::Gone(_) if edit == Edit::Remove => return Ok(()),
+            _ if added_by == Some(AddedBy::EarlierAttempt) => return Ok(()),
+            reply => reply.accepted_write()?,
+        };
+        shared_object::record_member(resource, exchange, object, (attribute, edit, element));
+        parent.wait_for(&accepted).await
+    };
+    completion.await.map_err(|failure| {
+        let change = match edit {
+            Edit::Add => format!("added to `{}`", attribute.name),
+            Edit::Remove => format!("removed from `{}`", attribute.name),
+        };
+        explain_edit(
+            failure,
+            exchange.shown(element).as_str(),
+            &change,
+            may_be_applied,
+        )
+    })
+}

@@ -1,0 +1,115 @@
+//! Separates the managed elements of one collection from the foreign ones, and joins them again. Elements are matched by
+//! their keys. No IO.
+//!
+//! | Plan or state | Server | Managed | Foreign |
+//! | --- | --- | --- | --- |
+//! | `[ann]` | `[ann, eve]` | `[ann]` | `[eve]` |
+//! | `[]` | `[eve]` | `[]` | `[eve]` |
+//! | null | `[eve]` | null | `[eve]` |
+
+use crate::convergence::is_respelled;
+use crate::declaration::{Attribute, Kind};
+use crate::value::{collection, elements, identifying, is_empty};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+
+/// The two parts of a stored collection.
+pub(super) struct Parts {
+    pub managed: Value,
+    pub foreign: Value,
+}
+
+/// Splits `stored`. An element is managed if one of the collections in `owned` has its key.
+pub(super) fn partition(attribute: &Attribute, owned: &[&Value], stored: &Value) -> Parts {
+    let (managed, foreign) = match (attribute.kind, stored) {
+        (Kind::Map(_), Value::Map(entries)) => {
+            let is_owned = |key: &String| {
+                let mut maps = owned.iter().filter_map(|collection| collection.as_map());
+                maps.any(|map| map.contains_key(key))
+            };
+            let (managed, foreign) = entries
+                .clone()
+                .into_iter()
+                .partition(|(key, _)| is_owned(key));
+            (Value::Map(managed), Value::Map(foreign))
+        }
+        (Kind::List(element), Value::List(all)) | (Kind::Set(element), Value::Set(all)) => {
+            let key = |value: &Value| identifying(attribute, element, value);
+            let owned_keys =
+                BTreeSet::from_iter(owned.iter().flat_map(|one| elements(one)).map(key));
+            let (managed, foreign) = all
+                .iter()
+                .cloned()
+                .partition(|one| owned_keys.contains(&key(one)));
+            (
+                collection(&attribute.kind, managed),
+                collection(&attribute.kind, foreign),
+            )
+        }
+        _ => {
+            return Parts {
+                managed: stored.clone(),
+                foreign: Value::Null,
+            };
+        }
+    };
+    let is_configured = owned.iter().any(|collection| !collection.is_null());
+    Parts {
+        managed: if is_configured { managed } else { Value::Null },
+        foreign,
+    }
+}
+
+/// The elements of `stored` that are `owned` ones in another spelling, as `alice` for `Alice`; null if there are none.
+pub(super) fn respelled_elements(attribute: &Attribute, owned: &[&Value], stored: &Value) -> Value {
+    let (Kind::List(element) | Kind::Set(element)) = attribute.kind else {
+        return Value::Null;
+    };
+    if attribute.is_strict() {
+        return Value::Null;
+    }
+    let key = |value: &Value| identifying(attribute, element, value);
+    let stored_keys = BTreeSet::from_iter(elements(stored).iter().map(key));
+    let mut missing = Vec::from_iter(
+        owned
+            .iter()
+            .flat_map(|collection| elements(collection))
+            .map(key),
+    );
+    missing.retain(|owned_key| !stored_keys.contains(owned_key));
+    let mut respelled = elements(stored).to_vec();
+    respelled.retain(|value| {
+        missing
+            .iter()
+            .any(|owned_key| is_respelled(owned_key, &key(value)))
+    });
+    if respelled.is_empty() {
+        return Value::Null;
+    }
+    Value::List(respelled)
+}
+
+/// `managed`, followed by `foreign`. Null stays null if there are no foreign elements.
+pub(super) fn joined(managed: Value, foreign: &Value) -> Value {
+    match (managed, foreign) {
+        (managed, foreign) if managed.is_null() && !is_empty(foreign) => foreign.clone(),
+        (Value::Map(mut managed), Value::Map(foreign)) => {
+            managed.extend(foreign.clone());
+            Value::Map(managed)
+        }
+        (Value::List(managed), Value::List(foreign)) => {
+            Value::list(managed.into_iter().chain(foreign.clone()))
+        }
+        (Value::Set(managed), Value::Set(foreign)) => {
+            Value::set(managed.into_iter().chain(foreign.clone()))
+        }
+        (managed, _) => managed,
+    }
+}
+
+pub(super) fn empty(kind: &Kind) -> Value {
+    match kind {
+        Kind::Map(_) => Value::Map(BTreeMap::new()),
+        _ => collection(kind, Vec::new()),
+    }
+}

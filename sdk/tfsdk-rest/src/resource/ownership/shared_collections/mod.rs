@@ -1,0 +1,178 @@
+//! Finds the shared collections of a resource, and hides their foreign elements from the state. No IO, except in `send_back`.
+//!
+//! With `users = ["ann"]` in the state and `["ann", "eve"]` on the server, a refresh gives `["ann"]`.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which elements of one collection are managed? | `elements` |
+//! | How does a write get the foreign elements? | `send_back` |
+//! | Where do they go among the managed ones? | `order` |
+
+mod elements;
+mod order;
+mod send_back;
+
+pub(crate) use send_back::with_foreign;
+
+use super::system_keys;
+use crate::declaration::{Attribute, Operation, Presence, Resource};
+use crate::resource::members;
+use crate::value::{at, declared, is_empty, pointer, put, untyped};
+use crate::wire::request::kept::is_subset;
+use crate::wire::request::{Decision, View, is_of_another_variant};
+use elements::{joined, partition, respelled_elements};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// The shared collections with their dotted addresses.
+fn shared_collections(
+    declaration: &'static Resource,
+) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
+    let attributes = declaration.attributes;
+    let listed = declaration.binding.owns_listed;
+    let shared = system_keys::maps(attributes).filter(|name| !listed.contains(name));
+    let names = listed.iter().copied().chain(shared);
+    names.filter_map(move |name| Some((name, declared(attributes, name)?)))
+}
+
+/// Whether a refresh hides parts of this top-level attribute: foreign elements, or the extra properties under `equal: subset`.
+pub(crate) fn is_shared(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    let mut listed = declaration.binding.owns_listed.iter();
+    is_subset(attribute)
+        || attribute.kind.has(is_subset)
+        || listed.any(|name| name.split('.').next() == Some(attribute.name))
+}
+
+/// Whether a `path` such as `accounts/ann/password` leads into a shared element whose key `state` lacks.
+pub(crate) fn is_in_foreign_element(
+    declaration: &'static Resource,
+    path: &str,
+    state: &Value,
+) -> bool {
+    let state_text = untyped::json(state).unwrap_or_default().to_string();
+    let shared =
+        shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
+    // A resource that is itself one element of its parent shares that collection.
+    let in_parent = declaration
+        .binding
+        .element
+        .map(|element| pointer::of(element.at));
+    let path = format!("/{path}");
+    shared.chain(in_parent).any(|collection| {
+        let Some((_, inside)) = path.split_once(&(collection + "/")) else {
+            return false;
+        };
+        inside
+            .split_once('/')
+            .is_some_and(|(key, _)| !state_text.contains(&Json::from(key).to_string()))
+    })
+}
+
+/// The managed and the foreign elements of the collection `stored`. `owned` has that collection in the plan and the state.
+pub(crate) fn split(
+    declaration: &'static Resource,
+    (address, attribute): (&str, &Attribute),
+    owned: &[&Value],
+    stored: &Value,
+) -> (Value, Value) {
+    if !declaration.binding.owns_listed.contains(&address) {
+        return system_keys::split(owned, stored);
+    }
+    let parts = if members::has_members(declaration, attribute) {
+        let respelled = respelled_elements(attribute, owned, stored);
+        partition(attribute, &[owned, &[&respelled]].concat(), stored)
+    } else {
+        partition(attribute, owned, stored)
+    };
+    (parts.managed, parts.foreign)
+}
+
+/// Removes the foreign elements from `found`, an object that was read: those that none of the `owners`, such as
+/// the plan and the prior state, has.
+pub(crate) fn take_foreign(declaration: &'static Resource, owners: &[&Value], found: &mut Value) {
+    for (address, attribute) in shared_collections(declaration) {
+        let owned = Vec::from_iter(owners.iter().map(|object| at(object, address)));
+        let (managed, _) = split(
+            declaration,
+            (address, attribute),
+            &owned,
+            at(found, address),
+        );
+        put(found, address, managed);
+    }
+}
+
+/// The shared collection of `state` at `address`, without the elements that `other` has there.
+pub(crate) fn without_elements_of(
+    declaration: &'static Resource,
+    address: &str,
+    state: &Value,
+    other: &Value,
+) -> Value {
+    declared(declaration.attributes, address).map_or(Value::Null, |attribute| {
+        partition(attribute, &[at(other, address)], at(state, address)).foreign
+    })
+}
+
+/// Adds to the shared collections of `state` the elements that only `other` has.
+pub(crate) fn unite_shared(declaration: &'static Resource, other: &Value, state: &mut Value) {
+    let shared = shared_collections(declaration);
+    for (address, attribute) in shared.filter(|(_, one)| !members::has_members(declaration, one)) {
+        let further = partition(attribute, &[at(state, address)], at(other, address)).foreign;
+        put(state, address, joined(at(state, address).clone(), &further));
+    }
+}
+
+/// The shared collections that `update` replaces. A nested one is sent whenever its top-level attribute is.
+pub(crate) fn shared_in(
+    declaration: &'static Resource,
+    update: &Operation,
+    decision: &Decision,
+) -> Vec<(&'static str, &'static Attribute)> {
+    let mut all = Vec::from_iter(shared_collections(declaration));
+    if all.is_empty() {
+        return all;
+    }
+    let (replaced, content) = (decision.replaced_by(update), decision.content());
+    all.retain(|(address, _)| {
+        let top_level = address.split('.').next();
+        replaced
+            .iter()
+            .any(|attribute| top_level == Some(attribute.name))
+            && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
+    });
+    all
+}
+
+/// Whether the plan drops an object around the collection at `address` that cannot stay for the foreign elements alone:
+/// a variant, or an object with required members.
+fn is_dropped_with_parent(
+    attributes: &[Attribute],
+    address: &str,
+    plan: &Value,
+    prior: &Value,
+) -> bool {
+    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
+    let (planned, before) = (at(plan, name), at(prior, name));
+    attributes
+        .iter()
+        .filter(|attribute| attribute.name == name)
+        .any(|attribute| {
+            let members = attribute.kind.members();
+            let has_required = !rest.is_empty()
+                && members
+                    .iter()
+                    .any(|member| member.presence == Presence::Required);
+            let is_removed = planned.is_null() && !before.is_null();
+            if is_removed && (attribute.is_form() || has_required) {
+                return true;
+            }
+            is_of_another_variant(attribute, plan)
+                || is_dropped_with_parent(members, rest, planned, before)
+        })
+}
+
+/// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
+pub(super) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
+    !is_empty(foreign) && (View::of(operation) != View::Merge || foreign.as_map().is_none())
+}

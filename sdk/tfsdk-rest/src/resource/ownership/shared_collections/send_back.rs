@@ -1,0 +1,147 @@
+//! Adds the foreign elements to a write that replaces a shared collection, which would otherwise delete them. They come
+//! from a read just before the request.
+//!
+//! ```text
+//! state: [ann]    plan: [bob]
+//!
+//! GET   /teams/7    {"users": ["ann", "eve"]}
+//! PATCH /teams/7    {"users": ["bob", "eve"]}
+//! ```
+
+use super::elements::{empty, joined};
+use super::order::{interleaved, order_of_set, places_of_foreign};
+use super::{resends_foreign, shared_in, split};
+use crate::convergence::typed;
+use crate::declaration::Attribute;
+use crate::failure::Failure;
+use crate::resource::concurrency::shared_object;
+use crate::resource::preserve::unmanaged::{self, unread};
+use crate::resource::preserve::{before, read_first};
+use crate::resource::read;
+use crate::resource::waiting::consistency;
+use crate::resource::write::Write;
+use crate::value::{at, untyped};
+use crate::wire::request::{Decision, Masks, Phase, is_json_object, unseen_secrets};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// The decision of `write` with the foreign elements; `None` if the request has no shared collection, or the object is gone.
+pub(crate) async fn with_foreign(write: Write<'_>) -> Result<Option<Decision>, Failure> {
+    let declaration = write.resource.declaration;
+    let (exchange, update) = (write.exchange, write.operation);
+    let (attributes, content) = (declaration.attributes, write.decision.content());
+    let replaced = shared_in(declaration, update, write.decision);
+    if replaced.is_empty() {
+        return Ok(None);
+    }
+    let Some((current, json)) = read_current(write).await? else {
+        return Ok(None);
+    };
+    exchange.mask_secrets_of(&current);
+    read_first::note_changes_of_others(write, &current);
+    let orders = replaced
+        .iter()
+        .filter_map(|(address, _)| order_of_set(attributes, address, &json));
+    exchange.pre_read().set_orders(orders.collect());
+
+    let mut masks = Masks::of(attributes, content, &current);
+    masks.is_foreign = true;
+    let mut decision = write.decision.clone();
+    for (address, attribute) in replaced {
+        let stored = at(&current, address);
+        let foreign = sendable_foreign(write, address, attribute, stored, &masks);
+        include_foreign(write, address, attribute, stored, &foreign, &mut decision);
+    }
+    // If the plan removes an object that must stay for its foreign elements, its other members are cleared.
+    decision.clear_members_of_removed(content);
+    unmanaged::unmasked(exchange, &masks, &json);
+
+    // Foreign elements have undocumented properties too, and they shift the indexes of the managed elements.
+    let has_unmanaged_already =
+        exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
+    if content.phase == Phase::Update && is_json_object(update) && !has_unmanaged_already {
+        unmanaged::keep_unmanaged(write.resource, exchange, &decision, &json);
+    }
+    Ok(Some(decision))
+}
+
+/// The object and its JSON, read again while it lags behind earlier writes; `None` if it is gone.
+async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure> {
+    let (declaration, exchange) = (write.resource.declaration, write.exchange);
+    let needs_parts = exchange.pre_read().needs_parts();
+    let mut retries = consistency::read_retries(declaration, exchange);
+    loop {
+        let reader = exchange.capturing(shared_object::recent_edits(write), needs_parts);
+        let found = read::fetch(declaration, &reader, write.arguments)
+            .await
+            .map_err(unread)?;
+        let Some(current) = found else {
+            return Ok(None);
+        };
+        let captured = reader.into_captured();
+        if !before::awaits_newer_read(declaration, exchange, &current.value, &mut retries).await {
+            exchange.note_read_before_write(&current.value, &captured);
+            let json = shared_object::without_secrets_of_elements(write, captured.json);
+            return Ok(Some((current.value, json)));
+        }
+    }
+}
+
+/// The foreign elements of `stored` without masks such as `****`. Records the secrets that they lack, for a warning.
+fn sendable_foreign(
+    write: Write<'_>,
+    address: &str,
+    attribute: &'static Attribute,
+    stored: &Value,
+    masks: &Masks,
+) -> Value {
+    let content = write.decision.content();
+    let owned = [at(content.plan, address), at(content.prior, address)];
+    let (managed, foreign) = split(
+        write.resource.declaration,
+        (address, attribute),
+        &owned,
+        stored,
+    );
+    if resends_foreign(write.operation, &foreign) {
+        let all = untyped::json(&joined(managed, &foreign)).unwrap_or_default();
+        let unseen = unseen_secrets(attribute.kind.members(), &all, address);
+        write.exchange.omitted_secrets().add_paths(unseen);
+    }
+    let json = untyped::json(&foreign).unwrap_or_default();
+    typed(&attribute.kind, &masks.strip_value(&json, attribute))
+}
+
+/// Puts `foreign` into both the plan and the prior state of `decision`, so that those elements are no change.
+fn include_foreign(
+    write: Write<'_>,
+    address: &'static str,
+    attribute: &Attribute,
+    stored: &Value,
+    foreign: &Value,
+    decision: &mut Decision,
+) {
+    let content = write.decision.content();
+    let planned = at(content.plan, address);
+    let owned = [planned, at(content.prior, address)];
+    // Write-only values come from the configuration by index, so its elements must shift too.
+    if attribute.kind.has(|member| member.write_only) {
+        decision.make_room(
+            address,
+            &places_of_foreign(attribute, planned, stored, owned),
+        );
+    }
+    let whole_collection = |object: &Value| {
+        let managed = at(object, address);
+        let places = places_of_foreign(attribute, managed, stored, owned);
+        match interleaved(managed, foreign, places) {
+            Value::Null if write.operation.always.contains(&address) => {
+                Some(empty(&attribute.kind))
+            }
+            Value::Null => None,
+            all => Some(all),
+        }
+    };
+    let collections = [decision.content().plan, decision.content().prior].map(whole_collection);
+    decision.include_foreign(address, collections);
+}

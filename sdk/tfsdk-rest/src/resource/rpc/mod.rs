@@ -1,0 +1,134 @@
+//! Terraform's RPCs for a managed resource. Each loads the private state, calls the module of its operation, and turns a
+//! [`Failure`] into a diagnostic such as `Cannot create kiosk_drink`.
+//!
+//! `private.open` loads the private state, and saves it into the response when its guard is dropped, so also after a timeout.
+//!
+//! | RPC | Steps |
+//! | --- | --- |
+//! | `PlanResourceChange` | `plan` |
+//! | `ApplyResourceChange` | `create`, `update`; the delete is here |
+//! | `ReadResource` | `read` |
+//! | Import, upgrade and move | here |
+
+mod create;
+mod plan;
+mod read;
+mod update;
+
+use super::concurrency::siblings;
+use super::state::{other_history, upgrade};
+use super::{RestResource, delete, identity, import};
+use crate::convergence::Memory;
+use crate::declaration::Resource;
+use crate::hooks::{self, Known};
+use crate::private_state::Record;
+use crate::schema::timeouts;
+use async_trait::async_trait;
+use std::time::Duration;
+use tfsdk::Value;
+use tfsdk::resource::{
+    CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
+    ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
+    ReadResponse, ReconcileStateRequest, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
+    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
+};
+use tfsdk::timeouts::Operation;
+
+#[async_trait]
+impl tfsdk::resource::Resource for RestResource {
+    async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
+        plan::run(self, &request, response).await;
+    }
+
+    fn time_limit(&self, operation: Operation) -> Option<Duration> {
+        timeouts::of(self.declaration.binding, operation)
+    }
+
+    async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
+        create::run(self, request, response).await;
+    }
+
+    async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
+        read::run(self, request, response).await;
+    }
+
+    async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
+        update::run(self, request, response).await;
+    }
+
+    async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
+        *self.private.get() = Record::load(request.private);
+        let known = Known::nothing().prior(request.prior);
+        let writing = siblings::begin_write(self);
+        match delete::delete_object(self, request, response).await {
+            Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
+            Err(failure) => siblings::blame_siblings(self.declaration, writing, failure)
+                .report(self.cannot("delete"), &mut response.diagnostics),
+        }
+    }
+
+    async fn upgrade_state(
+        &self,
+        request: UpgradeStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        let from = request.version;
+        let next = |stored| upgrade::between(self.declaration, stored, from, from + 1);
+        match request.tree().and_then(next) {
+            Ok(json) => response.json = Some(json),
+            Err(diagnostics) => response.diagnostics.extend(diagnostics),
+        }
+    }
+
+    async fn reconcile_state(
+        &self,
+        request: ReconcileStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        // Another provider's states have attributes of their own.
+        if !self.has_predecessor {
+            other_history::reconcile(self.declaration, &request, response);
+        }
+    }
+
+    async fn upgrade_identity(
+        &self,
+        request: UpgradeIdentityRequest<'_>,
+        response: &mut UpgradeIdentityResponse,
+    ) {
+        let from = request.version;
+        let next = |stored| upgrade::between(self.declaration, stored, from, from + 1);
+        match request.tree().and_then(next) {
+            Ok(json) => response.json = Some(json),
+            Err(diagnostics) => response.diagnostics.extend(diagnostics),
+        }
+    }
+
+    async fn move_state(&self, request: MoveStateRequest<'_>, response: &mut MoveStateResponse) {
+        // `wrappers::layout` moves the states of a predecessor.
+        let has_predecessor = false;
+        upgrade::move_state(self.declaration, has_predecessor, &request, response);
+    }
+
+    async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
+        let open = self.private.open(response, |one| &mut one.private);
+        let response = &mut *open.response;
+        if let Err(failure) = import::import_object(self, request, response).await {
+            failure.report(self.cannot("import"), &mut response.diagnostics);
+        }
+        self.private.get().memory = Memory::of_import().into();
+        delete::protect(self.declaration, &mut response.state);
+        if let Some(timeouts_block) = timeouts::given(self.declaration, &Value::Null) {
+            timeouts::keep(&mut response.state, timeouts_block);
+        }
+        update_identity(self.declaration, &response.state, &mut response.identity);
+    }
+}
+
+/// Sets the resource identity from `state`, unless the state lacks its values.
+fn update_identity(declaration: &'static Resource, state: &Value, identity: &mut Value) {
+    let current = identity::schema::of_state(declaration, state);
+    if !current.is_null() {
+        *identity = current;
+    }
+}

@@ -1,0 +1,122 @@
+//! The steps of `PlanResourceChange`. The framework has proposed a plan; these steps adjust it, and then warn of whatever the
+//! apply could not do.
+//!
+//! | Prior state | Plan | Steps |
+//! | --- | --- | --- |
+//! | an object | null | A destroy: it must be allowed |
+//! | null | an object | A create: provider defaults, write-only versions, members and hooks |
+//! | an object | an object | An update: those too, the changes and replacements, and the checks of its requests |
+
+use crate::convergence::plan::is_idle;
+use crate::convergence::{ignored, variants};
+use crate::declaration::Resource;
+use crate::hooks;
+use crate::private_state::Record;
+use crate::resource::ownership::foreign_secrets;
+use crate::resource::plan::{self, failed_status, provider_defaults, write_only_versions};
+use crate::resource::state::applied;
+use crate::resource::{RestResource, delete, members, switches, write};
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+
+pub(super) async fn run(
+    resource: &RestResource,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let declaration = resource.declaration;
+    let is_destroy = response.plan.is_null();
+    let is_update = !is_destroy && !request.prior.is_null();
+    let mut record = if is_destroy {
+        Record::default()
+    } else {
+        Record::load(&response.private)
+    };
+    if is_destroy && let Err(failure) = delete::check_destroy_allowed(declaration, request.prior) {
+        failure.report(resource.cannot("destroy"), &mut response.diagnostics);
+    }
+    if is_update {
+        applied::recall_applied(declaration, &mut record, request.config, request.prior);
+    }
+
+    adjust_plan(resource, &record, request, response).await;
+
+    if !declaration.binding.owns_listed.is_empty() {
+        resource.private.get().clone_from(&record);
+        Box::pin(foreign_secrets::warn_of_foreign_secrets(
+            resource, request, response,
+        ))
+        .await;
+    }
+    if is_update && response.requires_replace.is_empty() {
+        check_update(resource, &record, request, response);
+        save_outline(declaration, &record, request, response);
+    }
+}
+
+async fn adjust_plan(
+    resource: &RestResource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let declaration = resource.declaration;
+    let (attributes, config) = (declaration.attributes, request.config);
+    let is_update = !request.prior.is_null() && !response.plan.is_null();
+    let had_other_variants = variants::drop_other_variants(attributes, config, &mut response.plan);
+    if is_update && let Err(failure) = plan::plan_update(resource, record, request, response).await
+    {
+        failure.report(resource.cannot("plan"), &mut response.diagnostics);
+    }
+    if let Err(failure) = provider_defaults::plan_provided(resource, record, request, response) {
+        failure.report(resource.cannot("plan"), &mut response.diagnostics);
+    }
+    write_only_versions::plan_versions(resource, record, request, response);
+    members::plan::plan_members(declaration, record, request, response);
+
+    // The steps above may have filled in values of other variants again.
+    variants::drop_other_variants(attributes, config, &mut response.plan);
+    // The framework takes the default of another variant for a change. Without it, there may be nothing to update.
+    if had_other_variants
+        && config.is_wholly_known()
+        && is_idle(attributes, &record.memory, request.prior, &response.plan)
+    {
+        response.plan.clone_from(request.prior);
+    }
+    if let Err(failure) = hooks::planned(declaration, request, response) {
+        failure.report(resource.cannot("plan"), &mut response.diagnostics);
+    }
+}
+
+/// Repeats the warnings of the last apply, and reports the changes that no request can make.
+fn check_update(
+    resource: &RestResource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let declaration = resource.declaration;
+    plan::warn_of_unapplied(declaration, record, request, response);
+    failed_status::warn_of_failed_status(declaration, request.prior, &mut response.diagnostics);
+    if response.plan != *request.prior || !record.unconfirmed.is_empty() {
+        resource.private.get().clone_from(record);
+        write::check::check_planned_update(resource, request, response);
+        switches::plan::check_planned_switches(resource, request, response);
+    }
+}
+
+/// Saves which arguments the configuration of a planned update has. From that, the apply recognises `ignore_changes`.
+fn save_outline(
+    declaration: &'static Resource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    if response.plan == *request.prior {
+        return;
+    }
+    let planned = Record {
+        planned: Some(ignored::outline(declaration.attributes, request.config)),
+        ..record.clone()
+    };
+    planned.save(record, &mut response.private);
+}

@@ -1,0 +1,113 @@
+//! The steps around a read: it calls `resource::read`, explains a failed import, and hides the values that would give a diff
+//! although nobody has changed anything.
+//!
+//! | First read after | Hidden from the state |
+//! | --- | --- |
+//! | an import | values that nobody would configure, such as the server's defaults |
+//! | a change from another provider to this one | values that the server has filled in, and the old state lacks |
+//! | an upgrade of the provider | the values of new attributes |
+
+use super::update_identity;
+use crate::convergence::{hide_added, make_configurable, presume_defaults, takeover};
+use crate::failure::Failure;
+use crate::resource::lookup::occupant;
+use crate::resource::plan::provider_defaults;
+use crate::resource::state::applied;
+use crate::resource::{RestResource, import, read};
+use crate::schema::timeouts;
+use std::sync::Arc;
+use tfsdk::Value;
+use tfsdk::resource::{ReadRequest, ReadResponse};
+
+pub(super) async fn run(
+    resource: &RestResource,
+    request: ReadRequest<'_>,
+    response: &mut ReadResponse,
+) {
+    let timeouts_block = timeouts::given(resource.declaration, request.prior);
+    let open = resource.private.open(response, |one| &mut one.private);
+    let response = &mut *open.response;
+    let (import_advice, prior) = (import::import_advice(resource), request.prior);
+    let added = request.context.added_attributes();
+    if resource.private.get().is_being_imported() {
+        provider_defaults::note_unset_scopes(resource, prior);
+    }
+    let is_from_predecessor = resource.has_predecessor && resource.private.get().is_foreign();
+
+    let outcome = read::refresh(resource, request, response).await;
+    if let Some(advice) = import_advice {
+        report_import(resource, outcome, &advice, prior, response);
+    } else if let Err(failure) = outcome {
+        failure.report(resource.cannot("read"), &mut response.diagnostics);
+    }
+
+    let Some(state) = &mut response.state else {
+        return;
+    };
+    hide_inherited(resource, is_from_predecessor.then_some(prior), state);
+    hide_new_attributes(resource, added, prior, state);
+    if let Some(timeouts_block) = timeouts_block {
+        timeouts::keep(state, timeouts_block);
+    }
+    update_identity(resource.declaration, state, &mut response.identity);
+}
+
+/// Adds `advice`, which names the formats of the import ID, if the read after an import has failed or found nothing.
+fn report_import(
+    resource: &RestResource,
+    outcome: Result<(), Failure>,
+    advice: &str,
+    imported: &Value,
+    response: &mut ReadResponse,
+) {
+    let failure = match outcome {
+        Err(failure) if failure.is_invalid_request() => failure.advise(advice),
+        Err(failure) => failure,
+        Ok(()) if response.state.is_some() => return,
+        Ok(()) if import::lookup::resembles_lookup(resource, imported) => {
+            let text =
+                "The API has no object with this ID, and it names no attribute before its colon.";
+            Failure::new(text).and(advice)
+        }
+        // Terraform adds an error of its own, which cannot name the format.
+        Ok(()) => {
+            return response.diagnostics.warning(
+                format!("No {} to import", resource.declaration.type_name),
+                format!("The API has no object with this ID. {advice}"),
+            );
+        }
+    };
+    failure.report(resource.cannot("import"), &mut response.diagnostics);
+}
+
+/// Moves the values of the attributes that were `added` to the schema from `state` into the memory.
+fn hide_new_attributes(
+    resource: &RestResource,
+    added: &[String],
+    prior: &Value,
+    state: &mut Value,
+) {
+    if added.is_empty() {
+        return;
+    }
+    applied::note_untracked(resource, added);
+    let mut record = resource.private.get();
+    let memory = Arc::make_mut(&mut record.memory);
+    hide_added(resource.declaration.attributes, added, memory, prior, state);
+}
+
+/// Moves values that nobody would configure from the state into the memory, so that they cause no diff. Runs after
+/// an import, and in the first read of a state that another provider wrote (`predecessor`).
+fn hide_inherited(resource: &RestResource, predecessor: Option<&Value>, state: &mut Value) {
+    let declaration = resource.declaration;
+    let mut record = resource.private.get();
+    if record.memory.is_imported() {
+        let memory = Arc::make_mut(&mut record.memory);
+        make_configurable(declaration, memory, state);
+        let is_singleton = !occupant::is_keyed(declaration);
+        presume_defaults(declaration, is_singleton, memory, state);
+    } else if let Some(prior) = predecessor {
+        let memory = Arc::make_mut(&mut record.memory);
+        takeover::hide_filled(declaration.attributes, memory, prior, state);
+    }
+}

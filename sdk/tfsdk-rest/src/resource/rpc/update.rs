@@ -1,0 +1,60 @@
+//! The steps around an update: it restores the configuration that the plan was made from, calls `resource::update`, and
+//! completes the new state with the `timeouts` block and the resource identity.
+//!
+//! With `ignore_changes = [size]`, the plan has the prior `size`, but Terraform passes the apply the configured one. The
+//! *outline* that the plan has saved lists the arguments that were set then. With the planned values, that gives the
+//! configuration back, so the update leaves `size` alone.
+
+use super::update_identity;
+use crate::convergence::ignored::{self, Ignored};
+use crate::resource::concurrency::siblings;
+use crate::resource::plan::provider_defaults;
+use crate::resource::state::applied;
+use crate::resource::{RestResource, update};
+use crate::schema::timeouts;
+use tfsdk::resource::{UpdateRequest, UpdateResponse};
+
+pub(super) async fn run(
+    resource: &RestResource,
+    request: UpdateRequest<'_>,
+    response: &mut UpdateResponse,
+) {
+    let open = resource.private.open(response, |one| &mut one.private);
+    let response = &mut *open.response;
+    let timeouts_block = timeouts::given(resource.declaration, request.plan);
+    let outline = resource.private.get().planned.take();
+    let (config, ignored) = match outline {
+        Some(outline) => {
+            let attributes = resource.declaration.attributes;
+            ignored::as_planned(attributes, &outline, request.config, request.plan)
+        }
+        None => (request.config.clone(), Ignored::new()),
+    };
+    let config = &config;
+    let request = UpdateRequest { config, ..request };
+    applied::recall_applied(
+        resource.declaration,
+        &mut resource.private.get(),
+        config,
+        request.prior,
+    );
+    provider_defaults::note_configured_scopes(&resource.private, config);
+    // The write replaces the memory, so the record keeps this fact.
+    if resource.memory().is_imported() {
+        resource.private.get().imported = true;
+    }
+    let writing = siblings::begin_write(resource);
+    match update::update_object(resource, request, ignored, response).await {
+        Ok(()) => applied::note_applied(resource, config),
+        Err(failure) => siblings::blame_siblings(resource.declaration, writing, failure)
+            .report(resource.cannot("update"), &mut response.diagnostics),
+    }
+    if let Some(timeouts_block) = timeouts_block {
+        timeouts::keep(&mut response.state, timeouts_block);
+    }
+    update_identity(
+        resource.declaration,
+        &response.state,
+        &mut response.identity,
+    );
+}

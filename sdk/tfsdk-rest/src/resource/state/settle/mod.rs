@@ -1,0 +1,178 @@
+//! Turns the object on the server into the state, as the last step of a create, an update or a read. After a write, [`settle`]
+//! compares the object with the plan, sends one more update (a *repair*) if values are missing, and warns of the remaining
+//! differences. How the server rewrote values is saved in the *memory*, a part of the private state.
+//!
+//! If `size = 2` was planned and the server has 1 even after the repair, the state gets 2, as Terraform demands, the apply
+//! warns, and the next refresh shows the 1.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which state results from a read? | `refresh` |
+//! | How does the object differ from the plan? | `observe` |
+//! | Which repairs are sent? | `repairs` |
+//! | Which removed arguments have kept their value? | `not_reset` |
+//! | What replaces an unknown value that no read returns? | `unknown` |
+
+mod not_reset;
+mod observe;
+mod refresh;
+mod repairs;
+mod unknown;
+
+pub(crate) use refresh::{as_refreshed, managed_part, refreshed};
+pub(crate) use unknown::{fill_unknown, plan_or_prior, with_known_unreturned};
+
+use super::differences;
+use crate::convergence::{Compared, Leniency, replace_lowered, restore_filled, substitutes};
+use crate::exchange::Exchange;
+use crate::resource::RestResource;
+use crate::resource::side_effects::{losses, unplanned};
+use crate::resource::update::{shown, unconfirmed};
+use crate::wire::request::{Content, Decision, Phase};
+use observe::{accept_survivors, observe};
+use std::collections::BTreeSet;
+use tfsdk::{Diagnostics, Value};
+
+/// The advice for a value that the server has stored in a similar spelling.
+pub(crate) const UNTIL_RESPELLED: &str = "Plans show no diff for this pair, but warn until you configure the API's \
+    value or another that it keeps.";
+
+/// An accepted create or update.
+#[derive(Clone, Copy)]
+pub(crate) struct Written<'a> {
+    pub resource: &'a RestResource,
+    pub exchange: &'a Exchange<'a>,
+    /// The configuration, plan and prior state of the RPC.
+    pub content: Content<'a>,
+    pub decision: &'a Decision,
+    /// The state so far. It has the identity, and the secrets that were returned once.
+    pub known: &'a Value,
+    /// Whether the read after the writes may not show them yet, and so proves nothing about unchanged values.
+    pub may_be_stale: bool,
+}
+
+/// A read after a write, and its comparison with the plan.
+pub(crate) struct Observed {
+    /// The object as the server returns it.
+    pub stored: Value,
+    pub compared: Compared,
+}
+
+/// An attribute and the value that the server kept, although a repair sent another.
+pub(crate) type Enforced = (&'static str, Value);
+
+/// The result of a write, after its repairs.
+pub(crate) struct Settled {
+    pub state: Value,
+    pub enforced: Vec<Enforced>,
+    /// Whether a repair has failed to remove values that no plan would show if the state lacked them.
+    pub has_leftovers: bool,
+}
+
+/// Returns the state after a write, and the values that the server enforced. Repairs the object once if it is not
+/// as planned, warns of what still differs, and saves the findings and the new memory in the private state.
+pub(crate) async fn settle(
+    mut written: Written<'_>,
+    stored: Value,
+    diagnostics: &mut Diagnostics,
+) -> Settled {
+    let resource = written.resource;
+    losses::note_lost_foreign(written, &stored);
+    let mut observed = observe::observe_in_any_order(written, stored).await;
+    let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
+
+    // One failed repair does not show that the server insists on a value, so the next apply tries again.
+    let memory = resource.memory();
+    if repairs.has_failed && memory.has_unknown_origins() && !memory.has_missed_write() {
+        observed.compared.learned.mark_missed_write();
+    } else {
+        if memory.has_unknown_origins() {
+            observed = accept_survivors(written, observed, diagnostics);
+        }
+        if shown::may_be_stale(written, &observed) {
+            written.may_be_stale = true;
+            observed = observe(written, observed.stored, Leniency::Survivors);
+        }
+    }
+    if repairs.proves_resets {
+        observed.compared.learned.mark_blanks_omitted();
+    }
+
+    let mut warned = repairs.warned;
+    warned.extend(warn_of_lowered(written, &observed, diagnostics));
+    unplanned::warn_of_unplanned(written, &observed, warned, diagnostics);
+    record_substitutes(written, &mut observed);
+    unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
+    Settled {
+        state: warn_and_save(written, observed, diagnostics),
+        enforced: repairs.enforced,
+        has_leftovers: repairs.has_leftovers,
+    }
+}
+
+/// Warns of each remaining difference, and saves the findings and the new memory. Returns the state.
+fn warn_and_save(written: Written<'_>, observed: Observed, diagnostics: &mut Diagnostics) -> Value {
+    let not_reset = not_reset::not_reset(written, &observed);
+    let Compared {
+        value,
+        differences,
+        similar,
+        learned,
+    } = observed.compared;
+    let differences = differences.iter().chain(&not_reset).chain(&similar);
+    let findings: Vec<_> = differences
+        .map(|difference| differences::warn(written, difference, diagnostics))
+        .collect();
+    let mut record = written.resource.private.get();
+    record.findings = findings;
+    record.memory = learned.into();
+    value
+}
+
+/// Warns of the unconfigured booleans that were true on the server, and are not after the write. The state hides them, so
+/// they are no difference from the plan. Returns their addresses.
+fn warn_of_lowered(
+    written: Written<'_>,
+    observed: &Observed,
+    diagnostics: &mut Diagnostics,
+) -> BTreeSet<String> {
+    let (attributes, content) = (written.resource.declaration.attributes, written.content);
+    let (write, memory) = ((content, &observed.stored), written.resource.memory());
+    if !memory.has_values() {
+        return BTreeSet::new();
+    }
+    let mut expected = content.plan.clone();
+    replace_lowered(attributes, write, &Value::Bool(false), &mut expected);
+    restore_filled(attributes, &memory, content.prior, &mut expected);
+    let lowered = replace_lowered(attributes, write, &Value::Null, &mut expected);
+    for address in &lowered {
+        diagnostics.warning(
+            "The API has a value that was not planned",
+            format!(
+                "`{address}` is not configured, and is no longer true after the update. If it must be true, \
+                 configure it."
+            ),
+        );
+    }
+    lowered
+}
+
+/// Records the create-only arguments for which the server stored another value.
+fn record_substitutes(written: Written<'_>, observed: &mut Observed) {
+    let resource = written.resource;
+    if observed.compared.differences.is_empty() {
+        return;
+    }
+    let (state, memory) = (&observed.compared.value, resource.memory());
+    let earlier = match written.content.phase {
+        Phase::Create => None,
+        Phase::Update => Some(&*memory),
+    };
+    let objects = [
+        state,
+        &as_refreshed(resource.declaration, state, observed),
+        &observed.stored,
+    ];
+    let learned = &mut observed.compared.learned;
+    substitutes::record(resource.declaration.attributes, earlier, objects, learned);
+}

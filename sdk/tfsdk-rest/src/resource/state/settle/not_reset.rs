@@ -1,0 +1,90 @@
+//! Finds the removed arguments that the server has not reset. The plan has such a value as unknown, which any value matches,
+//! so the comparison with the plan misses them. No IO.
+//!
+//! | Prior state | Server afterwards | Reported |
+//! | --- | --- | --- |
+//! | `ttl = 60` | 60 | yes |
+//! | `ttl = 60` | 300, 0 or none | no: that is the server's default |
+//! | `retry = {count = 3, mode = "fast"}` | `{"count": 3, "mode": ""}` | yes: only half was cleared |
+
+use super::refresh::{as_refreshed, refreshed};
+use super::{Observed, Written};
+use crate::convergence::{Against, Difference, compare, observations};
+use crate::declaration::{Attribute, Resource};
+use crate::value::{is_zero, member};
+use tfsdk::{AttributePath, Value};
+
+pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Difference> {
+    let (declaration, content) = (written.resource.declaration, written.content);
+    let plan_with_nulls = written.decision.with_removals(content.plan);
+    if plan_with_nulls == *content.plan {
+        return Vec::new();
+    }
+    let after = as_refreshed(declaration, content.plan, observed);
+    let mut differences = compare(
+        declaration.attributes,
+        &plan_with_nulls,
+        &after,
+        Against::Plan,
+    )
+    .differences;
+    // The object just before the write, if someone else has changed it since the plan.
+    let changed_by_others = written.exchange.concurrent_changes().state().clone();
+    let in_prior_spelling = refreshed(written.resource, content.prior, observed.stored.clone());
+
+    differences.retain(|difference| {
+        let path = &difference.path;
+        let stored = after.get(path);
+        let is_left_to_server = content.plan.get(path).is_some_and(Value::is_unknown);
+        if !is_left_to_server || stored.is_some_and(|stored| is_reset(declaration, path, stored)) {
+            return false;
+        }
+        let is_kept_from = |earlier: &Value| {
+            let before = earlier.get(path);
+            stored == before
+                || in_prior_spelling.get(path) == before
+                || is_mostly_kept(stored, before)
+        };
+        is_kept_from(content.prior)
+            || (!changed_by_others.is_null() && is_kept_from(&changed_by_others))
+    });
+    differences
+}
+
+fn is_reset(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
+    let attribute = observations::chain(declaration, path).pop();
+    is_zero(stored)
+        || attribute.is_some_and(|attribute| has_defaults(attribute.kind.members(), stored))
+}
+
+fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
+    let (Some(stored), Some(before)) = (stored, before) else {
+        return false;
+    };
+    is_half_cleared(stored, before) || has_prior_members(stored, before)
+}
+
+/// Whether each member of an object is empty or has its default.
+fn has_defaults(members: &[Attribute], object: &Value) -> bool {
+    let mut values = members.iter().map(|one| (one, member(object, one.name)));
+    !members.is_empty()
+        && object.as_object().is_some()
+        && values.all(|(one, value)| is_zero(value) || one.server_default().as_ref() == Some(value))
+}
+
+/// Whether the server cleared an object as far as it can: only numbers, which have no empty value, are unchanged.
+fn is_half_cleared(stored: &Value, prior: &Value) -> bool {
+    stored.as_object().is_some_and(|members| {
+        members.iter().all(|(name, value)| {
+            let is_unchanged_number =
+                matches!(value, Value::Number(_)) && value == member(prior, name);
+            is_zero(value) || is_unchanged_number
+        })
+    })
+}
+
+/// Whether an object still has all its prior members. It may have more: the state hides those that the server fills in.
+fn has_prior_members(stored: &Value, prior: &Value) -> bool {
+    let is_kept = |(name, one): (&String, &Value)| one.is_null() || one == member(stored, name);
+    !is_zero(prior) && prior.as_object().is_some_and(|all| all.iter().all(is_kept))
+}

@@ -1,0 +1,120 @@
+//! Compares the object that was read after a write with the plan. First it undoes what is no difference: a missing id, secrets
+//! that reads omit, and the elements of others.
+//!
+//! ```text
+//! plan: {name = "web", token = "s3", size = 2}    read: {"name": "web", "size": 1}    difference: size
+//! ```
+
+use super::refresh::as_refreshed;
+use super::{Observed, Written};
+use crate::convergence::{Leniency, compare_read, compare_write, keep_secrets, removal};
+use crate::resource::ownership::shared_collections;
+use crate::resource::update::verify;
+use crate::resource::{identity, members, read};
+use crate::value::{fill, member};
+use crate::wire;
+use crate::wire::request::Content;
+use tfsdk::{Diagnostics, Value};
+
+/// Compares `stored` with the plan.
+pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
+    let resource = written.resource;
+    let declaration = resource.declaration;
+    let attributes = declaration.attributes;
+    let Content {
+        config,
+        prior,
+        plan,
+        ..
+    } = written.content;
+    match declaration.binding.read {
+        Some(_) => identity::keep_identity(declaration, &mut stored, written.known),
+        None => fill(&mut stored, &wire::identity(declaration), written.known),
+    }
+    // A secret that the plan removes must not come back from an earlier state.
+    for earlier in [written.known, prior] {
+        let earlier = members::list::without_removed_members(declaration, plan, earlier);
+        let earlier = removal::without_removed(attributes, &resource.memory(), plan, &earlier);
+        keep_secrets(attributes, &earlier, &mut stored);
+    }
+    // A removed element that the server has kept is not one of others.
+    shared_collections::take_foreign(declaration, &[plan, prior], &mut stored);
+    let values = [config, plan, prior, &stored];
+    let carried = verify::carried_by(written);
+    let compared = compare_write(attributes, &resource.memory(), values, &carried, leniency);
+    Observed { stored, compared }
+}
+
+/// Like `observe`. If the server turns out to shuffle a list, the memory learns that, and a second comparison ignores its order.
+pub(super) async fn observe_in_any_order(written: Written<'_>, stored: Value) -> Observed {
+    let observed = observe(written, stored, Leniency::Usual);
+    let is_shuffled =
+        !observed.compared.differences.is_empty() && Box::pin(shuffles(written, &observed)).await;
+    match is_shuffled {
+        true => observe(written, observed.stored, Leniency::Usual),
+        false => observed,
+    }
+}
+
+/// Whether a list differs from the plan because the server shuffles it.
+async fn shuffles(written: Written<'_>, observed: &Observed) -> bool {
+    let resource = written.resource;
+    let (prior, stored) = (written.content.prior, &observed.stored);
+    if prior.is_null() {
+        return false;
+    }
+    let read = compare_read(
+        resource.declaration.attributes,
+        &resource.memory(),
+        prior,
+        stored,
+    );
+    let search = read::finds_shuffled(
+        resource,
+        written.exchange,
+        written.known,
+        [prior, &read, stored],
+    );
+    search.await
+}
+
+/// Compares again, accepting the *survivors*: unconfigured values that the write could not remove, and that the server may
+/// have set itself. After an import, nothing tells who has set them. Warns once of each attribute.
+pub(super) fn accept_survivors(
+    written: Written<'_>,
+    strict: Observed,
+    diagnostics: &mut Diagnostics,
+) -> Observed {
+    let resource = written.resource;
+    let lenient = observe(written, strict.stored.clone(), Leniency::Survivors);
+    let origin = match resource.memory().is_imported() {
+        true => "from before the import",
+        false => "from an earlier write or an import",
+    };
+    let declaration = resource.declaration;
+    let strict_state = as_refreshed(declaration, written.content.plan, &strict);
+    let lenient_state = as_refreshed(declaration, written.content.plan, &lenient);
+    for attribute in declaration.attributes {
+        let name = attribute.name;
+        let has_survivors = member(&strict_state, name) != member(&lenient_state, name);
+        // A value that now counts as similar gets the warning for those.
+        let has_become_similar = lenient
+            .compared
+            .similar
+            .iter()
+            .any(|similar| similar.is_in(name) && !strict.compared.similar.contains(similar));
+        if !has_survivors || attribute.may_be_similar() || has_become_similar {
+            continue;
+        }
+        diagnostics.warning(
+            "The API keeps values that are not configured",
+            format!(
+                "`{}` has values {origin} that the API does not remove. The \
+                 provider now treats them as set by the server, and plans do not show them. \
+                 No action is needed.",
+                attribute.name
+            ),
+        );
+    }
+    lenient
+}

@@ -1,0 +1,109 @@
+//! Sends the repairs after a write, and compares the object with the plan again after each. Each operation that can update
+//! the object gets one repair, and a second if the first may have needed explicit nulls. `resource::repair` builds them.
+//!
+//! ```text
+//! POST  /drinks     {"name": "tea", "size": 2}
+//! GET   /drinks/7   {"name": "tea"}               the create has ignored `size`
+//! PATCH /drinks/7   {"size": 2}                   the repair
+//! ```
+
+use super::observe::observe_in_any_order;
+use super::{Enforced, Observed, Written};
+use crate::convergence::keep_secrets;
+use crate::declaration::{Operation, Resource, When};
+use crate::resource::ownership::shared_collections;
+use crate::resource::repair::{self, Round};
+use crate::resource::write::follow_ups;
+use crate::value::{declared, member};
+use std::collections::BTreeSet;
+use tfsdk::Diagnostics;
+
+/// What the repairs of one write have shown.
+#[derive(Default)]
+pub(super) struct Repairs {
+    /// Whether one of them has failed.
+    pub has_failed: bool,
+    /// Whether a failed one was to remove values that a refresh hides, such as elements of a shared collection.
+    pub has_leftovers: bool,
+    /// Whether one has proven that the update resets the properties that it omits.
+    pub proves_resets: bool,
+    pub enforced: Vec<Enforced>,
+    /// The addresses of the values that have had a warning.
+    pub warned: BTreeSet<String>,
+}
+
+/// Sends the repairs that `observed` needs, and keeps it current.
+pub(super) async fn send_repairs(
+    written: Written<'_>,
+    observed: &mut Observed,
+    diagnostics: &mut Diagnostics,
+) -> Repairs {
+    let mut repairs = Repairs::default();
+    let update = written.resource.declaration.binding.update.iter();
+    for operation in update.chain(follow_ups::follow_ups(written.resource, When::Update)) {
+        if has_failed_wait(written) {
+            break;
+        }
+        repairs
+            .send_with(operation, written, observed, diagnostics)
+            .await;
+    }
+    repairs
+}
+
+/// A failed wait ends the RPC with its own error.
+fn has_failed_wait(written: Written<'_>) -> bool {
+    written.exchange.ledger().check_waits().is_err()
+}
+
+impl Repairs {
+    async fn send_with(
+        &mut self,
+        operation: &'static Operation,
+        written: Written<'_>,
+        observed: &mut Observed,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let declaration = written.resource.declaration;
+        for round in [Round::First, Round::Second] {
+            let Some(repair) = repair::plan::plan_repair(written, observed, operation, round)
+            else {
+                return;
+            };
+            let mut stored = match Box::pin(repair::repair(written, &repair)).await {
+                Ok(stored) => stored,
+                Err(failure) => {
+                    if !has_failed_wait(written) {
+                        repair.report(&failure, diagnostics);
+                    }
+                    self.has_failed = true;
+                    self.has_leftovers |= repair
+                        .kept
+                        .iter()
+                        .any(|name| is_hidden_by_refresh(declaration, name));
+                    return;
+                }
+            };
+            keep_secrets(declaration.attributes, &observed.stored, &mut stored);
+            for name in &repair.lost {
+                let value = member(&stored, name);
+                if value == member(&observed.stored, name) {
+                    self.enforced.push((*name, value.clone()));
+                }
+            }
+            *observed = observe_in_any_order(written, stored).await;
+            self.proves_resets |= repair.proves_resets();
+            repair.warn_of_doubtful(diagnostics);
+            self.warned
+                .extend(repair.doubtful.iter().map(ToString::to_string));
+            if !repair.may_need_nulls {
+                return;
+            }
+        }
+    }
+}
+
+fn is_hidden_by_refresh(declaration: &'static Resource, name: &str) -> bool {
+    declared(declaration.attributes, name)
+        .is_some_and(|attribute| shared_collections::is_shared(declaration, attribute))
+}

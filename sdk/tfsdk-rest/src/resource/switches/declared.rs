@@ -1,0 +1,124 @@
+//! Looks up the switches of a resource, and the attributes that they set. A [`Switch`] names its operation by the position
+//! among the follow-up requests (`binding.then`). No IO.
+//!
+//! ```text
+//! then[0]: POST /apps/{id}/activate    on create and update    sets status to ACTIVE
+//! ```
+//!
+//! Here `switch_of` that operation is the switch, and `status` is among the `switched_addresses` of both phases.
+
+use super::route::{Routes, Values};
+use crate::declaration::{Attribute, Operation, Resource, Switch, When};
+use crate::resource::options::Options;
+use crate::resource::{RestResource, write};
+use crate::value::{at, planned_at, put_into};
+use crate::wire::request::Phase;
+use std::collections::BTreeSet;
+use tfsdk::Value;
+
+/// The switches that may be sent at the lifecycle step `when`.
+pub(super) fn routes(resource: &RestResource, when: When) -> Routes {
+    let requests = resource.declaration.binding.then;
+    let switches = resource.options.switches.iter().filter(|switch| {
+        let request = requests.get(switch.then);
+        request.is_some_and(|request| request.when.covers(when))
+    });
+    Routes {
+        attributes: resource.declaration.attributes,
+        switches: switches.collect(),
+    }
+}
+
+pub(super) fn routes_in(resource: &RestResource, phase: Phase) -> Routes {
+    routes(
+        resource,
+        match phase {
+            Phase::Create => When::Create,
+            Phase::Update => When::Update,
+        },
+    )
+}
+
+/// The operation of a switch that `routes` has returned, and whose position is therefore valid.
+pub(super) fn operation_of(declaration: &'static Resource, switch: &Switch) -> &'static Operation {
+    &declaration.binding.then[switch.then].operation
+}
+
+pub(super) fn position_of(declaration: &'static Resource, operation: &Operation) -> Option<usize> {
+    let mut requests = declaration.binding.then.iter();
+    requests.position(|then| std::ptr::eq(&then.operation, operation))
+}
+
+pub(crate) fn switch_of(resource: &RestResource, operation: &Operation) -> Option<&'static Switch> {
+    let mut switches = resource.options.switches.iter();
+    switches.find(|switch| Some(switch.then) == position_of(resource.declaration, operation))
+}
+
+/// The addresses of the values that a create or an update switches.
+pub(super) fn switched_addresses(resource: &RestResource, phase: Phase) -> BTreeSet<&'static str> {
+    let switches = routes_in(resource, phase).switches.into_iter();
+    switches.flat_map(Switch::addresses).collect()
+}
+
+/// The value in `object` of each attribute that a switch sets or requires.
+pub(crate) fn switched_values(options: &Options, object: &Value) -> Values {
+    let switches = options.switches.iter();
+    let named = switches.flat_map(|switch| switch.sets.iter().chain(switch.requires));
+    let values = named.map(|(address, _)| (*address, planned_at(object, address).clone()));
+    values.collect()
+}
+
+/// Whether a switch carries the attribute at the end of `chain`: it sets the attribute, a parent or a member of it, or
+/// its request has the attribute as a further input.
+pub(crate) fn belongs_to_switch(
+    resource: &RestResource,
+    chain: &[&Attribute],
+    phase: Phase,
+) -> bool {
+    let overlaps = |address: &str| {
+        let mut steps = address.split('.').zip(chain);
+        steps.all(|(step, attribute)| step == attribute.name)
+    };
+    routes_in(resource, phase).switches.iter().any(|switch| {
+        switch.addresses().any(overlaps)
+            || write::takes(
+                resource.declaration,
+                operation_of(resource.declaration, switch),
+                chain,
+                Phase::Update,
+            )
+    })
+}
+
+/// Whether a switch of the update sets `address` to null.
+pub(super) fn is_removable(resource: &RestResource, address: &str) -> bool {
+    let routes = routes(resource, When::Update);
+    routes.leading_to(address, &Value::Null).is_some()
+}
+
+/// For a dry run: `sample` with the constants that `operation` sets; `None` if that is not a switch.
+pub(crate) fn sample_of_switch(
+    resource: &RestResource,
+    operation: &Operation,
+    sample: &Value,
+) -> Option<Value> {
+    let (switch, mut values) = (switch_of(resource, operation)?, sample.clone());
+    for (address, value) in routes(resource, When::Update).effects(switch, &Values::new()) {
+        if !value.is_null() {
+            put_switched(resource.declaration, &mut values, address, value);
+        }
+    }
+    Some(values)
+}
+
+/// Sets `address` in `object`. An equal value is not written, so a null creates no objects around it.
+pub(super) fn put_switched(
+    declaration: &'static Resource,
+    object: &mut Value,
+    address: &str,
+    value: Value,
+) {
+    if value != *at(object, address) {
+        put_into(declaration.attributes, object, address, value);
+    }
+}

@@ -1,0 +1,149 @@
+//! Decides the goal of a create, an update or a delete from the wanted and the current values, and follows the route to it.
+//!
+//! | The plan | The server | Goal |
+//! | --- | --- | --- |
+//! | changes `status` to `ACTIVE` | has anything | `ACTIVE` |
+//! | keeps `ACTIVE` | has `INACTIVE` since a request of this write | `ACTIVE` again |
+//! | keeps `ACTIVE` | had `INACTIVE` before this write | `INACTIVE`: the plan has shown no change |
+
+use super::declared;
+use super::errors::not_found;
+use super::route::{Routes, Values};
+use super::wanted::wanted_values;
+use crate::client::observe::Adaptation;
+use crate::declaration::{Switch, When};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::value::at;
+use crate::wire::request::{Decision, Phase};
+use tfsdk::Value;
+
+/// Sends the switches of one RPC, and tracks their values.
+pub(crate) struct Switching<'a> {
+    pub(super) resource: &'a RestResource,
+    pub(super) exchange: &'a Exchange<'a>,
+    pub(super) decision: &'a Decision,
+    pub(super) routes: Routes,
+    /// The values on the server, according to the last read and the switches sent since.
+    pub(super) current: Values,
+    /// The number of writes before the last read.
+    pub(super) read_after: Option<usize>,
+    /// The addresses in the goals so far.
+    touched: Vec<&'static str>,
+}
+
+impl<'a> Switching<'a> {
+    pub(crate) fn new(
+        resource: &'a RestResource,
+        exchange: &'a Exchange<'a>,
+        decision: &'a Decision,
+    ) -> Self {
+        Self {
+            resource,
+            exchange,
+            decision,
+            routes: declared::routes_in(resource, decision.phase),
+            current: declared::switched_values(&resource.options, decision.content().prior),
+            read_after: None,
+            touched: Vec::new(),
+        }
+    }
+
+    /// Takes the attributes of `switch` to their wanted values, by whichever route. `object` has the planned values and
+    /// the current id, and receives the secrets of the responses.
+    pub(crate) async fn reach(
+        &mut self,
+        switch: &Switch,
+        object: &mut Value,
+    ) -> Result<(), Failure> {
+        let is_first_after_create = self.decision.phase == Phase::Create && self.touched.is_empty();
+        if is_first_after_create {
+            self.take_created_values();
+            self.await_created_values(object).await?;
+        }
+        if !self.read_if_outdated(object).await? {
+            return Err(not_found());
+        }
+        let goal = self.goal(switch);
+        self.touched.extend(goal.keys());
+        let Some(route) = self.routes.find(&self.current, &goal) else {
+            return Err(self.no_route(switch, &goal));
+        };
+        let start = self.current.clone();
+        let followed = self.follow(&route, &goal, object).await;
+        followed.map_err(|failure| self.with_progress(failure, &start))
+    }
+
+    /// Sets the values that a delete needs, such as `INACTIVE`, which are the effects of `switch`. If no route leads there,
+    /// nothing is sent, and the server accepts or refuses the delete.
+    pub(crate) async fn prepare_delete(
+        &mut self,
+        switch: &'static Switch,
+        object: &mut Value,
+    ) -> Result<(), Failure> {
+        if !self.read(object).await? {
+            return Ok(());
+        }
+        self.routes = declared::routes(self.resource, When::BeforeDelete);
+        self.routes
+            .switches
+            .extend(declared::routes(self.resource, When::Update).switches);
+        let goal = self.routes.effects(switch, &Values::new());
+        self.touched.extend(goal.keys());
+        let route = self.routes.find(&self.current, &goal).unwrap_or_default();
+        match self.follow(&route, &goal, object).await {
+            Err(failure) if failure.is_missing() => Ok(()),
+            outcome => outcome,
+        }
+    }
+
+    /// Gives `state` the values that the switches have reached so far.
+    pub(crate) fn keep_in(&self, state: &mut Value) {
+        for address in &self.touched {
+            if !self.routes.has(&self.current, address, at(state, address)) {
+                declared::put_switched(
+                    self.resource.declaration,
+                    state,
+                    address,
+                    self.current[address].clone(),
+                );
+            }
+        }
+    }
+
+    /// The wanted values of the attributes that a route for `switch` may touch.
+    fn goal(&self, switch: &Switch) -> Values {
+        let (content, involved) = (self.decision.content(), self.routes.involved(switch));
+        let baseline = self.exchange.pre_read().baseline();
+        let mut goal = wanted_values(self.resource, content);
+        goal.retain(|address, _| involved.contains(address));
+        for (address, wanted) in &mut goal {
+            let is_planned_change = wanted != at(content.prior, address);
+            if is_planned_change || self.routes.has(&self.current, address, wanted) {
+                continue;
+            }
+            let before = baseline.as_ref().map(|read| at(&read.value, address));
+            let was_reset_by_this_write = before == Some(&*wanted);
+            if was_reset_by_this_write && self.routes.leading_to(address, wanted).is_some() {
+                self.exchange.adapt(Adaptation::RepeatFollowUp);
+            } else {
+                wanted.clone_from(&self.current[address]);
+            }
+        }
+        goal
+    }
+
+    async fn follow(
+        &mut self,
+        route: &[&Switch],
+        goal: &Values,
+        object: &mut Value,
+    ) -> Result<(), Failure> {
+        for switch in route {
+            let effects = self.routes.effects(switch, goal);
+            Box::pin(self.send(switch, &effects, object)).await?;
+        }
+        Ok(())
+    }
+}
