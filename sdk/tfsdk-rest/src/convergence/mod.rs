@@ -59,20 +59,21 @@ mod versions;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_first, compare_read, compare_refresh,
-    compare_write, has_same_letters, is_proven_equal, is_respelled, settles_after_create,
+    Against, Carried, Compared, Leniency, compare, compare_first_write, compare_read,
+    compare_refresh, compare_write, has_same_letters, is_proven_equal, is_respelled,
+    settles_after_create,
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
 pub(crate) use import::{
-    hide_added, hide_unconfigured, is_in_import, is_unchanged_import, make_configurable, own_part,
-    presume_defaults, unconfigured_changes,
+    differs_only_by_import, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
+    record_imported_defaults, reduce_to_managed_part, unconfigured_changes,
 };
 pub(crate) use lowered::replace_lowered;
 pub(crate) use memory::{Memory, typed};
 pub(crate) use restore::{mark_configured, restore_blanked, restore_filled, unite_subsets};
 pub(crate) use secrets::{
-    drop_masks, expect_new_secrets, forget_unread, is_unread, keep_open_secrets, keep_secrets,
-    renew_secrets, without_write_only,
+    drop_masks, expect_new_secrets, forget_unread, is_unread, keep_secrets, renew_secrets,
+    restore_unknown_secrets, without_write_only,
 };
 pub(crate) use theirs::Theirs;

@@ -148,7 +148,10 @@ pub(crate) fn compare_write(
 }
 
 /// Like [`compare_write`], for the first write of an object. `values` are in the same order.
-pub(crate) fn compare_first(attributes: &'static [Attribute], values: [&Value; 4]) -> Compared {
+pub(crate) fn compare_first_write(
+    attributes: &'static [Attribute],
+    values: [&Value; 4],
+) -> Compared {
     let (memory, carried) = (Memory::default(), Carried::Everything);
     compare_write(attributes, &memory, values, &carried, Leniency::Usual)
 }
@@ -170,7 +173,7 @@ pub(crate) fn settles_after_create(
     stored: &Value,
 ) -> bool {
     let values = [planned, planned, &Value::Null, stored];
-    let compared = compare_first(std::slice::from_ref(attribute), values);
+    let compared = compare_first_write(std::slice::from_ref(attribute), values);
     compared.differences.is_empty()
 }
 

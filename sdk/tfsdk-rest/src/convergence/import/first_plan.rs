@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use tfsdk::Value;
 
 /// Whether the imported value `prior` differs from `plan`, but only in a way that an import cannot avoid.
-pub(crate) fn is_in_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+pub(crate) fn differs_only_by_import(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     if let Some(without_nulls) = json_text::without_added_nulls(&attribute.kind, prior, plan)
         && !changed(attribute, &without_nulls, prior)
     {
@@ -37,7 +37,7 @@ pub(crate) fn is_unchanged_import(
     let mut reverted = plan.clone();
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.visit(&mut reverted, |place, planned, [prior, config]| {
-        let is_unavoidable = is_in_import(place.attribute, planned, prior);
+        let is_unavoidable = differs_only_by_import(place.attribute, planned, prior);
         let is_left_to_server = planned.is_unknown() && config.is_null();
         if is_unavoidable || is_left_to_server {
             planned.clone_from(prior);
@@ -50,7 +50,7 @@ pub(crate) fn is_unchanged_import(
 
 /// Reduces `state` to what an update to `plan` may change. If a subset was imported or not configured, its further
 /// members belong to others, and the update must not take them for removed.
-pub(crate) fn own_part(
+pub(crate) fn reduce_to_managed_part(
     attributes: &'static [Attribute],
     memory: &Memory,
     plan: &Value,
@@ -59,7 +59,7 @@ pub(crate) fn own_part(
     let traversal = Traversal::new(attributes, [plan]);
     traversal.visit(state, |place, value, [planned]| {
         let attribute = place.attribute;
-        if memory.is_imported() && is_in_import(attribute, planned, value) {
+        if memory.is_imported() && differs_only_by_import(attribute, planned, value) {
             value.clone_from(planned);
         } else if attribute.sameness() == Equality::Subset
             && memory.has_read_subset(attribute, &place.key)

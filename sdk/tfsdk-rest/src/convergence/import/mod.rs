@@ -20,6 +20,8 @@ mod first_plan;
 mod unmanaged;
 
 pub(crate) use configurable::make_configurable;
-pub(crate) use first_plan::{is_in_import, is_unchanged_import, own_part, unconfigured_changes};
+pub(crate) use first_plan::{
+    differs_only_by_import, is_unchanged_import, reduce_to_managed_part, unconfigured_changes,
+};
 pub(super) use unmanaged::is_often_on;
-pub(crate) use unmanaged::{hide_added, hide_unconfigured, presume_defaults};
+pub(crate) use unmanaged::{hide_added, hide_unconfigured, record_imported_defaults};

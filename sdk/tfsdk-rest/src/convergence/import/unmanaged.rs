@@ -15,7 +15,7 @@ use tfsdk_conventions::is_listed;
 
 /// Records the imported value as the default of each boolean that servers often turn on by themselves, of every
 /// boolean of a singleton, and where the mapping asks for it. Plans would otherwise reset those that are not configured.
-pub(crate) fn presume_defaults(
+pub(crate) fn record_imported_defaults(
     resource: &Resource,
     is_singleton: bool,
     memory: &mut Memory,

@@ -19,7 +19,7 @@ mod repair;
 mod resets;
 
 pub(crate) use computed::predict_computed;
-pub(crate) use repair::follow_server;
+pub(crate) use repair::take_server_choices;
 pub(crate) use resets::{is_default, removed_create_only, reset_removed};
 
 use super::memory::{Fact, Memory};
@@ -28,7 +28,7 @@ use crate::declaration::Attribute;
 use tfsdk::Value;
 
 /// Whether `plan` differs from `prior` only in the computed values that any update makes unknown.
-pub(crate) fn is_idle(
+pub(crate) fn changes_only_computed(
     attributes: &'static [Attribute],
     memory: &Memory,
     prior: &Value,

@@ -14,7 +14,7 @@ use crate::value::is_zero_for;
 use tfsdk::Value;
 
 /// Copies the values that the server chooses from `stored` to `plan`, unless the server has blanked them.
-pub(crate) fn follow_server(
+pub(crate) fn take_server_choices(
     attributes: &'static [Attribute],
     [config, stored]: [&Value; 2],
     plan: &mut Value,

@@ -45,7 +45,11 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
 }
 
 /// Gives the secrets that `plan` leaves unknown their `prior` values, which stay valid until a request renews them.
-pub(crate) fn keep_open_secrets(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
+pub(crate) fn restore_unknown_secrets(
+    attributes: &'static [Attribute],
+    prior: &Value,
+    plan: &mut Value,
+) {
     let traversal = Traversal::new(attributes, [prior]);
     traversal.visit(plan, |place, planned, [prior]| {
         let has_prior = !place.in_renamed_element && !prior.is_null();

@@ -15,6 +15,8 @@ mod generated;
 mod unread;
 mod write_only;
 
-pub(crate) use generated::{expect_new_secrets, keep_open_secrets, keep_secrets, renew_secrets};
+pub(crate) use generated::{
+    expect_new_secrets, keep_secrets, renew_secrets, restore_unknown_secrets,
+};
 pub(crate) use unread::{drop_masks, forget_unread, is_unread};
 pub(crate) use write_only::without_write_only;

@@ -40,13 +40,13 @@ pub(super) async fn adopt_existing(
         return Ok(Adoption::NotFound);
     };
     check_types(exchange, &found)?;
-    shared_collections::take_foreign(declaration, &[request.plan], &mut found.value);
+    shared_collections::remove_foreign(declaration, &[request.plan], &mut found.value);
     let mut prior = as_state(declaration, request.plan, &found);
     let memory = hide_unconfigured(declaration.attributes, request.plan, &mut prior);
     resource.private.get().memory = memory.into();
     let shown_ids = identity::shown_ids(declaration, exchange, &prior);
     check_updatable(declaration, request.plan, &prior, &shown_ids)?;
-    adoption::disown_members(declaration, request.plan, &mut prior);
+    adoption::forget_elements(declaration, request.plan, &mut prior);
 
     let mut plan = request.plan.clone();
     for name in wire::identity(declaration) {

@@ -16,7 +16,8 @@ use crate::declaration::{Attribute, Operation};
 use crate::exchange::check_types;
 use crate::exchange::poll::WaitFailure;
 use crate::failure::Failure;
-use crate::resource::preserve::{read_first, unmanaged};
+use crate::resource::preserve::read_first;
+use crate::resource::side_effects::erased;
 use crate::resource::state::interrupted;
 use crate::resource::state::settle::{self, Enforced, Written};
 use crate::resource::waiting::{self, Done};
@@ -43,8 +44,8 @@ pub(super) async fn complete_created(
     }
 
     let Some(waited) = await_created(creation, &object, response).await? else {
-        interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
-        interrupted::stopped_create(resource, creation.config, object.state, response)?;
+        interrupted::learn_from_last_response(resource, content, &object.state, object.last_seen());
+        interrupted::fail_if_create_incomplete(resource, creation.config, object.state, response)?;
         return Ok(Vec::new());
     };
     object.read = waited.object.or(object.read);
@@ -70,14 +71,19 @@ pub(super) async fn complete_created(
         Ok(Some(stored)) => enforced = save_state(creation, &object, stored, response).await?,
         Ok(None) => {}
         Err(_) if exchange.is_cut_short() => {
-            interrupted::learn_unconfirmed(resource, content, &object.state, object.last_seen());
+            interrupted::learn_from_last_response(
+                resource,
+                content,
+                &object.state,
+                object.last_seen(),
+            );
             interrupted::warn_of_unconfirmed(resource, "created", &mut response.diagnostics);
         }
         Err(failure) => return Err(failure),
     }
     let diagnostics = &mut response.diagnostics;
     write::check::warn_of_uncarried(resource, exchange, decision, diagnostics);
-    unmanaged::warn_of_erased(resource, exchange, &object.state, decision, diagnostics).await;
+    erased::warn_of_erased(resource, exchange, &object.state, decision, diagnostics).await;
     Ok(enforced)
 }
 
@@ -176,7 +182,8 @@ async fn add_members(
     response: &mut CreateResponse,
 ) -> Result<bool, Failure> {
     let (exchange, content) = (creation.exchange, creation.content());
-    let mut applied = members::changed_members(creation.declaration, content.plan, &Value::Null);
+    let mut applied =
+        members::changed_collections(creation.declaration, content.plan, &Value::Null);
     let written = members::write_members(
         creation.resource,
         exchange,
@@ -202,7 +209,7 @@ async fn save_state(
 ) -> Result<Vec<Enforced>, Failure> {
     let (resource, declaration) = (creation.resource, creation.declaration);
     let (exchange, config) = (creation.exchange, creation.config);
-    let plan = settle::with_known_unreturned(declaration, creation.plan, &object.state);
+    let plan = settle::fill_unreturned(declaration, creation.plan, &object.state);
     let written = Written {
         resource,
         exchange,

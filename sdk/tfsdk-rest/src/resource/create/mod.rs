@@ -55,7 +55,7 @@ pub(crate) mod singleton;
 mod unread_secrets;
 
 use super::concurrency::lock;
-use super::preserve::unmanaged;
+use super::side_effects::erased;
 use super::write::{self, Write};
 use super::{RestResource, absence};
 use crate::declaration::OnConflict;
@@ -150,7 +150,7 @@ async fn identify_and_complete(
     let first_state = object.state.clone();
     let completed = complete::complete_created(creation, object, response).await;
     if completed.is_err() {
-        Box::pin(unmanaged::warn_of_erased(
+        Box::pin(erased::warn_of_erased(
             creation.resource,
             creation.exchange,
             &first_state,

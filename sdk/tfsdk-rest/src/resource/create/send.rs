@@ -50,12 +50,15 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
         shared_object::take_turn_for_update(write.resource, write.exchange, write.arguments)
             .await?;
     Box::pin(singleton::read_unconfigured_values(write)).await?;
-    let with_foreign = Box::pin(shared_collections::with_foreign(write))
-        .await
-        .ok()
-        .flatten();
+    let decision_with_foreign_elements =
+        Box::pin(shared_collections::decision_with_foreign_elements(write))
+            .await
+            .ok()
+            .flatten();
     Box::pin(singleton::read_version(write)).await;
-    let decision = with_foreign.as_ref().unwrap_or(write.decision);
+    let decision = decision_with_foreign_elements
+        .as_ref()
+        .unwrap_or(write.decision);
     let reply = Box::pin(send_create(write.with(decision), before)).await?;
     if matches!(reply, Reply::Accepted(_)) {
         shared_object::record_update(write);
@@ -82,7 +85,7 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
     let mut reference_retries = None;
     let mut orphan_checks = 0;
     let possibly_applied = loop {
-        let reply = match element::send_as(attempt, Intent::Put).await {
+        let reply = match element::send_or_edit_parent(attempt, Intent::Put).await {
             Ok(reply) => reply,
             Err(failure) if failure.is_unanswered() => break failure,
             Err(failure) => {
@@ -126,7 +129,7 @@ async fn prepare_retry<'a>(
         return false;
     };
     let rejection = failure.rejection();
-    if references::awaits_reference(
+    if references::pause_for_reference(
         declaration,
         exchange,
         write.decision,

@@ -14,6 +14,7 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::concurrency::{etag, shared_object};
 use crate::resource::preserve::unmanaged;
+use crate::resource::side_effects::erased;
 use crate::resource::side_effects::{resent_secrets, unplanned};
 use crate::resource::state::settle;
 use crate::resource::update::{decide, shown};
@@ -50,7 +51,7 @@ pub(super) async fn reset(
     let prior = &current_state(resource, state, before.clone(), values);
     let plan = with_values(declaration, prior, values);
     let content = Content::update(&plan, &plan, prior);
-    etag::renew_tag(resource, exchange, prior, content).await?;
+    etag::renew_etag(resource, exchange, prior, content).await?;
     let decision = &decide_reset(declaration, content, values);
     write::check::check_updatable_at_all(resource, decision)?;
 
@@ -84,7 +85,7 @@ pub(super) async fn reset(
         );
     }
     resent_secrets::warn_of_resent_secrets(resource, exchange, decision, diagnostics);
-    unmanaged::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
+    erased::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
     Ok(())
 }
 

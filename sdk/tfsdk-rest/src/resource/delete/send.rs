@@ -13,7 +13,7 @@ use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::concurrency::etag;
-use crate::resource::preserve::unmanaged;
+use crate::resource::side_effects::erased;
 use crate::resource::waiting::deletion::{self, Unblocked};
 use crate::resource::waiting::{self, lingering, saved};
 use crate::resource::write::element::neighbours;
@@ -53,7 +53,7 @@ pub(super) async fn delete(
         return Ok(());
     };
     let content = Content::unchanged(prior);
-    etag::renew_tag(resource, &exchange, &known, content).await?;
+    etag::renew_etag(resource, &exchange, &known, content).await?;
 
     let prepared = Box::pin(follow_ups::before_delete(
         resource, &exchange, &known, content,
@@ -119,7 +119,7 @@ async fn send_and_wait(
             }
         }
     };
-    unmanaged::warn_of_erased(resource, exchange, known, write.decision, diagnostics).await;
+    erased::warn_of_erased(resource, exchange, known, write.decision, diagnostics).await;
     Ok(outcome)
 }
 

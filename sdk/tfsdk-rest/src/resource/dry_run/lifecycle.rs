@@ -75,7 +75,7 @@ impl Run<'_> {
                 (Edit::Add, Purpose::Add(attribute.name)),
                 (Edit::Remove, Purpose::Remove(attribute.name)),
             ] {
-                let operation = members::member_request(declaration, attribute, edit);
+                let operation = members::scalar_operation(declaration, attribute, edit);
                 let arguments = edit.arguments(&state, attribute, element);
                 let decision =
                     write::decision(declaration, created).of_element(&state, attribute, element);

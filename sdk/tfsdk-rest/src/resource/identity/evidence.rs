@@ -8,8 +8,7 @@
 //! | `{"drink_id": 9}`, or `Location: /tasks/9` | 9 | `Hint` |
 //! | Nothing, and the configuration has `name = "tea"` | tea | `Name` |
 
-pub(crate) use super::likeness::Likeness;
-
+use super::likeness::Likeness;
 use crate::declaration::{Attribute, Operation, Presence, Resource};
 use crate::failure::Place;
 use crate::resource::identity;

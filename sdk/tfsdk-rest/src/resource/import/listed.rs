@@ -8,7 +8,7 @@
 //!                   zones = ["a", "c"]    a replacement
 //! ```
 
-use crate::convergence::plan::is_idle;
+use crate::convergence::plan::changes_only_computed;
 use crate::private_state::Record;
 use crate::resource::RestResource;
 use crate::resource::ownership::shared_collections;
@@ -64,7 +64,7 @@ pub(crate) fn plan_unlisted_imports(
     // If those elements are the only difference, no update is needed either.
     let attributes = resource.declaration.attributes;
     if with_imported_elements != response.plan
-        && is_idle(attributes, &record.memory, prior, &with_imported_elements)
+        && changes_only_computed(attributes, &record.memory, prior, &with_imported_elements)
     {
         response.plan.clone_from(prior);
     }

@@ -38,7 +38,7 @@ pub(crate) fn lists_in_conflict(
 }
 
 /// Sets the collections to null in the `prior` state of an adoption, so that its update removes no element.
-pub(crate) fn disown_members(declaration: &'static Resource, plan: &Value, prior: &mut Value) {
+pub(crate) fn forget_elements(declaration: &'static Resource, plan: &Value, prior: &mut Value) {
     for attribute in declaration.attributes {
         if members::has_members(declaration, attribute)
             && !member(plan, attribute.name).is_unknown()

@@ -208,7 +208,7 @@ async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply
     };
     let adding = target.change.is_addition().then(|| write.exchange.adding());
     let exchange = adding.as_deref().unwrap_or(write.exchange);
-    current::send_onto(
+    current::send_with_current(
         Write::new(
             write.resource,
             exchange,

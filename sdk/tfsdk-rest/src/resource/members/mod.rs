@@ -67,8 +67,8 @@ mod slots;
 mod snapshot;
 
 pub(crate) use attempt::MemberWrite;
-pub(crate) use operations::{Edit, edits_members, has_members, has_objects, member_request};
-pub(crate) use pending::{Applied, changed_members, members_after_create};
+pub(crate) use operations::{Edit, edits_members, has_members, is_object_list, scalar_operation};
+pub(crate) use pending::{PendingMembers, changed_collections, members_after_create};
 
 use super::RestResource;
 use crate::exchange::Exchange;
@@ -86,7 +86,7 @@ pub(super) async fn write_members(
     content: Content<'_>,
     decision: &Decision,
     parent: &Value,
-    applied: &mut Applied,
+    applied: &mut PendingMembers,
 ) -> Result<bool, Failure> {
     let is_due = applied.is_due();
     let (mut lists, mut sets) = (Vec::new(), Vec::new());

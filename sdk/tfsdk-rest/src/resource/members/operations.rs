@@ -40,12 +40,12 @@ impl Edit {
 
 /// Whether the elements of `attribute`, scalars or objects, have requests of their own.
 pub(crate) fn has_members(declaration: &'static Resource, attribute: &Attribute) -> bool {
-    member_request(declaration, attribute, Edit::Add).is_some()
-        || has_objects(declaration, attribute)
+    scalar_operation(declaration, attribute, Edit::Add).is_some()
+        || is_object_list(declaration, attribute)
 }
 
 /// Whether `attribute` is a list of objects with requests of their own.
-pub(crate) fn has_objects(declaration: &'static Resource, attribute: &Attribute) -> bool {
+pub(crate) fn is_object_list(declaration: &'static Resource, attribute: &Attribute) -> bool {
     list::element_request(declaration, attribute, ElementEdit::Add).is_some()
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn edits_members(declaration: &'static Resource, operation: &Operatio
 }
 
 /// The operation that performs `edit` on a scalar of `attribute`.
-pub(crate) fn member_request(
+pub(crate) fn scalar_operation(
     declaration: &'static Resource,
     attribute: &Attribute,
     edit: Edit,

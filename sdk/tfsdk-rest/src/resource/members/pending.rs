@@ -10,7 +10,7 @@ use tfsdk::Value;
 
 /// The collections that a write changes, and how far it has come with each.
 #[derive(Debug)]
-pub(crate) struct Applied {
+pub(crate) struct PendingMembers {
     pub(super) collections: Vec<Progress>,
 }
 
@@ -21,7 +21,7 @@ pub(super) struct Progress {
     pub state: Value,
 }
 
-impl Applied {
+impl PendingMembers {
     /// Whether any collection needs requests.
     pub(crate) fn is_due(&self) -> bool {
         !self.collections.is_empty()
@@ -36,11 +36,11 @@ impl Applied {
 }
 
 /// The collections that `plan` changes, with their elements in `prior`.
-pub(crate) fn changed_members(
+pub(crate) fn changed_collections(
     declaration: &'static Resource,
     plan: &Value,
     prior: &Value,
-) -> Applied {
+) -> PendingMembers {
     let mut collections = Vec::new();
     for attribute in declaration.attributes {
         let (planned, before) = (member(plan, attribute.name), member(prior, attribute.name));
@@ -51,7 +51,7 @@ pub(crate) fn changed_members(
             });
         }
     }
-    Applied { collections }
+    PendingMembers { collections }
 }
 
 fn needs_requests(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
@@ -61,8 +61,11 @@ fn needs_requests(attribute: &Attribute, planned: &Value, prior: &Value) -> bool
 }
 
 /// The collections of a new object that still need requests after its create.
-pub(crate) fn members_after_create(declaration: &'static Resource, config: &Value) -> Applied {
-    let mut applied = changed_members(declaration, config, &Value::Null);
+pub(crate) fn members_after_create(
+    declaration: &'static Resource,
+    config: &Value,
+) -> PendingMembers {
+    let mut applied = changed_collections(declaration, config, &Value::Null);
     applied
         .collections
         .retain(|progress| !is_complete_in_create(declaration, progress.attribute));

@@ -8,7 +8,7 @@
 //! ```
 
 use super::list::{self, List};
-use crate::convergence::plan::is_idle;
+use crate::convergence::plan::changes_only_computed;
 use crate::convergence::removal;
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::private_state::Record;
@@ -84,7 +84,9 @@ fn keep_imported_order(
         }
     }
     let attributes = declaration.attributes;
-    if is_reordered && is_idle(attributes, &record.memory, request.prior, &in_prior_order) {
+    if is_reordered
+        && changes_only_computed(attributes, &record.memory, request.prior, &in_prior_order)
+    {
         response.plan.clone_from(request.prior);
     }
 }

@@ -11,16 +11,16 @@ use super::attempt::{AddedBy, Change, MemberWrite};
 use super::parent::{ParentWrite, explain_edit, read_parent};
 use super::pending::Progress;
 use super::scalar_edits::{edits_between, in_prior_spelling, intersection};
-use super::{Edit, adoption, member_request};
+use super::{Edit, adoption, scalar_operation};
 use crate::convergence::is_respelled;
 use crate::declaration::Attribute;
 use crate::exchange::Reply;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::preserve::read_first;
-use crate::resource::update::decide::Way;
 use crate::resource::write::Write;
 use crate::resource::write::attempts::{self, Target};
+use crate::resource::write::ways::Way;
 use crate::value::{collection, elements, member};
 use crate::wire::request::Phase;
 use tfsdk::Value;
@@ -119,7 +119,7 @@ async fn edit_element(
         object,
         ..
     } = parent;
-    let Some(operation) = member_request(resource.declaration, attribute, edit) else {
+    let Some(operation) = scalar_operation(resource.declaration, attribute, edit) else {
         return Ok(());
     };
     let ways = [Way::new(

@@ -28,7 +28,7 @@ enum Planned {
 }
 
 /// Plans the provider's value for each scope that is not configured.
-pub(crate) fn plan_provided(
+pub(crate) fn plan_scopes(
     resource: &RestResource,
     record: &Record,
     request: &ModifyPlanRequest<'_>,

@@ -8,7 +8,7 @@
 //! | `size = 10`, for which the server has stored 16 | `16` | The object has that value |
 
 use super::imported;
-use crate::convergence::{Memory, is_in_import, is_unread, substitutes};
+use crate::convergence::{Memory, differs_only_by_import, is_unread, substitutes};
 use crate::declaration::{Attribute, Equality, Kind, Resource};
 use crate::private_state::Record;
 use crate::value::{elements, member, pair};
@@ -147,7 +147,7 @@ impl StateGaps {
         }
         let is_unconfigured_default =
             plan.is_null() && attribute.server_default().as_ref() == Some(prior);
-        is_unconfigured_default || is_in_import(attribute, plan, prior)
+        is_unconfigured_default || differs_only_by_import(attribute, plan, prior)
     }
 }
 

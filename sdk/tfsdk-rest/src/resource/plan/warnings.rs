@@ -15,7 +15,7 @@ use crate::declaration::{Attribute, Equality, Resource};
 use crate::failure::{FOR_MAINTAINER, paragraph};
 use crate::private_state::Record;
 use crate::resource::RestResource;
-use crate::resource::state::settle::UNTIL_RESPELLED;
+use crate::resource::state::settle::SIMILAR_VALUE_ADVICE;
 use crate::value::changes::value_changed;
 use crate::value::places;
 use crate::value::plain_text::one_line;
@@ -79,7 +79,7 @@ fn warn_of_substitute(
         values = format!("is {configured} in the state, but the API has stored {stored}");
     }
     let (summary, action) = if substitute.is_similar {
-        ("The API stored a similar value", UNTIL_RESPELLED)
+        ("The API stored a similar value", SIMILAR_VALUE_ADVICE)
     } else {
         (
             "The API did not store a value as configured",

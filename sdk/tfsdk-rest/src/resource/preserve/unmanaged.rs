@@ -8,9 +8,6 @@
 //!
 //! A partial body needs this too if it replaces a nested object.
 
-pub(crate) use super::reads::unread;
-pub(crate) use crate::resource::side_effects::erased::warn_of_erased;
-
 use super::before::is_from_further_read;
 use super::read_first;
 use super::reads::{self, Awaited};
@@ -210,7 +207,7 @@ pub(crate) fn keep_unmanaged(
         let sets = attributes.iter().filter(|attribute| {
             attribute.sent == Sent::OnCreate
                 && members::has_members(declaration, attribute)
-                && !members::has_objects(declaration, attribute)
+                && !members::is_object_list(declaration, attribute)
         });
         pre_read.keep(sets.filter_map(|set| Kept::as_read(set, json)));
         pre_read.keep(switches::switched_to_send_back(resource, json));

@@ -9,7 +9,7 @@
 use super::goal::Goal;
 use super::{Repair, Round};
 use crate::client::observe::Adaptation;
-use crate::convergence::own_part;
+use crate::convergence::reduce_to_managed_part;
 use crate::declaration::{Attribute, Operation};
 use crate::resource::ownership::shared_collections;
 use crate::resource::state::settle::{Observed, Written};
@@ -46,7 +46,7 @@ pub(super) fn clear_kept(
         Round::Second => second_choice.clone(),
     };
     let mut prior = content.prior.clone();
-    own_part(declaration.attributes, &memory, content.plan, &mut prior);
+    reduce_to_managed_part(declaration.attributes, &memory, content.plan, &mut prior);
 
     let mut repair = Repair::new(operation, written.decision.keeping(second_choice));
     for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)

@@ -9,7 +9,7 @@
 //! | `verified`, an unconfigured flag that the server has *lowered* | `true` | `false` | `false` | Not `true` |
 
 use crate::convergence::findings::Mismatch;
-use crate::convergence::plan::follow_server;
+use crate::convergence::plan::take_server_choices;
 use crate::convergence::{Against, Difference, compare, replace_lowered, restore_blanked};
 use crate::resource::state::settle::{self, Observed, Written};
 use crate::resource::update::decide;
@@ -39,13 +39,13 @@ impl Goal {
         if is_as_planned && !has_servers_values {
             return None;
         }
-        let refreshed = settle::as_refreshed(declaration, content.plan, observed);
+        let refreshed = settle::next_refresh(declaration, content.plan, observed);
         let with_removals = written.decision.with_removals(content.plan);
         let compared = compare(attributes, &with_removals, &refreshed, Against::Plan);
 
         let mut target = compared.value;
         accept_added_elements(written, observed, &refreshed, &mut target);
-        follow_server(attributes, [content.config, &refreshed], &mut target);
+        take_server_choices(attributes, [content.config, &refreshed], &mut target);
         let write = (content, &observed.stored);
         let mut lowered = replace_lowered(attributes, write, &Value::Bool(false), &mut target);
 

@@ -7,7 +7,7 @@
 //! | null | an object | A create: provider defaults, write-only versions, members and hooks |
 //! | an object | an object | An update: those too, the changes and replacements, and the checks of its requests |
 
-use crate::convergence::plan::is_idle;
+use crate::convergence::plan::changes_only_computed;
 use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
@@ -67,7 +67,7 @@ async fn adjust_plan(
     {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
     }
-    if let Err(failure) = provider_defaults::plan_provided(resource, record, request, response) {
+    if let Err(failure) = provider_defaults::plan_scopes(resource, record, request, response) {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
     }
     write_only_versions::plan_versions(resource, record, request, response);
@@ -78,7 +78,7 @@ async fn adjust_plan(
     // The framework takes the default of another variant for a change. Without it, there may be nothing to update.
     if had_other_variants
         && config.is_wholly_known()
-        && is_idle(attributes, &record.memory, request.prior, &response.plan)
+        && changes_only_computed(attributes, &record.memory, request.prior, &response.plan)
     {
         response.plan.clone_from(request.prior);
     }

@@ -8,7 +8,7 @@
 //! | an upgrade of the provider | the values of new attributes |
 
 use super::update_identity;
-use crate::convergence::{hide_added, make_configurable, presume_defaults, takeover};
+use crate::convergence::{hide_added, make_configurable, record_imported_defaults, takeover};
 use crate::failure::Failure;
 use crate::resource::lookup::occupant;
 use crate::resource::plan::provider_defaults;
@@ -105,7 +105,7 @@ fn hide_inherited(resource: &RestResource, predecessor: Option<&Value>, state: &
         let memory = Arc::make_mut(&mut record.memory);
         make_configurable(declaration, memory, state);
         let is_singleton = !occupant::is_keyed(declaration);
-        presume_defaults(declaration, is_singleton, memory, state);
+        record_imported_defaults(declaration, is_singleton, memory, state);
     } else if let Some(prior) = predecessor {
         let memory = Arc::make_mut(&mut record.memory);
         takeover::hide_filled(declaration.attributes, memory, prior, state);

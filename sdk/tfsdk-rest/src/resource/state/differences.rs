@@ -8,7 +8,7 @@
 //!
 //! The summary and the second sentence depend on the [`Cause`], and the last on what the configuration has.
 
-use super::settle::{UNTIL_RESPELLED, Written};
+use super::settle::{SIMILAR_VALUE_ADVICE, Written};
 use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{Difference, observations};
 use crate::failure::paragraph;
@@ -181,7 +181,7 @@ fn describe_contrast(
 
 fn advice(difference: &Difference, argument: &Argument<'_>, cause: Cause) -> &'static str {
     if difference.resemblance == Resemblance::Similar {
-        return UNTIL_RESPELLED;
+        return SIMILAR_VALUE_ADVICE;
     }
     if difference.resemblance == Resemblance::Extended {
         return "The next plan shows the added elements. Configure them, or apply that plan to remove them.";

@@ -8,9 +8,9 @@
 //! | An update, before a follow-up request | An error that names the unsent requests |
 
 use super::settle;
-use crate::convergence::{Memory, compare_first};
+use crate::convergence::{Memory, compare_first_write};
 use crate::failure::Failure;
-use crate::resource::members::{self, Applied};
+use crate::resource::members::{self, PendingMembers};
 use crate::resource::write::{self, FollowUp};
 use crate::resource::{RestResource, identity};
 use crate::value::{member, put};
@@ -22,7 +22,7 @@ use tfsdk::{Diagnostics, Value};
 
 /// Saves in the memory how the server has rewritten values of a new object, so that they cause no diff. There was no read,
 /// so the evidence is `last_response`, completed from `state`.
-pub(crate) fn learn_unconfirmed(
+pub(crate) fn learn_from_last_response(
     resource: &RestResource,
     content: Content<'_>,
     state: &Value,
@@ -39,7 +39,7 @@ pub(crate) fn learn_unconfirmed(
     identity::keep_identity(declaration, &mut stored, state);
     let stored = settle::managed_part(declaration, state, stored);
     let values = [content.config, content.plan, content.prior, &stored];
-    let compared = compare_first(attributes, values);
+    let compared = compare_first_write(attributes, values);
     // Nothing has warned of a similar value, so the next plan must show it.
     let mut memory = match compared.similar.is_empty() {
         true => compared.learned,
@@ -65,7 +65,7 @@ pub(crate) fn warn_of_unconfirmed(
 }
 
 /// Fails, so that the object is tainted, if requests were still to follow the create.
-pub(crate) fn stopped_create(
+pub(crate) fn fail_if_create_incomplete(
     resource: &RestResource,
     config: &Value,
     mut state: Value,
@@ -86,7 +86,10 @@ pub(crate) fn stopped_create(
 }
 
 /// Fails if requests were still to follow the update.
-pub(crate) fn stopped_update(follow_ups: &[FollowUp], members: &Applied) -> Result<(), Failure> {
+pub(crate) fn fail_if_update_incomplete(
+    follow_ups: &[FollowUp],
+    members: &PendingMembers,
+) -> Result<(), Failure> {
     let mut due = Vec::from_iter(follow_ups.iter().map(|one| one.operation.path));
     if members.is_due() {
         due.push("the operations for its members");

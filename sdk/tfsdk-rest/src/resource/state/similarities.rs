@@ -11,7 +11,7 @@
 
 use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
-use crate::convergence::{Difference, compare_first};
+use crate::convergence::{Difference, compare_first_write};
 use crate::declaration::{Attribute, Equality, Form, Kind};
 use crate::hooks::Known;
 use crate::value::equality::json_text;
@@ -39,7 +39,7 @@ impl Codec {
         let prior = prior.and_then(|prior| self.values(prior).ok());
         let known = Known::nothing().config(&config).plan(&config);
         let stored = decode(self.0.attributes, &self.after_hooks(object, known), "").value;
-        let compared = compare_first(
+        let compared = compare_first_write(
             self.0.attributes,
             [&config, &config, &prior.unwrap_or_default(), &stored],
         );

@@ -8,12 +8,10 @@
 //! | `owner` | `"ann"` | `"bob"` | Set | The follow-up `PUT /pets/1/owner` |
 //! | `diet` | `"fish"` | `"fish"` | Keep | Nothing, so `PUT /pets/1/diet` is not sent |
 
-pub(crate) use crate::resource::write::ways::Way;
-
 use super::unconfirmed;
 use crate::convergence::ignored::Ignored;
 use crate::convergence::removal::{self, Removal};
-use crate::convergence::{Followers, Memory, keep_open_secrets, own_part};
+use crate::convergence::{Followers, Memory, reduce_to_managed_part, restore_unknown_secrets};
 use crate::declaration::{Attribute, Body, Operation, Resource, When};
 use crate::resource::plan::replacement::is_already_stored;
 use crate::resource::plan::write_only_versions;
@@ -45,7 +43,7 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     let mut with_removals = planned.plan.clone();
     removal::mark(attributes, &memory, planned.prior, &mut with_removals);
     let mut wanted = with_removals.clone();
-    keep_open_secrets(attributes, planned.prior, &mut wanted);
+    restore_unknown_secrets(attributes, planned.prior, &mut wanted);
 
     let prior = prior_to_change(resource.declaration, &memory, planned);
     let mut decision = Decision::between(attributes, planned, wanted, prior, ignored);
@@ -63,7 +61,7 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
 /// stores already, as after an import that could not know how the configuration spells it.
 fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Content<'_>) -> Value {
     let mut prior = planned.prior.clone();
-    own_part(declaration.attributes, memory, planned.plan, &mut prior);
+    reduce_to_managed_part(declaration.attributes, memory, planned.plan, &mut prior);
     for attribute in declaration.attributes {
         let new = member(planned.plan, attribute.name);
         if attribute.replaces
@@ -105,8 +103,10 @@ pub(crate) fn update_requests(resource: &RestResource, decision: &Decision) -> R
     let mut follow_ups = Vec::new();
     for operation in follow_ups::follow_ups(resource, When::Update) {
         let carried = changes_carried_by(resource, operation, decision, &changes);
-        let completes_main =
-            main.is_some() && write::set_by(declaration, operation).next().is_none();
+        let completes_main = main.is_some()
+            && write::attributes_set_by_follow_up(declaration, operation)
+                .next()
+                .is_none();
         if !carried.is_empty() || completes_main {
             follow_ups.push(follow_up(declaration, operation, carried));
         }
@@ -123,7 +123,8 @@ fn changes_carried_by(
     changes: &[&'static Attribute],
 ) -> Vec<&'static Attribute> {
     let settable = Vec::from_iter(
-        write::set_by(resource.declaration, follow_up).map(|attribute| attribute.name),
+        write::attributes_set_by_follow_up(resource.declaration, follow_up)
+            .map(|attribute| attribute.name),
     );
     let mut carried = changes.to_vec();
     carried.retain(|attribute| {

@@ -14,7 +14,7 @@ use crate::declaration::Resource;
 use crate::exchange::ledger::{Entry, Ledger, Outcome};
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::resource::members::Applied;
+use crate::resource::members::PendingMembers;
 use crate::resource::ownership::shared_collections;
 use crate::resource::side_effects::{after_failure, erased};
 use crate::resource::state::settle::plan_or_prior;
@@ -29,7 +29,7 @@ use tfsdk::resource::UpdateResponse;
 /// Sets the state and the warnings in `response`. Returns `failure`, with what earlier requests have achieved.
 pub(super) async fn complete_state(
     update: Update<'_>,
-    members: &Applied,
+    members: &PendingMembers,
     failure: Failure,
     response: &mut UpdateResponse,
 ) -> Failure {
@@ -107,7 +107,7 @@ fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value
     // In a shared collection, both the prior and the sent elements are Terraform's.
     for own in [content.prior, &sent_part_of(&planned)] {
         unite_subsets(attributes, own, state);
-        shared_collections::unite_shared(resource.declaration, own, state);
+        shared_collections::add_missing_elements(resource.declaration, own, state);
     }
     forget_unreadable_values(update, sent, state);
 }

@@ -45,7 +45,7 @@ pub(crate) mod verify;
 
 use super::concurrency::{lock, shared_object};
 use super::identity::instances;
-use super::members::{self, Applied};
+use super::members::{self, PendingMembers};
 use super::plan::write_only_versions;
 use super::side_effects::{after_failure, resent_secrets, unchecked};
 use super::state::settle::Written;
@@ -129,7 +129,7 @@ pub(super) async fn update_locked(
         content,
         decision,
     };
-    let mut members = members::changed_members(declaration, plan, prior);
+    let mut members = members::changed_collections(declaration, plan, prior);
     let outcome = send_and_verify(update, &mut members, response).await;
 
     let mut renewed =
@@ -165,7 +165,7 @@ fn decide_for(
 
 async fn send_and_verify(
     update: Update<'_>,
-    members: &mut Applied,
+    members: &mut PendingMembers,
     response: &mut UpdateResponse,
 ) -> Result<(), Failure> {
     let Some(finished) = send::send_requests(update, members, response).await? else {

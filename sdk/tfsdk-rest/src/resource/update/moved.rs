@@ -11,7 +11,7 @@ use super::Update;
 use crate::declaration::{Attribute, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation, Trait};
-use crate::resource::identity::evidence::Likeness;
+use crate::resource::identity::likeness::Likeness;
 use crate::resource::lookup::in_list;
 use crate::resource::{identity, read};
 use crate::value::time::creation_time;

@@ -116,8 +116,9 @@ pub(super) async fn await_update(
         );
         keep_secrets(declaration.attributes, request.prior, &mut response.state);
     }
-    let waited =
-        waiting::steps::wait_changed(resource, exchange, &underway, request, arguments, response);
+    let waited = waiting::steps::wait_after_update(
+        resource, exchange, &underway, request, arguments, response,
+    );
     let Some(waited) = waited.await? else {
         return Ok(Waited::Interrupted);
     };

@@ -14,7 +14,7 @@ use crate::declaration::Operation;
 use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::etag;
-use crate::resource::members::{self, Applied};
+use crate::resource::members::{self, PendingMembers};
 use crate::resource::preserve::{read_first, sub_objects};
 use crate::resource::state::interrupted;
 use crate::resource::state::settle::plan_or_prior;
@@ -34,7 +34,7 @@ pub(super) struct Finished {
 /// `None` if Ctrl-C has ended the wait for the main request, and no other is left.
 pub(super) async fn send_requests(
     update: Update<'_>,
-    members: &mut Applied,
+    members: &mut PendingMembers,
     response: &mut UpdateResponse,
 ) -> Result<Option<Finished>, Failure> {
     let (resource, exchange) = (update.resource, update.exchange);
@@ -56,7 +56,7 @@ pub(super) async fn send_requests(
     if let Some(main) = requests.main {
         let waited = send_and_await_main(update, main, due, &mut progress, response).await?;
         if waited == Waited::Interrupted {
-            interrupted::stopped_update(due, members)?;
+            interrupted::fail_if_update_incomplete(due, members)?;
             return Ok(None);
         }
     } else if let Some(first) = due.first() {
@@ -95,7 +95,7 @@ async fn prepare(update: Update<'_>, arguments: &Value, due: &[FollowUp]) -> Res
     let (resource, exchange) = (update.resource, update.exchange);
     let (request, decision) = (update.request, update.decision);
     waiting::steps::finish_saved_wait(resource, exchange, request.prior).await?;
-    etag::renew_tag(resource, exchange, arguments, decision.content()).await?;
+    etag::renew_etag(resource, exchange, arguments, decision.content()).await?;
     rename::check_new_name(update).await?;
     for follow_up in due {
         sub_objects::require_further_reads_for(
@@ -188,7 +188,7 @@ async fn send_follow_ups(
 /// Returns whether there were any requests for members.
 async fn send_members(
     update: Update<'_>,
-    members: &mut Applied,
+    members: &mut PendingMembers,
     known: &mut Value,
 ) -> Result<bool, Failure> {
     let (resource, exchange) = (update.resource, update.exchange);

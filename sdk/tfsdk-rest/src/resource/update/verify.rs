@@ -109,7 +109,7 @@ async fn compare_with_plan(
 /// The plan, in which each value that no read returns is known: null if it was removed, or else as in `last_known`.
 fn plan_with_unreturned_values(written: Written<'_>, last_known: &Value) -> Value {
     let declaration = written.resource.declaration;
-    let mut plan = settle::with_known_unreturned(declaration, written.content.plan, last_known);
+    let mut plan = settle::fill_unreturned(declaration, written.content.plan, last_known);
     let decided = written.decision.content().plan;
     for attribute in declaration.attributes {
         if !attribute.returned && member(decided, attribute.name).is_null() {

@@ -17,7 +17,7 @@ use tfsdk::Value;
 use tfsdk_conventions::id;
 
 /// Pauses and returns true if the write is to be sent again. The first such refusal starts the `retries`.
-pub(crate) async fn awaits_reference<'a>(
+pub(crate) async fn pause_for_reference<'a>(
     declaration: &'static Resource,
     exchange: &'a Exchange<'a>,
     decision: &Decision,

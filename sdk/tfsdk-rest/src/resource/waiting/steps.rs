@@ -89,7 +89,7 @@ pub(crate) fn keep_unfinished(
 }
 
 /// Waits after an update; `None` if interrupted.
-pub(crate) async fn wait_changed(
+pub(crate) async fn wait_after_update(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     underway: &Underway,

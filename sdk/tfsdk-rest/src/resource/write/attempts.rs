@@ -172,7 +172,7 @@ async fn attempt_object<'a>(
 
     let rejection = exchange.last_rejection();
     let (rejected, pauses) = ((&reply, &*rejection), &mut attempt.reference_pauses);
-    if references::awaits_reference(resource.declaration, exchange, &decision, rejected, pauses)
+    if references::pause_for_reference(resource.declaration, exchange, &decision, rejected, pauses)
         .await
     {
         return Ok(None);

@@ -1,6 +1,6 @@
 //! Says from the declaration which attributes an operation carries, in its body or as parameters.
 //!
-//! | Follow-up | `in_body` | `set_by` |
+//! | Follow-up | `in_body` | `attributes_set_by_follow_up` |
 //! | --- | --- | --- |
 //! | `PUT /pets/{id}/owner` with `{"owner": …}` | `owner` | `owner` |
 //! | `POST /pets/{id}/size/{size}` | Nothing | `size`, if no update's body has it |
@@ -23,7 +23,7 @@ pub(crate) fn in_body(
 
 /// The attributes that a follow-up sets, in its body or as parameters. One that sends no value completes the main
 /// request, and so stands for the attributes of that.
-pub(crate) fn set_by(
+pub(crate) fn attributes_set_by_follow_up(
     declaration: &'static Resource,
     follow_up: &Operation,
 ) -> impl Iterator<Item = &'static Attribute> + use<> {

@@ -17,7 +17,10 @@ use crate::wire::response;
 use tfsdk::value::json::Json;
 
 /// Sends `write` once. With an `echoed` object, the body is that object with the changes applied.
-pub(crate) async fn send_onto(write: Write<'_>, echoed: Option<&Json>) -> Result<Reply, Failure> {
+pub(crate) async fn send_with_current(
+    write: Write<'_>,
+    echoed: Option<&Json>,
+) -> Result<Reply, Failure> {
     let (exchange, operation) = (write.exchange, write.operation);
     let (arguments, decision) = (write.arguments, write.decision);
     let mut current = None;

@@ -30,17 +30,21 @@ use tfsdk::value::json::Json;
 /// Sends the update, after reading the values that it must send back unchanged.
 pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure> {
     let binding = write.resource.declaration.binding;
-    let with_foreign = with_foreign_elements(write).await?;
-    let write = write.with(with_foreign.as_ref().unwrap_or(write.decision));
+    let decision_with_foreign_elements = with_foreign_elements(write).await?;
+    let write = write.with(
+        decision_with_foreign_elements
+            .as_ref()
+            .unwrap_or(write.decision),
+    );
     if binding.element.is_some() {
-        return element::send_as(write, Intent::Put).await;
+        return element::send_or_edit_parent(write, Intent::Put).await;
     }
     match (kind(write.operation), &binding.read) {
         (Body::Echo, Some(read)) => read_and_echo(write, read).await,
         _ => {
             let mut decision = read_first::keeping_changes_of_others(write);
             unchanged::narrow_json_patch(write, &mut decision).await;
-            let reply = current::send_onto(write.with(&decision), None).await?;
+            let reply = current::send_with_current(write.with(&decision), None).await?;
             Ok(explain_version_conflict(reply, write.operation))
         }
     }
@@ -50,7 +54,7 @@ pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure>
 async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Failure> {
     // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
     let planned_etag = write.resource.private.etag();
-    let decision = shared_collections::with_foreign(write).await;
+    let decision = shared_collections::decision_with_foreign_elements(write).await;
     if planned_etag.is_some() {
         write.resource.private.get().etag = planned_etag;
     }
@@ -115,7 +119,7 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
             body.insert(&pointer::of_attribute(list.attribute), elements);
         }
     }
-    let reply = current::send_onto(write.with(&decision), Some(&body)).await?;
+    let reply = current::send_with_current(write.with(&decision), Some(&body)).await?;
     Ok(explain_version_conflict(reply, write.operation))
 }
 

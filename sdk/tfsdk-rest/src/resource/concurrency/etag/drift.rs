@@ -85,7 +85,7 @@ fn drifted_arguments(
     // `expected` may have a value as it is configured, which a refresh restores, or as the server has filled it in.
     let refreshed = settle::refreshed(resource, expected, current.clone());
     let mut own_part = current.clone();
-    shared_collections::take_foreign(resource.declaration, &[expected], &mut own_part);
+    shared_collections::remove_foreign(resource.declaration, &[expected], &mut own_part);
     let as_stored = compare(attributes, expected, &own_part, Against::State).value;
     let drifted = attributes.iter().filter(|attribute| {
         let differs_in = |object| {

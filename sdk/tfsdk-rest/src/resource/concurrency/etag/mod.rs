@@ -17,7 +17,7 @@ mod drift;
 mod tag;
 
 pub(crate) use drift::is_applied;
-pub(crate) use tag::renew_tag;
+pub(crate) use tag::renew_etag;
 
 use crate::client::observe::Adaptation;
 use crate::declaration::{IfMatch, Operation};
@@ -77,7 +77,7 @@ pub(crate) async fn send_write(write: Write<'_>) -> Result<Reply, Failure> {
 
 async fn send_once(write: Write<'_>) -> Result<Reply, Failure> {
     if is_delete(write) {
-        element::send_as(write, Intent::Remove).await
+        element::send_or_edit_parent(write, Intent::Remove).await
     } else {
         echo::send_update_once(write).await
     }

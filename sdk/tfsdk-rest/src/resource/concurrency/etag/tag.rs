@@ -16,7 +16,7 @@ use crate::wire::request::Content;
 use tfsdk::Value;
 
 /// Runs before the first write of an RPC.
-pub(crate) async fn renew_tag(
+pub(crate) async fn renew_etag(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     arguments: &Value,

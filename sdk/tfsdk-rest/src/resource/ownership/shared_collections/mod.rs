@@ -12,7 +12,7 @@ mod elements;
 mod order;
 mod send_back;
 
-pub(crate) use send_back::with_foreign;
+pub(crate) use send_back::decision_with_foreign_elements;
 
 use super::system_keys;
 use crate::declaration::{Attribute, Operation, Presence, Resource};
@@ -89,7 +89,7 @@ pub(crate) fn split(
 
 /// Removes the foreign elements from `found`, an object that was read: those that none of the `owners`, such as
 /// the plan and the prior state, has.
-pub(crate) fn take_foreign(declaration: &'static Resource, owners: &[&Value], found: &mut Value) {
+pub(crate) fn remove_foreign(declaration: &'static Resource, owners: &[&Value], found: &mut Value) {
     for (address, attribute) in shared_collections(declaration) {
         let owned = Vec::from_iter(owners.iter().map(|object| at(object, address)));
         let (managed, _) = split(
@@ -115,7 +115,11 @@ pub(crate) fn without_elements_of(
 }
 
 /// Adds to the shared collections of `state` the elements that only `other` has.
-pub(crate) fn unite_shared(declaration: &'static Resource, other: &Value, state: &mut Value) {
+pub(crate) fn add_missing_elements(
+    declaration: &'static Resource,
+    other: &Value,
+    state: &mut Value,
+) {
     let shared = shared_collections(declaration);
     for (address, attribute) in shared.filter(|(_, one)| !members::has_members(declaration, one)) {
         let further = partition(attribute, &[at(state, address)], at(other, address)).foreign;

@@ -15,7 +15,8 @@ use crate::convergence::typed;
 use crate::declaration::Attribute;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
-use crate::resource::preserve::unmanaged::{self, unread};
+use crate::resource::preserve::reads::unread;
+use crate::resource::preserve::unmanaged;
 use crate::resource::preserve::{before, read_first};
 use crate::resource::read;
 use crate::resource::waiting::consistency;
@@ -26,7 +27,9 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// The decision of `write` with the foreign elements; `None` if the request has no shared collection, or the object is gone.
-pub(crate) async fn with_foreign(write: Write<'_>) -> Result<Option<Decision>, Failure> {
+pub(crate) async fn decision_with_foreign_elements(
+    write: Write<'_>,
+) -> Result<Option<Decision>, Failure> {
     let declaration = write.resource.declaration;
     let (exchange, update) = (write.exchange, write.operation);
     let (attributes, content) = (declaration.attributes, write.decision.content());

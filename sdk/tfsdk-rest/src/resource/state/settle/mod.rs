@@ -19,8 +19,8 @@ mod refresh;
 mod repairs;
 mod unknown;
 
-pub(crate) use refresh::{as_refreshed, managed_part, refreshed};
-pub(crate) use unknown::{fill_unknown, plan_or_prior, with_known_unreturned};
+pub(crate) use refresh::{managed_part, next_refresh, refreshed};
+pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 
 use super::differences;
 use crate::convergence::{Compared, Leniency, replace_lowered, restore_filled, substitutes};
@@ -34,7 +34,7 @@ use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
 /// The advice for a value that the server has stored in a similar spelling.
-pub(crate) const UNTIL_RESPELLED: &str = "Plans show no diff for this pair, but warn until you configure the API's \
+pub(crate) const SIMILAR_VALUE_ADVICE: &str = "Plans show no diff for this pair, but warn until you configure the API's \
     value or another that it keeps.";
 
 /// An accepted create or update.
@@ -170,7 +170,7 @@ fn record_substitutes(written: Written<'_>, observed: &mut Observed) {
     };
     let objects = [
         state,
-        &as_refreshed(resource.declaration, state, observed),
+        &next_refresh(resource.declaration, state, observed),
         &observed.stored,
     ];
     let learned = &mut observed.compared.learned;

@@ -7,7 +7,7 @@
 //! | `ttl = 60` | 300, 0 or none | no: that is the server's default |
 //! | `retry = {count = 3, mode = "fast"}` | `{"count": 3, "mode": ""}` | yes: only half was cleared |
 
-use super::refresh::{as_refreshed, refreshed};
+use super::refresh::{next_refresh, refreshed};
 use super::{Observed, Written};
 use crate::convergence::{Against, Difference, compare, observations};
 use crate::declaration::{Attribute, Resource};
@@ -20,7 +20,7 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
     if plan_with_nulls == *content.plan {
         return Vec::new();
     }
-    let after = as_refreshed(declaration, content.plan, observed);
+    let after = next_refresh(declaration, content.plan, observed);
     let mut differences = compare(
         declaration.attributes,
         &plan_with_nulls,

@@ -5,7 +5,7 @@
 //! plan: {name = "web", token = "s3", size = 2}    read: {"name": "web", "size": 1}    difference: size
 //! ```
 
-use super::refresh::as_refreshed;
+use super::refresh::next_refresh;
 use super::{Observed, Written};
 use crate::convergence::{Leniency, compare_read, compare_write, keep_secrets, removal};
 use crate::resource::ownership::shared_collections;
@@ -38,7 +38,7 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
         keep_secrets(attributes, &earlier, &mut stored);
     }
     // A removed element that the server has kept is not one of others.
-    shared_collections::take_foreign(declaration, &[plan, prior], &mut stored);
+    shared_collections::remove_foreign(declaration, &[plan, prior], &mut stored);
     let values = [config, plan, prior, &stored];
     let carried = verify::carried_by(written);
     let compared = compare_write(attributes, &resource.memory(), values, &carried, leniency);
@@ -92,8 +92,8 @@ pub(super) fn accept_survivors(
         false => "from an earlier write or an import",
     };
     let declaration = resource.declaration;
-    let strict_state = as_refreshed(declaration, written.content.plan, &strict);
-    let lenient_state = as_refreshed(declaration, written.content.plan, &lenient);
+    let strict_state = next_refresh(declaration, written.content.plan, &strict);
+    let lenient_state = next_refresh(declaration, written.content.plan, &lenient);
     for attribute in declaration.attributes {
         let name = attribute.name;
         let has_survivors = member(&strict_state, name) != member(&lenient_state, name);

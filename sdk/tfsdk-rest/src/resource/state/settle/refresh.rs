@@ -32,12 +32,12 @@ pub(crate) fn managed_part(
     mut stored: Value,
 ) -> Value {
     keep_secrets(declaration.attributes, prior, &mut stored);
-    shared_collections::take_foreign(declaration, &[prior], &mut stored);
+    shared_collections::remove_foreign(declaration, &[prior], &mut stored);
     stored
 }
 
 /// The state that the next refresh would produce after a write, with the memory that this write has learned.
-pub(crate) fn as_refreshed(
+pub(crate) fn next_refresh(
     declaration: &'static Resource,
     plan: &Value,
     observed: &Observed,

@@ -31,7 +31,7 @@ pub(crate) fn fill_unknown(object: &mut Value, known: &Value) {
 }
 
 /// The plan, with the values of `known` for the unknown attributes that no read returns.
-pub(crate) fn with_known_unreturned(
+pub(crate) fn fill_unreturned(
     declaration: &'static Resource,
     plan: &Value,
     known: &Value,

@@ -45,10 +45,13 @@ pub(crate) enum Intent {
 }
 
 /// Sends the request or, if the resource is an element, applies `intent` to its parent.
-pub(crate) async fn send_as(write: Write<'_>, intent: Intent) -> Result<Reply, Failure> {
+pub(crate) async fn send_or_edit_parent(
+    write: Write<'_>,
+    intent: Intent,
+) -> Result<Reply, Failure> {
     let binding = write.resource.declaration.binding;
     match (binding.element, &binding.read) {
-        (None, _) => current::send_onto(write, None).await,
+        (None, _) => current::send_with_current(write, None).await,
         (Some(element), Some(read)) => {
             write_element(write, Collection { read, element }, intent).await
         }

@@ -39,7 +39,10 @@ fn declared_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp>
     let mut due = Vec::new();
     for operation in follow_ups(resource, When::Create) {
         let decision = write::decision(resource.declaration, Content::of_arguments(config));
-        let mut attributes = Vec::from_iter(write::set_by(resource.declaration, operation));
+        let mut attributes = Vec::from_iter(write::attributes_set_by_follow_up(
+            resource.declaration,
+            operation,
+        ));
         let sets_nothing = attributes.is_empty();
         attributes.retain(|attribute| {
             is_configured(attribute, config)

@@ -67,7 +67,7 @@ pub(crate) async fn after_delete(
 
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
-    let mut reply = current::send_onto(write, None).await?;
+    let mut reply = current::send_with_current(write, None).await?;
     if resource.options.has_exact_writes {
         // No read can show that such a request was applied.
         let is_applied = |_: &Value| false;
