@@ -19,9 +19,7 @@
 
 mod body;
 mod context;
-mod derive;
 mod draft;
-mod experiment;
 mod fix;
 mod fixture;
 mod forecast;
@@ -33,28 +31,25 @@ mod marks;
 mod options;
 mod outcome;
 mod plan;
-mod repair;
 mod replay;
 mod report;
 mod round;
 mod schedule;
-mod search;
-mod searches;
 mod server;
 mod table;
 mod walk;
 
 pub use draft::{Draft, Files, OVERLAY, Rebuild};
+pub use fix::scope::Searches;
 pub use forecast::{Forecast, InvalidValues};
 pub use log::Log;
 pub use options::{Options, Selection};
 pub use report::{Comparison, Record, Report};
 pub use round::Round;
-pub use searches::Searches;
 pub use server::{Journal, Store};
 
 use context::Context;
-use fix::Fixer;
+use fix::mapping::Fixer;
 use gen_lower::report::Analysis;
 use std::collections::BTreeSet;
 

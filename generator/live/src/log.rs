@@ -1,9 +1,9 @@
 //! Stores what a live test observed and wrote, so that `--replay` can add the same mapping entries without a server.
 
-use crate::derive::Fix;
 use crate::draft::Rebuild;
+use crate::fix::derive::Fix;
+use crate::fix::scope::Searches;
 use crate::plan::TOKEN_LENGTH;
-use crate::searches::Searches;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Holds the options of `gen test --live`, and selects the resources to test.
 
+use crate::fix::scope::Searches;
 use crate::plan::{self, Planner, Rules, TOKEN_LENGTH};
-use crate::searches::Searches;
 use gen_lower::report::Analysis;
 use gen_model::model::Provider;
 use serde_json::Value as Json;

@@ -1,10 +1,10 @@
 //! Implements `--replay`: adds the mapping entries from the log of an earlier live test, without a server.
 
 use crate::context::Context;
-use crate::derive::Fix;
-use crate::fix::Fixer;
+use crate::fix::derive::Fix;
+use crate::fix::mapping::Fixer;
+use crate::fix::search;
 use crate::log::{Event, Log, Observed};
-use crate::search;
 
 /// Applies the events of `log` to `fixer` in order, so that it ends with the entries that the recorded run accepted. A
 /// current log lists those entries. One of format 1 has only the observations, from which they are derived again.

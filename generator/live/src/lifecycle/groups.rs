@@ -6,7 +6,7 @@ use super::raw_reads::Seen;
 use super::remove::KEEPS_NAME;
 use super::samples::{Sample, Source};
 use crate::body;
-use crate::derive::ArgumentStatus;
+use crate::fix::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::blame::named_arguments;
 use serde_json::Value as Json;
@@ -79,7 +79,7 @@ impl Lifecycle<'_> {
     /// Whether raw requests have tried every way to remove it. Any group with it would fail, and be repeated.
     fn is_unremovable(&self, path: &str) -> bool {
         self.statuses.get(path) == Some(&ArgumentStatus::Unremoved)
-            && crate::derive::is_unremovable(
+            && crate::fix::derive::is_unremovable(
                 self.table,
                 self.fixture.analysis,
                 self.test_plan,

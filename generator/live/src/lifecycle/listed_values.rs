@@ -5,8 +5,8 @@
 
 use super::Lifecycle;
 use crate::body::{self, covers};
-use crate::derive;
 use crate::draft::{Addition, edit};
+use crate::fix::derive;
 use crate::outcome::{Cause, Checked, Failure, Step};
 use gen_model::model::{Attribute, AttributeMap, DataSource, Fact, Kind, Lookup, Presence};
 use serde_json::Value as Json;

@@ -27,7 +27,7 @@ mod wait;
 
 use crate::body;
 use crate::context::Context;
-use crate::derive::{self, ArgumentStatus};
+use crate::fix::derive::{self, ArgumentStatus};
 use crate::fixture::{Fixture, Instance, Planned};
 use crate::outcome::{Cause, Cell, Checked, Failure, Key, Outcome, Step};
 use crate::plan::TestPlan;

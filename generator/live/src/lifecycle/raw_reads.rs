@@ -3,7 +3,7 @@
 
 use super::Lifecycle;
 use crate::body::{self, covers};
-use crate::derive::is_stated;
+use crate::fix::derive::is_stated;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::table::trace::{Trace, Tracer, select};
 use crate::table::{Style, full_template};

@@ -5,7 +5,7 @@ use super::Lifecycle;
 use super::samples::Sample;
 use super::update::with_advice;
 use crate::body;
-use crate::derive::ArgumentStatus;
+use crate::fix::derive::ArgumentStatus;
 use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;

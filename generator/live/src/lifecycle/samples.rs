@@ -4,7 +4,7 @@
 use super::Lifecycle;
 use super::raw_reads::Seen;
 use crate::body;
-use crate::derive::ArgumentStatus;
+use crate::fix::derive::ArgumentStatus;
 use crate::outcome::{Cell, Step};
 use crate::plan::{Reference, candidates, renamed, unsorted};
 use gen_model::model::Kind;

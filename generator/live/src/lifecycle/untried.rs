@@ -4,7 +4,7 @@
 use super::Lifecycle;
 use super::update::REPLACES;
 use crate::body;
-use crate::derive::{ArgumentStatus, is_stated};
+use crate::fix::derive::{ArgumentStatus, is_stated};
 use crate::outcome::{Cause, Cell, Failure, NO_ARGUMENT, Step};
 use crate::plan::{
     NEEDS_ALWAYS, NEEDS_SECOND_VALUE, NEEDS_VALUE, candidates, conflicting_attributes,

@@ -1,7 +1,7 @@
 //! Marks in the report what the crate's hooks, or their absence, mean for each resource.
 
 use super::{Report, Status};
-use crate::fix::Fixer;
+use crate::fix::mapping::Fixer;
 use crate::hooks::needs_crate;
 use crate::plan::Planner;
 use tfsdk_rest::hooks::remote;

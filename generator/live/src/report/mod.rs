@@ -16,7 +16,7 @@ pub use verdicts::{Save, Verdicts};
 
 use crate::context::Context;
 use crate::draft::Addition;
-use crate::fix::Fixer;
+use crate::fix::mapping::Fixer;
 use crate::options::Selection;
 use crate::outcome::{Cause, Leftover, Step};
 use gen_lower::report::one_line;

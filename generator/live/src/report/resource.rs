@@ -3,10 +3,10 @@
 use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
 use crate::body;
 use crate::context::Context;
-use crate::fix::Fixer;
+use crate::fix::mapping::Fixer;
+use crate::fix::trials::Tested;
 use crate::outcome::{Cause, Cell, Failure, Key, NO_ARGUMENT, Outcome, Step, attribute_of};
 use crate::plan::arguments;
-use crate::repair::Tested;
 use crate::server::{Exchange, MASK};
 use crate::table::blame::named_arguments;
 use gen_lower::report::one_line;

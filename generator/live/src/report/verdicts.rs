@@ -4,8 +4,8 @@ use super::causes::Causes;
 use super::resource::{STOPPED, Writer};
 use super::{Report, ResourceReport, Status};
 use crate::context::{Context, SHARED_BY};
-use crate::fix::Fixer;
-use crate::repair::Tested;
+use crate::fix::mapping::Fixer;
+use crate::fix::trials::Tested;
 use gen_model::model::Provider;
 use std::collections::BTreeMap;
 

@@ -6,10 +6,10 @@ mod queue;
 
 use crate::body;
 use crate::context::Context;
-use crate::fix::Fixer;
+use crate::fix::mapping::Fixer;
+use crate::fix::trials::{self, Tested};
 use crate::options::Selection;
 use crate::outcome::{Cause, Failure, Key};
-use crate::repair::{self, Tested};
 use crate::report::Verdicts;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use queue::Queue;
@@ -156,7 +156,7 @@ async fn check_alone(
     }
     let analysis = fixer.borrow().analysis.clone();
     let worker = context.worker(&analysis, type_name);
-    let check = repair::recurs(&worker, &analysis, type_name, &tested, &checks);
+    let check = trials::recurs(&worker, &analysis, type_name, &tested, &checks);
     if !supervised(&worker, Box::pin(check)).await {
         let alone = Box::pin(test(&worker, fixer, type_name)).await;
         if context.server.stopped().is_none() {
@@ -175,7 +175,7 @@ async fn test(
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
 ) -> Result<Tested, String> {
-    let mut tested = supervised(context, Box::pin(repair::run(context, fixer, type_name))).await?;
+    let mut tested = supervised(context, Box::pin(trials::run(context, fixer, type_name))).await?;
     tested.requests = context.server.own_requests();
     Ok(tested)
 }

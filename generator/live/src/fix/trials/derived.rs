@@ -2,7 +2,7 @@
 
 use super::{Attempt, Kind, Line, Repair, fixes};
 use crate::body;
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{Cell, Outcome, attribute_of};
 use crate::table::Table;

@@ -1,7 +1,7 @@
 //! Follows a search to see whether the model's own update works. Another one is then sent only for an argument that the
 //! model cannot update: after a working `PATCH /pets/{id}` without `note`, `PUT /pets/{id}/note` is, and `POST /pets/edit` is not.
 
-use crate::searches::{Names, uses};
+use crate::fix::scope::{Names, uses};
 use gen_lower::report::Analysis;
 use gen_model::model::Resource;
 use gen_search::{BODY, Call, Response, tree};

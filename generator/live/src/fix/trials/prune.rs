@@ -6,7 +6,7 @@
 use super::conclusion::{describe, describe_loss};
 use super::{Attempt, Line, Repair, concern};
 use crate::body;
-use crate::derive::Fix;
+use crate::fix::derive::Fix;
 use crate::lifecycle::Scope;
 use crate::outcome::{Cell, Key, Outcome, Step, attribute_of};
 use crate::server::Object;

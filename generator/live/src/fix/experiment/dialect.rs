@@ -4,7 +4,7 @@
 use super::Experiment;
 use super::requests::Variant;
 use crate::body;
-use crate::searches::writes_at;
+use crate::fix::scope::writes_at;
 use crate::table::blame::named_arguments;
 use crate::table::trace::{Trace, holds, select};
 use crate::table::{Dialect, Response, Style, Write, full_template};

@@ -4,7 +4,7 @@
 mod names;
 
 use crate::body::{as_pointer, is_opaque};
-use crate::derive::Fix;
+use crate::fix::derive::Fix;
 use gen_declared as declared;
 use gen_lower::report::Analysis;
 use gen_model::model::{Body, Operation, Presence, Resource};

@@ -4,7 +4,7 @@
 use super::Experiment;
 use super::requests::Variant;
 use crate::body;
-use crate::searches::put_beside;
+use crate::fix::scope::put_beside;
 use crate::table::trace::select;
 use crate::table::{Argument, Write};
 use gen_lower::lower::spelled;

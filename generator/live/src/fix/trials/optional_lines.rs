@@ -2,8 +2,8 @@
 //! suit production, so the report only suggests them.
 
 use super::{Repair, fixes};
-use crate::derive;
 use crate::draft::Addition;
+use crate::fix::derive;
 use serde_json::json;
 
 impl Repair<'_, '_> {

@@ -5,7 +5,7 @@
 
 use super::Repair;
 use crate::body;
-use crate::derive::Fix;
+use crate::fix::derive::Fix;
 use crate::outcome::{Cell, Step, attribute_of};
 
 impl Repair<'_, '_> {

@@ -5,7 +5,7 @@
 
 use super::conclusion::describe;
 use super::{Kind, Line, Repair};
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{OF_REMOVAL, Outcome, Step};
 use crate::plan::TestPlan;

@@ -5,7 +5,7 @@
 use super::conclusion::describe;
 use super::{Kind, Line, Repair, concern};
 use crate::body;
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{Cell, Key, attribute_of};
 use crate::plan::TestPlan;

@@ -3,8 +3,8 @@
 
 use super::{Attempt, Kind, Line, Repair};
 use crate::body;
-use crate::derive::{self, Fix};
 use crate::draft::Addition;
+use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::log::Observed;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step, attribute_of};

@@ -35,9 +35,9 @@ impl Attempt {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::derive::Fix;
+    use crate::fix::derive::Fix;
+    use crate::fix::trials::Kind;
     use crate::outcome::{Cause, Failure, Step};
-    use crate::repair::Kind;
 
     fn is_held_against(fix: Fix, path: &str, cell: Cell) -> bool {
         let mut outcome = Outcome::default();

@@ -1,8 +1,8 @@
 //! Reports the lines that the experiment suggests and `--fix` does not write, each with the reason.
 
 use super::Repair;
-use crate::derive::{self, Fix};
 use crate::draft::Addition;
+use crate::fix::derive::{self, Fix};
 use crate::outcome::{Key, Outcome, Step};
 use crate::plan::TestPlan;
 use gen_model::model::Presence;

@@ -2,7 +2,7 @@
 //! entries may also add the resource.
 
 use super::Fixer;
-use crate::derive::Fix;
+use crate::fix::derive::Fix;
 use gen_lower::report::Analysis;
 use std::rc::Rc;
 

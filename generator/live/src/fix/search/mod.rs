@@ -9,9 +9,9 @@ mod modelled_update;
 mod siblings;
 
 use crate::context::Context;
-use crate::derive::Fix;
 use crate::draft::edit;
-use crate::fix::Fixer;
+use crate::fix::derive::Fix;
+use crate::fix::mapping::Fixer;
 use crate::fixture::Fixture;
 use crate::log::Observed;
 use gen_search::{Entry, Family, Log, Miss, Structure};

@@ -2,9 +2,10 @@
 //! be 80, or be required, only while the `protocol` is `http`.
 
 use super::Experiment;
+use crate::body;
+use crate::fix::derive;
 use crate::plan::{choices, conflicting_attributes};
 use crate::table::blame::named_arguments;
-use crate::{body, derive};
 use gen_model::model::{Kind, Presence};
 use serde_json::Value as Json;
 

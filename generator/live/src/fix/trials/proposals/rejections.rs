@@ -2,7 +2,7 @@
 
 use super::{Proposals, update_body_fixes};
 use crate::body;
-use crate::derive::Fix;
+use crate::fix::derive::Fix;
 use crate::fixture::unknown_properties;
 use crate::outcome::{Failure, Step};
 use crate::plan::arguments;

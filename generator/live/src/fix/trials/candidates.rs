@@ -5,11 +5,11 @@ use super::conclusion::{describe, describe_loss, is_about};
 use super::observed::makes_optional;
 use super::proposals::Proposals;
 use super::{Attempt, Kind, Line, Repair};
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
+use crate::fix::scope::uses;
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Outcome, Step, attribute_of};
 use crate::plan::TestPlan;
-use crate::searches::uses;
 use crate::table::{Removal, trace::Tracer};
 
 impl Repair<'_, '_> {

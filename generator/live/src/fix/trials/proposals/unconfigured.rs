@@ -2,7 +2,7 @@
 
 use super::Proposals;
 use crate::body;
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
 use crate::outcome::{Cause, Cell, Failure, Step};
 use gen_model::model::Presence;
 use gen_search::tree;

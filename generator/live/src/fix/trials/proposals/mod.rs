@@ -5,10 +5,10 @@ mod rejections;
 mod unconfigured;
 
 use crate::body;
-use crate::derive::{self, Fix};
+use crate::fix::derive::{self, Fix};
+use crate::fix::scope::uses;
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
 use crate::plan::{TestPlan, arguments};
-use crate::searches::uses;
 use crate::table::Table;
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Fact};

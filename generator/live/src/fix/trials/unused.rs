@@ -4,9 +4,9 @@
 use super::Repair;
 use super::proposals::lacks_delete;
 use crate::body;
-use crate::derive::{Fix, is_stated};
+use crate::fix::derive::{Fix, is_stated};
+use crate::fix::scope::uses;
 use crate::outcome::{Cell, Outcome, Step};
-use crate::searches::uses;
 use gen_input::openapi::{Method, Operation};
 
 const MOST_SHOWN: usize = 6;
