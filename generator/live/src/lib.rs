@@ -1,21 +1,25 @@
 //! Implements `gen test --live`: tests a provider against a real server, and finds the mapping lines that it needs.
 //!
-//! `plan` decides what to create, `forecast` tells the user what it lacks, and `schedule` orders the tests. `repair` then
-//! tests one resource, with these parts:
+//! A run plans what to create, takes each resource through its *lifecycle* (create, import, update, drift, removal,
+//! destroy), looks for a fix where a check fails, and reports. [`run_round`] has these steps.
 //!
-//! | Part | Sends | Result |
-//! | --- | --- | --- |
-//! | `lifecycle` | The provider's requests, and raw reads to verify them | An `outcome`. It alone judges a provider |
-//! | `search` | The probes of `gen-search` | Candidate lines for the operations, the key and the envelopes |
-//! | `experiment` | Raw requests for each argument | A `table`: valid samples, and through `derive` candidate lines |
+//! | Question | Module |
+//! | --- | --- |
+//! | What has the user asked for? | `options`, `round` |
+//! | What is created, with which values, and what is missing for that? | `plan`, `forecast` |
+//! | In which order are resources tested, and what do their tests share? | `schedule`, `context` |
+//! | Who starts the provider, and creates the parent objects? | `fixture`, `instance` |
+//! | Does the provider work? | `lifecycle`, whose result is an `outcome`. It alone judges a provider |
+//! | Which mapping lines does it need? | `fix`, from the observations in a `table` |
+//! | How are lines added to the user's files? | `draft` |
+//! | How are they found again without a server? | `log`, `replay` |
+//! | May this request be sent? | `server`, the only way to the API; `hooks` for a crate's own code |
+//! | What is in a JSON body, and is it of this run? | `body`, `walk`, `marks` |
+//! | What does the user see? | `report` |
 //!
-//! `repair` tries each candidate in further lifecycles, `fix` writes those that help, and `log` keeps them for
-//! `replay`. Each part gets its provider and parent objects from a `fixture`, and reaches the API only through
-//! `server`, which checks that a write targets an object of this run, and journals it.
-//!
-//! A *raw* request bypasses the provider. The *token* is a few random letters that identify the run. A *marker* is the
-//! token and three more letters; it is put into the values of one object. A *cell* is the result of one check of one
-//! argument. A *tracer* is a value that is sent in order to find it again in responses.
+//! The *token* is a few random letters that identify the run. A *marker* is the token and three more letters; it is put
+//! into the values of one object. The *journal* lists the objects that the run has created. `fix/mod.rs` defines *raw
+//! request*, *check*, *test value* and *trial*.
 
 mod body;
 mod context;

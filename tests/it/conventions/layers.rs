@@ -3,7 +3,8 @@
 use super::files;
 
 /// The generator's crates, whose order the compiler enforces, each with its modules in the order of the
-/// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`].
+/// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`]. A module may be
+/// a path, such as `fix/derive`.
 const CRATES: [(&str, &[&[&str]]); 9] = [
     ("generator/model/src/", &[FOUNDATION, &["model"]]),
     ("generator/input/src/", &[&["openapi", "mapping"]]),
@@ -56,13 +57,13 @@ const CRATES: [(&str, &[&[&str]]); 9] = [
             &["body"],
             &["marks", "instance"],
             &["plan", "draft"],
-            &["server", "table", "searches"],
-            &["outcome", "derive", "options", "hooks"],
+            &["server", "table", "fix/scope"],
+            &["outcome", "fix/derive", "options", "hooks"],
             &["log"],
             &["context"],
-            &["fixture", "fix"],
-            &["search", "experiment", "lifecycle"],
-            &["repair", "replay"],
+            &["fixture", "fix/mapping"],
+            &["fix/search", "fix/experiment", "lifecycle"],
+            &["fix/trials", "replay"],
             &["report"],
             &["schedule", "round"],
         ],
@@ -105,10 +106,41 @@ fn generator_sources() -> impl Iterator<Item = (String, String)> {
     all.filter(|(name, _)| !is_test(name))
 }
 
-/// The row of `module`, if it is in the same crate as the file `name`.
-fn row(name: &str, module: &str) -> Option<usize> {
-    let (_, rows) = CRATES.iter().find(|(folder, _)| name.starts_with(folder))?;
-    rows.iter().position(|row| row.contains(&module))
+/// The layers of the crate that has the file `name`, each with its row.
+fn layers(name: &str) -> impl Iterator<Item = (usize, &'static str)> {
+    let found = CRATES.iter().find(|(folder, _)| name.starts_with(folder));
+    let rows = found.map(|(_, rows)| *rows).unwrap_or_default();
+    rows.iter()
+        .enumerate()
+        .flat_map(|(row, layers)| layers.iter().map(move |layer| (row, *layer)))
+}
+
+fn is_within(path: &str, folder: &str) -> bool {
+    path.strip_prefix(folder)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// The paths that a line names from the crate's root: `crate::fix::{derive, scope}` → `fix/derive`, `fix/scope`.
+fn used_paths(line: &str) -> Vec<String> {
+    let leading_path = |text: &str| -> String {
+        text.chars()
+            .take_while(|c| c.is_alphanumeric() || "_:".contains(*c))
+            .collect()
+    };
+    let mut paths = Vec::new();
+    for rest in line.split("crate::").skip(1) {
+        let prefix = leading_path(rest);
+        match rest[prefix.len()..].strip_prefix('{') {
+            Some(group) => paths.extend(
+                group
+                    .split(", ")
+                    .map(|member| format!("{prefix}{}", leading_path(member))),
+            ),
+            None => paths.push(prefix),
+        }
+    }
+    let with_slashes = |path: &String| path.trim_end_matches(':').replace("::", "/");
+    paths.iter().map(with_slashes).collect()
 }
 
 /// The top-level module of a file: `generator/emit/src/view/cases.rs` → `view`.
@@ -119,42 +151,43 @@ fn module(name: &str) -> Option<&str> {
 }
 
 fn layer_faults(name: &str, text: &str) -> Vec<String> {
-    let Some(own) = module(name) else {
+    let layer_of = |path: &str| layers(name).find(|(_, layer)| is_within(path, layer));
+    let Some((_, file)) = name.split_once("/src/") else {
         return Vec::new();
     };
-    let Some(own_row) = row(name, own) else {
+    let file = file.trim_end_matches(".rs").trim_end_matches("/mod");
+    let Some((own_row, own)) = layer_of(file) else {
         return Vec::new();
+    };
+    let parent = match own.rsplit_once('/') {
+        Some((folder, _)) => format!("crate::{}::", folder.replace('/', "::")),
+        None => "crate::".to_owned(),
     };
     let mut faults = Vec::new();
     for (number, line) in code(text) {
         // Rust that is printed into crates stands in quotes.
-        let line = line.split('"').step_by(2).collect::<String>();
-        // In a top-level module, `super` is the crate.
-        let is_top = name.ends_with(&format!("/src/{own}.rs"))
-            || name.ends_with(&format!("/src/{own}/mod.rs"));
-        let line = line.replace(if is_top { "super::" } else { "crate::" }, "crate::");
-        let paths = line
-            .split("crate::")
-            .skip(1)
-            .flat_map(|rest| match rest.strip_prefix('{') {
-                Some(group) => group.split(", ").collect(),
-                None => vec![rest],
-            });
-        for used in paths {
-            let used: String = used
-                .chars()
-                .take_while(|c| c.is_alphanumeric() || *c == '_')
-                .collect();
-            let allowed = used == own
-                || row(name, &used).is_none_or(|used_row| used_row < own_row)
-                || (FOUNDATION.contains(&own) && FOUNDATION.contains(&used.as_str()));
-            if used == "openapi" && MODEL_ONLY.contains(&own) {
+        let mut line = line.split('"').step_by(2).collect::<String>();
+        // In a layer's top file, `super` leads out of the layer.
+        if file == own {
+            line = line.replace("super::", &parent);
+        }
+        for path in used_paths(&line) {
+            if is_within(&path, "openapi") && MODEL_ONLY.contains(&own) {
                 faults.push(format!(
                     "{name}:{number}: `{own}` uses `openapi`; put what it needs into the model"
                 ));
-            } else if !allowed {
+            } else if let Some((used_row, used)) = layer_of(&path) {
+                let allowed = used == own
+                    || used_row < own_row
+                    || (FOUNDATION.contains(&own) && FOUNDATION.contains(&used));
+                if !allowed {
+                    faults.push(format!(
+                        "{name}:{number}: `{own}` uses `{used}`, which stands to its right; move what is shared to the left"
+                    ));
+                }
+            } else if layers(name).any(|(_, layer)| is_within(layer, &path)) {
                 faults.push(format!(
-                    "{name}:{number}: `{own}` uses `{used}`, which stands to its right; move what is shared to the left"
+                    "{name}:{number}: `{path}` holds several layers; import each by its own path"
                 ));
             }
         }
@@ -257,8 +290,16 @@ fn these_rules_can_fail() {
         fault("generator/src/adopt/a.rs", "use crate::{model, openapi};"),
         1
     );
+    let derive = "generator/live/src/fix/derive/mod.rs";
+    assert_eq!(fault(derive, "use super::mapping::Fixer;"), 1);
+    assert_eq!(fault(derive, "use crate::fix::{scope, search, trials};"), 2);
+    assert_eq!(fault(derive, "use crate::fix::scope::{self, uses};"), 0);
+    assert_eq!(fault(derive, "use crate::fix;"), 1);
     assert_eq!(
-        fault("generator/live/src/derive/mod.rs", "use super::fix::Fixer;"),
+        fault(
+            "generator/live/src/plan/ids.rs",
+            "use crate::fix::derive::Fix;"
+        ),
         1
     );
     assert_eq!(word_faults("a", "use std::fs;", "std::fs", "no").len(), 1);

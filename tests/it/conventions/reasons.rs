@@ -51,8 +51,8 @@ fn reasons_are_only_printed() {
 /// The files that copy an explanation into a message or into another explanation.
 const PRINTERS: [&str; 15] = [
     "emit/src/view/docs/page.rs",
-    "live/src/derive/update.rs",
-    "live/src/experiment/dialect.rs",
+    "live/src/fix/derive/update.rs",
+    "live/src/fix/experiment/dialect.rs",
     "lower/src/check/harm.rs",
     "review/src/findings/doubts.rs",
     "lower/src/lower/assembly/proposals.rs",

@@ -1,9 +1,24 @@
 //! Runs the provider once through all checks of the live test, and verifies each with raw reads that bypass it. The
 //! result of one check of one argument is a *cell*.
 //!
-//! An object with the smallest configuration, the *subject*, is created, imported and listed. `groups` then takes its
-//! arguments through `update`, `import`, `drift` and `remove`, many at a time. After its destroy, `create` tries them
-//! in new objects. `untried` gives a reason for each cell that is left empty.
+//! A test object with the smallest configuration, the *subject*, is created, imported and listed. Its arguments then go
+//! through update, import, drift and removal, many at a time. After its destroy, they are tried in new objects.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which arguments are checked, with which values, and which together? | `samples`, `groups`; `smallest` in a quick run |
+//! | Does a create, or an update, store the values? | `create`, `update` |
+//! | Is the plan empty after an import? | `import` |
+//! | Is a change outside Terraform noticed and reverted? | `drift` |
+//! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
+//! | Does a destroy delete the object? | `destroy` |
+//! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
+//! | Does the provider wait until a write has finished? | `wait` |
+//! | Does an argument work alone if the server derives another from it? | `derived` |
+//! | Would users have to write a value twice? | `duplicates` |
+//! | What does the server really have? | `raw_reads` |
+//! | Why did a check not run? | `untried` |
+//! | How is the server left as it was? | `singleton`, `cleanup` |
 
 mod cleanup;
 mod create;

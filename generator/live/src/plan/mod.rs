@@ -1,5 +1,18 @@
 //! Plans the live test of each resource from the model and the `--overrides` file: which parents to create first, which
 //! argument carries the unique name, and why a resource cannot be tested. Nothing here sends a request.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | What is a resource's [`TestPlan`], and which other types does it create? | `planner` |
+//! | What do the overrides give to many types at once? | `rules` |
+//! | Which arguments are checked? | `rows` |
+//! | What is the first object called, and configured with? | `names`, `values` |
+//! | Which values does an argument get afterwards? | `probes`, `generated` |
+//! | Which values are valid? | `validators`, `constraints` |
+//! | Which arguments refer to other objects? | `references`, `nested`, `pairs`, `namesakes` |
+//! | Which reference satisfies an `exactly_one` or `at_least_one`? | `alternatives` |
+//! | Could a made-up value affect somebody else's object? | `risk`, `ids`, `scopes` |
+//! | Which values may have made an object undeletable? | `suspects` |
 
 mod alternatives;
 mod constraints;

@@ -1,5 +1,15 @@
-//! Holds the result of `gen test --live` as data, free of secrets. `text` and `junit` print it, `causes` groups its
-//! findings, `verdicts` announces its parts during the run, and `record` compares it with an earlier run.
+//! Holds the result of `gen test --live` as data, free of secrets.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | What is reported for one resource? | `resource` |
+//! | Where did the provider depart from its planned requests? | `adaptations` |
+//! | What do the crate's hooks mean for the result? | `hooks` |
+//! | Which findings do several resources share? | `causes` |
+//! | Which overrides would close the open checks? | `advice` |
+//! | What is announced during the run? | `verdicts` |
+//! | How is the report printed? | `text`, `junit` |
+//! | What has changed since an earlier run? | `record` |
 
 mod adaptations;
 mod advice;

@@ -1,10 +1,20 @@
 //! Sends all requests of the live test, the provider's and its own raw ones: limits, checks, journals and records each.
+//! A write goes through only if it creates a test object or targets one.
 //!
-//! `guard` lets a write through only if it creates a test object or targets one. It passes a create to `creation`,
-//! which asks `vacancy` whether the name is free, and any other write to `ownership`. That decides by the evidence in
-//! `object`: its *marker* (a unique text in its values), the `existing_objects` before it, and its `history`. `locate`
-//! finds objects, `journal` persists them, and `cleanup` deletes them, also their `copies` and what a `failed_create`
-//! has left. Each request of the test's own is built by a `route`, which adds the object's `scope`.
+//! | Question | Module |
+//! | --- | --- |
+//! | How do the provider's requests get here, and what is kept of each? | `observer`, `exchange` |
+//! | May this write be sent? | `guard`, which asks `creation` or `ownership` |
+//! | Could a create overwrite an existing object? | `vacancy`, `collision` |
+//! | Which object does a request address? | `keys`, `form`, `elements` |
+//! | Is that object this run's? | `object`, by its *marker* (a unique text in its values), the `existing_objects` before it, and its `history` |
+//! | What has a write made? | `create_response`, `failed_create`, `copies` |
+//! | How is a raw request built? | `route`, `scope`, `switches`; `reroute` once better operations are known |
+//! | How is an object read or listed? | `locate` |
+//! | How is everything undone, also after a crash? | `cleanup`, `restore`, `journal` |
+//! | Which reads and waits can be saved? | `reuse`, `repeats`, `lag` |
+//! | Is the server unreachable, or are the credentials rejected? | `access` |
+//! | What must never be printed? | `secrets` |
 
 mod access;
 mod cleanup;

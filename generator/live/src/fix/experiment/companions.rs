@@ -1,6 +1,13 @@
-//! Finds the other argument that a rejected one needs or excludes, as a width needs its unit.
+//! Finds the *companions* of a rejected argument: the other arguments that it needs or excludes.
+//!
+//! | Error | The write is repeated |
+//! | --- | --- |
+//! | For `width`: "unit is required" | With the unset `unit` |
+//! | For `group_id`: "only one of user and group" | Without the configured `user_id` |
+//!
+//! Once noted, the companions go with each later change of the argument, also in lifecycles.
 
-use super::Experiment;
+use super::{Assignment, Experiment};
 use crate::body;
 use crate::plan::{Companions, arguments};
 use crate::table::{Write, blame::named_arguments, trace::Trace};
@@ -30,18 +37,15 @@ impl Experiment<'_> {
         }
         for companions in suggested {
             self.note_companions(path, companions);
-            let write = self.update(&self.variant(), path, value).await;
+            let write = self.update(&self.encoding(), path, value).await;
             match self.tracer(path, value).in_update(&write) {
+                // Still rejected.
                 None => {}
                 // A flag such as `reset_url` only makes the server disregard the value.
-                Some(Trace::Ignored) => drop(
-                    self.update(
-                        &self.variant(),
-                        path,
-                        &body::get(self.table.first_config(), path).clone(),
-                    )
-                    .await,
-                ),
+                Some(Trace::Ignored) => {
+                    let original = body::get(self.table.first_config(), path).clone();
+                    self.update(&self.encoding(), path, &original).await;
+                }
                 Some(_) => return Some(write),
             }
         }
@@ -50,12 +54,12 @@ impl Experiment<'_> {
     }
 
     /// Repeats a rejected create without each argument that `error` suggests, as of two owners only one may be set.
-    pub(super) async fn create_without_rival(
+    pub(super) async fn create_without_conflict(
         &mut self,
-        tracer: &(String, Json),
+        test_value: &Assignment,
         error: &Json,
     ) -> Option<Write> {
-        let path = &tracer.0;
+        let (path, _) = test_value;
         if !self.fixture.companions(path).is_empty() {
             return None;
         }
@@ -63,7 +67,7 @@ impl Experiment<'_> {
         suggested.retain(|companions| !companions.excludes.is_empty());
         for companions in suggested {
             self.note_companions(path, companions);
-            let write = self.traced_create(std::slice::from_ref(tracer)).await;
+            let write = self.observe_create(std::slice::from_ref(test_value)).await;
             if let Some(write @ Write::Accepted { .. }) = write {
                 return Some(write);
             }
@@ -82,24 +86,35 @@ impl Experiment<'_> {
         let (test_plan, words) = (self.test_plan, body::words(&body::texts(error).into()));
         let named = named_arguments(test_plan, error);
         let is_named = |other: &str| named.iter().any(|(name, _)| *name == other);
-        let mut all = arguments(&test_plan.resource.attributes, 1);
-        all.retain(|(other, one)| {
+        let has_last_word = |other: &str| {
             let last = other.trim_end_matches("_id").rsplit(['_', '.']).next();
-            (is_named(other) || words.iter().any(|word| Some(word.as_str()) == last))
-                && one.presence != Presence::Required
-                && !body::is_related(other, path)
-                && may_change(other)
-                && !(test_plan.is_key(other)
-                    || test_plan.is_skipped(other)
-                    || self.fixture.is_withheld(other))
-        });
-        all.sort_by_key(|(other, _)| !is_named(other));
-        let suggestion = |(other, _): (String, _)| {
-            let is_unset = |one: &String| body::get(self.table.first_config(), one).is_null();
-            let (needs, excludes) = [other].into_iter().partition(is_unset);
-            Companions { needs, excludes }
+            words.iter().any(|word| Some(word.as_str()) == last)
         };
-        all.into_iter().take(MOST_TRIED).map(suggestion).collect()
+        let is_off_limits = |other: &str| {
+            test_plan.is_key(other)
+                || test_plan.is_skipped(other)
+                || self.fixture.is_withheld(other)
+        };
+
+        let mut others = arguments(&test_plan.resource.attributes, 1);
+        others.retain(|(other, attribute)| {
+            attribute.presence != Presence::Required && !body::is_related(other, path)
+        });
+        others.retain(|(other, _)| is_named(other) || has_last_word(other));
+        others.retain(|(other, _)| may_change(other) && !is_off_limits(other));
+        others.sort_by_key(|(other, _)| !is_named(other));
+
+        let mut suggested = Vec::new();
+        for (other, _) in others.into_iter().take(MOST_TRIED) {
+            let mut companions = Companions::default();
+            if body::get(self.table.first_config(), &other).is_null() {
+                companions.needs.push(other);
+            } else {
+                companions.excludes.push(other);
+            }
+            suggested.push(companions);
+        }
+        suggested
     }
 
     /// Measures again each unstored argument that another needs, now with that one: a unit may need a width too.

@@ -1,60 +1,71 @@
-//! Deletes an object of the live test by a raw request, and records how the server then shows that it is gone.
+//! Deletes an object by a raw request, and records how the server then shows that it is gone.
+//!
+//! After `DELETE /pets/7`, the read may return 404, 403, or 200 with `"state": "deleted"`, at once or after some seconds.
+//! Unless it is 404 or 410, the list shows whether the object is really gone.
 
-use super::{Experiment, Subject};
+use super::{Experiment, TestObject};
 use crate::body;
 use crate::fixture::status::Pauses;
 use crate::server::{Exchange, deletion_mark};
 use crate::table::Deletion;
 use std::time::Duration;
+use tfsdk_rest::observe::HttpRequest;
 
 /// How long an object may outlive its delete.
 const SLOW_DELETE: Duration = Duration::from_secs(10);
 
 impl Experiment<'_> {
     /// Deletes the object, and records the read after it in `self.table`. Returns whether the object is gone.
-    pub(super) async fn delete(&mut self, subject: Subject) -> bool {
+    pub(super) async fn delete(&mut self, test_object: TestObject) -> bool {
         let server = &self.context.server;
-        let object = server.object(subject.index);
+        let object = server.object(test_object.index);
         let read = object
             .read
             .as_ref()
             .and_then(|read| read.request(object.id(), &object.scope));
-        let delete = object
-            .delete_request(object.id())
-            .filter(|_| !self.test_plan.is_singleton());
-        if let Some((read, mut delete)) = read.zip(delete) {
-            let mut deleted = self.write(&delete).await;
-            if let (Err(412 | 428), Some(etag)) =
-                (deleted.as_ref().map_err(|one| one.status), &subject.etag)
-            {
-                delete.headers.push(("if-match".to_owned(), etag.clone()));
-                deleted = self.write(&delete).await;
-            }
-            if deleted.is_ok() || self.fixture.delete_in_steps(subject.index).await {
-                self.table.deletion = self.watch_deletion(&subject, &read).await;
-            }
+        if !self.test_plan.is_singleton()
+            && let Some(read) = read
+            && let Some(delete) = object.delete_request(object.id())
+            && self.send_delete(&test_object, delete).await
+        {
+            self.table.deletion = self.watch_deletion(&test_object, &read).await;
         }
+        // The cleanup confirms the deletion. It need not wait if the reads above already have.
         let patience = match self.table.deletion {
             Some(_) => Duration::ZERO,
             None => self.context.options.timeout,
         };
-        let is_gone = server.remove(subject.index, patience).await.is_ok();
+        let is_gone = server.remove(test_object.index, patience).await.is_ok();
         if !is_gone {
-            self.context.abandon(subject.index);
+            self.context.abandon(test_object.index);
         }
         is_gone
+    }
+
+    /// Sends the delete, again with `If-Match` if the server asks for that, and last with the steps that must come before
+    /// it. Returns whether one was accepted.
+    async fn send_delete(&mut self, test_object: &TestObject, mut delete: HttpRequest) -> bool {
+        let mut deleted = self.write(&delete).await;
+        if let Err(rejected) = &deleted
+            && matches!(rejected.status, 412 | 428)
+            && let Some(etag) = &test_object.etag
+        {
+            delete.headers.push(("if-match".to_owned(), etag.clone()));
+            deleted = self.write(&delete).await;
+        }
+        deleted.is_ok() || self.fixture.delete_in_steps(test_object.index).await
     }
 
     /// Repeats `read` until it no longer shows the object, or the time is up, and returns the last response.
     async fn watch_deletion(
         &self,
-        subject: &Subject,
-        read: &tfsdk_rest::observe::HttpRequest,
+        test_object: &TestObject,
+        read: &HttpRequest,
     ) -> Option<Deletion> {
         let server = &self.context.server;
         let exists = |read: &Exchange| {
-            let is_marked =
-                body::is_marked(&read.body, &subject.instance.marker) || read.body == subject.read;
+            let is_marked = body::is_marked(&read.body, &test_object.instance.marker)
+                || read.body == test_object.read;
             read.is_success() && is_marked && deletion_mark(&read.body).is_none()
         };
         let mut after = server.send(read).await.ok()?;
@@ -65,14 +76,14 @@ impl Experiment<'_> {
         }
         let listed = match after.status {
             404 | 410 => None,
-            _ => server.list(&server.object(subject.index)).await,
+            _ => server.list(&server.object(test_object.index)).await,
         };
         let lacks_it = |all: Vec<_>| {
             !all.iter()
-                .any(|one| body::is_marked(one, &subject.instance.marker))
+                .any(|one| body::is_marked(one, &test_object.instance.marker))
         };
         Some(Deletion {
-            before: subject.read.clone(),
+            before: test_object.read.clone(),
             after: (&after).into(),
             was_slow,
             is_unlisted: listed.is_some_and(|(all, _)| lacks_it(all)),

@@ -1,7 +1,13 @@
-//! Requests the list for a comparison between a write and its read. The read is then the latest request before the next
-//! write, and the ownership check needs no second one.
+//! Saves a request in each comparison of the list with the read, by requesting the list first.
+//!
+//! ```text
+//! usual order:  write, read, list, read (to check ownership), next write
+//! early list:   write, list, read, next write
+//! ```
+//!
+//! A write needs no ownership check of its own if the object's read was the latest request.
 
-use super::{Experiment, Subject};
+use super::{Experiment, TestObject};
 use crate::body;
 use serde_json::Value as Json;
 
@@ -53,10 +59,10 @@ impl Experiment<'_> {
         }
     }
 
-    /// The early list if it has what the subject's read has, or else a new one. `None` if the list fails.
-    pub(super) async fn listed(&mut self, subject: &Subject) -> Option<OwnElements> {
+    /// The early list if it has what the test object's read has, or else a new one. `None` if the list fails.
+    pub(super) async fn listed(&mut self, test_object: &TestObject) -> Option<OwnElements> {
         match std::mem::take(&mut self.early_list) {
-            EarlyList::Received(early) if self.agrees_with_read(&early, subject) => {
+            EarlyList::Received(early) if self.agrees_with_read(&early, test_object) => {
                 return Some(early);
             }
             EarlyList::Received(_) | EarlyList::Unreliable => {
@@ -64,7 +70,7 @@ impl Experiment<'_> {
             }
             EarlyList::None | EarlyList::Expected => {}
         }
-        self.own_elements(subject.index).await
+        self.own_elements(test_object.index).await
     }
 
     async fn own_elements(&self, index: usize) -> Option<OwnElements> {
@@ -79,8 +85,8 @@ impl Experiment<'_> {
     }
 
     /// Whether the element and the read are equal in the properties that both have, and those identify the object.
-    fn agrees_with_read(&self, early: &OwnElements, subject: &Subject) -> bool {
-        let read = subject.read.pointer(&self.test_plan.envelope());
+    fn agrees_with_read(&self, early: &OwnElements, test_object: &TestObject) -> bool {
+        let read = test_object.read.pointer(&self.test_plan.envelope());
         let ([Json::Object(element)], Some(read)) = (&early.elements[..], read) else {
             return false;
         };
@@ -90,6 +96,6 @@ impl Experiment<'_> {
         shared.clone().all(|(listed, read)| listed == read)
             && shared
                 .clone()
-                .any(|(listed, _)| body::mentions(listed, &subject.instance.marker))
+                .any(|(listed, _)| body::mentions(listed, &test_object.instance.marker))
     }
 }

@@ -1,15 +1,48 @@
-//! Runs the live test's *experiment* for one resource: a fixed series of raw HTTP requests on test objects, whose
-//! responses fill a [`Table`]. `derive` later turns that into mapping entries.
+//! Runs the *experiment* for one resource: a fixed series of raw requests, whose observations fill a [`Table`]. The
+//! model only encodes the requests: no decision of the provider is involved.
 //!
-//! It creates one object, the *subject*, and gives each argument in turn a recognisable value, a *tracer*. The model
-//! only encodes the requests: no decision of the provider is involved.
+//! ```text
+//! POST  /pets    {"name": "tf-abc"}       the test object, with only what is required
+//! PATCH /pets/7  {"motto": "tf-abc-1"}    a test value for each argument in turn, then a read
+//! PATCH /pets/7  {"motto": null}          and each way to remove it, until one works
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | How is a request encoded, and sent? | `requests`, `send`, `update` |
+//! | Which create does the server accept, and what is the object's id? | `create`, `identify` |
+//! | Which values does the server generate? | `second_object` |
+//! | How is the list paged, and does it agree with the read? | `pagination`, `list`, `early_list` |
+//! | Does a query make the read return more? | `selection` |
+//! | Which arguments does a create need? | `omission`, `variants` |
+//! | Which requests does each argument get? | `arguments`, `test_value`, `rename` |
+//! | Which update request works? | `working_update`, `dialect`, `other_operations`, `put_fallback` |
+//! | Does an argument need or exclude another? | `companions` |
+//! | Which request removes an argument, and is its default constant? | `removal`, `defaults` |
+//! | Does a create store what no update does? | `create_only`, `create_values` |
+//! | What does the read of a deleted object return? | `delete` |
+//!
+//! A [`Tracer`] looks for a test value in a read. A value is *stored* if the read after the write has it, perhaps
+//! altered. A *borrowed* object is a singleton that existed before the test. A *withheld* argument is no longer sent,
+//! because it may have made an object undeletable. The *record* is the saved result of an earlier run.
 
 mod arguments;
 mod companions;
-mod control;
 mod create;
+mod create_only;
+mod create_values;
+mod defaults;
 mod delete;
-mod dependence;
+mod identify;
+mod other_operations;
+mod pagination;
+mod rename;
+mod second_object;
+mod send;
+mod test_value;
+mod variants;
+mod working_update;
+
 mod dialect;
 mod early_list;
 mod list;
@@ -18,30 +51,47 @@ mod put_fallback;
 mod removal;
 mod requests;
 mod selection;
-mod traced_create;
+
 mod update;
 
 use crate::context::Context;
-use crate::fixture::status::Pauses;
+
 use crate::fixture::{Fixture, Instance};
 use crate::outcome::Recorded;
 use crate::plan::TestPlan;
-use crate::server::Exchange;
+
 use crate::table::trace::Tracer;
-use crate::table::{Response, Table, Write};
+use crate::table::{Table, Write};
 use early_list::EarlyList;
 use gen_lower::report::Analysis;
 use gen_model::model::Fact;
+use list::After;
 use requests::Requests;
+use second_object::Deletes;
 use serde_json::Value as Json;
 use std::time::Duration;
-use tfsdk_rest::observe::HttpRequest;
 
-const LONGEST_BUSY: Duration = Duration::from_secs(30);
+/// An argument's path, and a value for it. Null leaves the argument out, or removes it.
+type Assignment = (String, Json);
+
+pub struct Settings<'a> {
+    pub extent: Extent,
+    /// Whether a refresh from the list may be proposed, for which the list must be compared with each read.
+    pub may_propose_list_refresh: bool,
+    /// Its proven arguments may be left out.
+    pub recorded: &'a Recorded,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Extent {
+    Whole,
+    /// End before the updates if the creates call for `optional` or a query. The caller repeats it with those lines.
+    UntilLinesAreFound,
+}
 
 /// A test object, with its latest read.
 #[derive(Clone, Default)]
-struct Subject {
+struct TestObject {
     instance: Instance,
     /// Its index in the journal.
     index: usize,
@@ -55,7 +105,7 @@ struct Experiment<'a> {
     fixture: Fixture<'a>,
     requests: Requests<'a>,
     recorded: &'a Recorded,
-    subject: Subject,
+    object: TestObject,
     /// Whether each new value is also looked up in the list.
     compares_list: bool,
     early_list: EarlyList,
@@ -74,9 +124,7 @@ pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
     test_plans: &[TestPlan],
-    may_fix: bool,
-    may_end_early: bool,
-    recorded: &Recorded,
+    settings: Settings<'_>,
 ) -> Result<Table, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
     let mut experiment = Experiment {
@@ -84,11 +132,12 @@ pub async fn run(
         test_plan: fixture.test_plan,
         requests: Requests::new(fixture.test_plan, &analysis.model),
         compares_list: fixture.test_plan.resource.why_read_singly().is_none()
-            && (may_fix || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
+            && (settings.may_propose_list_refresh
+                || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
         early_list: EarlyList::None,
         fixture,
-        recorded,
-        subject: Subject::default(),
+        recorded: settings.recorded,
+        object: TestObject::default(),
         longest_read_lag: update::FIRST_READ_LAG,
         instances: Vec::new(),
         table: Table {
@@ -96,16 +145,15 @@ pub async fn run(
             ..Table::default()
         },
     };
-    experiment.measure(may_end_early).await;
+    experiment.measure(settings.extent).await;
     experiment.instances.reverse();
     experiment.fixture.tear_down(experiment.instances).await;
     Ok(experiment.table)
 }
 
 impl Experiment<'_> {
-    /// Sends the whole series and fills `self.table`: create, list, a second object, an update of each argument, rename
-    /// and delete. Last come creates with the tracers that no update stored.
-    async fn measure(&mut self, may_end_early: bool) {
+    /// Sends the whole series and fills `self.table`.
+    async fn measure(&mut self, extent: Extent) {
         let resource = &self.test_plan.resource;
         // An element is written as a part of its parent.
         if resource.operations.read.is_none() || resource.element.is_some() {
@@ -118,15 +166,10 @@ impl Experiment<'_> {
         if self.table.is_borrowed {
             return self.update_texts().await;
         }
-        self.list().await;
-        // One response serves all three.
-        self.context.server.allow_reuse();
-        self.compare_with_list(&self.subject.clone(), false).await;
-        self.context.server.allow_reuse();
-        self.exclude_exclusive_flags().await;
-        let can_delete = self.compare_with_twin().await;
-        self.select_configured().await;
-        if may_end_early && can_delete == Some(true) {
+        self.measure_list().await;
+        let deletes = self.compare_with_second_object().await;
+        self.find_selection_for_create().await;
+        if extent == Extent::UntilLinesAreFound && deletes == Deletes::Work {
             self.omit_required().await;
             self.table.is_unfinished =
                 !self.table.needless.is_empty() || !self.table.selection.paths.is_empty();
@@ -136,24 +179,38 @@ impl Experiment<'_> {
         }
         self.update_arguments().await;
         self.write_invalid().await;
-        let pending = self.pending_tracers();
+        let unstored = self.unstored_values();
         self.rename().await;
-        if can_delete.is_none() {
-            self.delete(self.subject.clone()).await;
+        match deletes {
+            Deletes::Untried => {
+                self.delete(self.object.clone()).await;
+            }
+            Deletes::Work => self.measure_further_creates(&unstored).await,
+            // Each further object would stay on the server.
+            Deletes::Fail => return,
         }
-        if can_delete == Some(true) && !self.context.effort.is_quick {
+        self.create_with_unstored(unstored).await;
+    }
+
+    /// One response serves all three steps.
+    async fn measure_list(&mut self) {
+        self.find_pagination().await;
+        self.context.server.allow_reuse();
+        self.compare_with_list(&self.object.clone(), After::Create)
+            .await;
+        self.context.server.allow_reuse();
+        self.exclude_exclusive_flags().await;
+    }
+
+    /// Tries the variants and defaults in further objects, and clears the way for the creates with `unstored`.
+    async fn measure_further_creates(&mut self, unstored: &[Assignment]) {
+        if !self.context.effort.is_quick {
             self.check_demands_of_variants().await;
             self.check_defaults().await;
         }
-        if can_delete != Some(false) && !pending.is_empty() {
-            // A tracer that no read has shown may still have made the subject undeletable.
-            if can_delete.is_some() {
-                self.fixture.discard(&self.subject.instance.clone()).await;
-                self.fixture
-                    .delete_without_waiting(self.subject.index)
-                    .await;
-            }
-            self.create_with_tracers(pending).await;
+        // A test value that no read has shown may still have made the test object undeletable.
+        if !unstored.is_empty() {
+            self.discard(&self.object.clone()).await;
         }
     }
 
@@ -165,85 +222,23 @@ impl Experiment<'_> {
         Tracer::new(self.test_plan, path, value, &self.table.token)
     }
 
+    /// The values in a read, by attribute name.
+    fn decoded(&self, config: &Json, read: &Json) -> Json {
+        self.requests.decoded(config, read, &self.table.token)
+    }
+
+    /// Changes what the test object is taken to be configured with, from which the next update is built. Sends nothing.
+    fn assume_configured(&mut self, path: &str, value: Json) {
+        crate::body::set(&mut self.object.instance.config, path, value);
+    }
+
+    /// Whether an update has made the test object unreadable, as `active: false` may.
+    fn is_object_lost(&self) -> bool {
+        self.object.read.is_null()
+    }
+
     fn is_stored(&self, path: &str, value: &Json, write: &Write) -> bool {
         let trace = self.tracer(path, value).in_update(write);
         trace.is_some_and(|one| one.is_stored())
-    }
-
-    /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
-    async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
-        self.context.server.take_traffic();
-        self.discard_early_list();
-        let exchange = self
-            .send_patiently(request)
-            .await
-            .map_err(Response::unsent)?;
-        if !exchange.is_success() {
-            return Err((&exchange).into());
-        }
-        match self.fixture.finished_task(&exchange).await {
-            Some(task) if task.has_failed() => Err(Response {
-                status: exchange.status,
-                body: task.last,
-            }),
-            task => {
-                self.table.task = self.table.task.take().or(task);
-                Ok(exchange)
-            }
-        }
-    }
-
-    /// Repeats a write that the server was too busy for, unless it may have created something.
-    async fn send_patiently(&self, request: &HttpRequest) -> Result<Exchange, String> {
-        let (server, mut pauses) = (&self.context.server, Pauses::within(LONGEST_BUSY));
-        let objects = server.own_object_count();
-        loop {
-            let exchange = server.send(request).await?;
-            let is_create = server.own_object_count() != objects;
-            let is_busy = exchange.status == 429 || exchange.status == 503 && !is_create;
-            if !is_busy || !pauses.next().await {
-                return Ok(exchange);
-            }
-        }
-    }
-
-    /// Reads the object into `subject` once it is no longer busy. `seen` is the write's response.
-    async fn refresh(&mut self, subject: &mut Subject, seen: &Json) -> Option<()> {
-        let server = &self.context.server;
-        subject.read = server.look_up(subject.index).await.found()?;
-        for busy in [subject.read.clone(), seen.clone()] {
-            let is_same_object = crate::body::is_marked(&busy, &subject.instance.marker);
-            if is_same_object
-                && let Some(settled) = self.fixture.settled(subject.index, &busy).await
-            {
-                self.table.settling.get_or_insert([busy, settled.clone()]);
-                subject.read = settled;
-                break;
-            }
-        }
-        let traffic = server.traffic();
-        subject.etag = traffic
-            .last()
-            .and_then(|read| read.header("etag"))
-            .map(str::to_owned);
-        Some(())
-    }
-}
-
-impl Response {
-    fn unsent(why: String) -> Self {
-        Self {
-            status: 0,
-            body: why.into(),
-        }
-    }
-}
-
-impl From<&Exchange> for Response {
-    fn from(exchange: &Exchange) -> Self {
-        Self {
-            status: exchange.status,
-            body: exchange.body.clone(),
-        }
     }
 }

@@ -1,6 +1,10 @@
 //! Finds the required arguments that the server does not need, by creates that omit them.
+//!
+//! If the document requires `colour` and `rank`, one create omits both. After "colour is required", the next omits only
+//! `rank`. If that works, `rank` may become `optional`.
 
 use super::Experiment;
+use super::create::CreateError;
 use crate::body;
 use crate::plan::{candidates, is_stated};
 use crate::table::Response;
@@ -28,7 +32,7 @@ impl Experiment<'_> {
                     self.discard(&object).await;
                     self.table.needless.extend(group);
                 }
-                Err(Some(rejected)) if rejected.status < 500 => {
+                Err(CreateError::Rejected(rejected)) if rejected.status < 500 => {
                     groups.extend(self.still_omissible(group, &rejected))
                 }
                 // A server that fails on a missing value may leave an object each time.
@@ -37,53 +41,53 @@ impl Experiment<'_> {
         }
     }
 
-    /// References, secrets and the user's values stay, because they may confine what the object affects.
+    /// The arguments to omit, less one if the object would otherwise have no marker, by which the cleanup finds it.
     fn omissible(&self) -> Vec<String> {
         let config = self.table.first_config();
-        let marker = &self.subject.instance.marker;
         let mut paths = candidates(self.test_plan);
         paths.retain(|path| {
-            let is_required =
-                self.test_plan
-                    .resource
-                    .attributes
-                    .get(path)
-                    .is_some_and(|attribute| {
-                        attribute.presence == Presence::Required
-                            && attribute.sent != Sent::Never
-                            && !attribute.sensitive
-                            && !is_stated(attribute, &["required"])
-                    });
-            let mut keys = self
-                .test_plan
-                .name
-                .iter()
-                .chain(self.test_plan.references.keys());
-            is_required
-                && !config[path].is_null()
-                && !keys.any(|key| body::is_within(key, path))
-                && !self.test_plan.is_overridden(path)
-                && !self.recorded.proven.contains_key(path)
+            self.is_required_by_document(path) && !config[path].is_null() && !self.must_stay(path)
         });
-        let shown = self
-            .requests
-            .decoded(config, &self.subject.read, &self.table.token);
-        let mut kept = config
-            .as_object()
-            .into_iter()
-            .flatten()
-            .filter(|(name, _)| !paths.contains(name));
-        // The cleanup finds an object by the marker in its read.
-        if !kept.any(|(name, _)| body::is_marked(&shown[name], marker)) {
-            let Some(at) = paths
-                .iter()
-                .position(|path| body::is_marked(&shown[path], marker))
-            else {
-                return Vec::new();
-            };
-            paths.remove(at);
+
+        let state = self.decoded(config, &self.object.read);
+        let has_marker =
+            |name: &String| body::is_marked(&state[name], &self.object.instance.marker);
+        let mut configured = config.as_object().into_iter().flatten();
+        if configured.any(|(name, _)| !paths.contains(name) && has_marker(name)) {
+            return paths;
         }
+        let Some(at) = paths.iter().position(has_marker) else {
+            return Vec::new();
+        };
+        paths.remove(at);
         paths
+    }
+
+    /// Whether a top-level argument that is no secret is required, and not by the user's mapping.
+    fn is_required_by_document(&self, path: &str) -> bool {
+        self.test_plan
+            .resource
+            .attributes
+            .get(path)
+            .is_some_and(|attribute| {
+                attribute.presence == Presence::Required
+                    && attribute.sent != Sent::Never
+                    && !attribute.sensitive
+                    && !is_stated(attribute, &["required"])
+            })
+    }
+
+    /// The name, references and the user's values stay, because they may confine what the object affects. An argument
+    /// that the record has as proven was settled in an earlier run.
+    fn must_stay(&self, path: &str) -> bool {
+        let mut keys = self
+            .test_plan
+            .name
+            .iter()
+            .chain(self.test_plan.references.keys());
+        keys.any(|key| body::is_within(key, path))
+            || self.test_plan.is_overridden(path)
+            || self.recorded.proven.contains_key(path)
     }
 
     /// The groups to try after `group` was rejected: all that the error does not name, or else each alone.

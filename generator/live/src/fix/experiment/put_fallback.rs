@@ -1,8 +1,14 @@
-//! Checks in the live test whether a resource needs `PUT` instead of `PATCH`: tries the documented `PUT` on a value
-//! that the `PATCH` could not remove.
+//! Checks whether a resource needs `PUT` instead of `PATCH`: tries the documented `PUT` on a value that the `PATCH`
+//! could not remove.
+//!
+//! | The `PATCH` | Function |
+//! | --- | --- |
+//! | Merges `{"b": 1}` into `{"a": 1}` | `replace_key` |
+//! | Appends `["b"]` to `["a"]` | `replace_elements` |
+//! | Cannot unset a value in any way | `remove_by_put` |
 
 use super::Experiment;
-use super::requests::Variant;
+use super::requests::Encoding;
 use crate::body;
 use crate::fix::scope::put_beside;
 use crate::table::trace::select;
@@ -13,20 +19,20 @@ use gen_search::tree::Steps;
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// The `PUT` at the URL of the `PATCH`.
-    fn put(&self) -> Option<Variant> {
+    /// The `PUT` at the URL of the `PATCH`, unless it is already known to be needed.
+    fn put(&self) -> Option<Encoding> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         let is_undecided = self.table.needs_put.is_none() && !self.table.is_borrowed;
         let applies = is_undecided
             && put_beside(self.fixture.analysis, update.method, &update.path).is_some();
-        applies.then(|| Variant {
+        applies.then(|| Encoding {
             operation: Some(Operation {
                 method: Method::Put,
                 body: Body::Full,
                 media_type: self.test_plan.resource.operations.create.media_type.clone(),
                 ..update.clone()
             }),
-            ..self.variant()
+            ..self.encoding()
         })
     }
 
@@ -35,15 +41,15 @@ impl Experiment<'_> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let (key, other) = rekeyed(&argument.value)?;
         let is_replaced = |write: &Write| Some(select(write.reads()?.1, &keys).get(&key).is_none());
-        let patch = self.variant();
+        let patch = self.encoding();
         // If the server has added members, the provider cannot tell which keys to send as null.
-        if select(&self.subject.read, &keys).as_object()?.len() > 1 {
+        if select(&self.object.read, &keys).as_object()?.len() > 1 {
             let empty = if other.is_string() {
                 "{}".into()
             } else {
                 serde_json::json!({})
             };
-            body::set(&mut self.subject.instance.config, path, empty);
+            self.assume_configured(path, empty);
         }
         if is_replaced(&self.update(&patch, path, &other).await) == Some(false) {
             self.try_put(put, path, &other, |write| is_replaced(write) == Some(true))
@@ -53,7 +59,7 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Tries the `PUT` if the `PATCH` has only added the tracer's elements to those of the `earlier` list.
+    /// Tries the `PUT` if the `PATCH` has only added the test value's elements to those of the `earlier` list.
     pub(super) async fn replace_elements(
         &mut self,
         path: &str,
@@ -86,22 +92,19 @@ impl Experiment<'_> {
         let initial = select(argument.update.as_ref()?.reads()?.0, &keys);
         let token = self.table.token.clone();
         let is_removed = |write: &Write| {
-            let lacks_tracer = |(_, after)| !body::mentions(&select(after, &keys), &token);
-            write.restores(&keys, Some(&initial))
-                || body::mentions(&argument.value, &token)
-                    && write.reads().is_some_and(lacks_tracer)
+            let lacks_test_value = |(_, after)| !body::mentions(&select(after, &keys), &token);
+            let is_made_up = body::mentions(&argument.value, &token);
+            let is_test_value_gone = is_made_up && write.reads().is_some_and(lacks_test_value);
+            is_test_value_gone || write.restores(&keys, Some(&initial))
         };
         if !argument.removals.is_empty() && !argument.removals.values().any(is_removed) {
-            body::set(
-                &mut self.subject.instance.config,
-                path,
-                argument.value.clone(),
-            );
+            self.assume_configured(path, argument.value.clone());
             self.try_put(put, path, &Json::Null, is_removed).await;
         }
         Some(())
     }
 
+    /// Whether objects can be deleted below the object's URL. A `PUT` may erase those, which the test has not tried.
     fn has_children(&self) -> bool {
         let update = self.test_plan.resource.operations.update.iter();
         let own = Vec::from_iter(update.flat_map(|one| segments(&one.path)));
@@ -115,16 +118,16 @@ impl Experiment<'_> {
     /// The keys at which responses have the argument, if the resource's own update stored it.
     fn response_keys(&self, path: &str, argument: &Argument) -> Option<Steps> {
         let trace = argument.trace(&self.tracer(path, &argument.value))?;
-        trace
-            .keys()
-            .filter(|_| argument.call.is_none())
-            .map(<[String]>::to_vec)
+        if argument.call.is_some() {
+            return None;
+        }
+        trace.keys().map(<[String]>::to_vec)
     }
 
     /// Sends the value with the `PUT`. If that works and erases nothing else, sets `needs_put` in `self.table`.
     async fn try_put(
         &mut self,
-        mut put: Variant,
+        mut put: Encoding,
         path: &str,
         value: &Json,
         has_worked: impl Fn(&Write) -> bool,
@@ -134,8 +137,8 @@ impl Experiment<'_> {
             put.dialect.with = Some(name);
             write = self.update(&put, path, value).await;
         }
-        let config = &self.subject.instance.config;
-        let is_sound = !self.subject.read.is_null() && self.erased(config, path, &write).is_none();
+        let config = &self.object.instance.config;
+        let is_sound = !self.object.read.is_null() && self.erased(config, path, &write).is_none();
         if has_worked(&write) && is_sound {
             self.table.needs_put = Some(path.to_owned());
             self.table.has_children = self.has_children();

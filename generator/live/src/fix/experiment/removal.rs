@@ -1,9 +1,15 @@
-//! Finds the request that clears an argument in the live test: omits it, sends null, an empty value or its initial
-//! value, until the server has the same as in a new object.
+//! Finds the request that removes an argument: one after which the server has the same as in a new object.
+//!
+//! ```text
+//! PATCH {"motto": null}   the read still has the test value
+//! PATCH {"motto": ""}     the read has none, so no further way is tried
+//! ```
+//!
+//! The ways are to omit the argument, or to send null, an empty value or its initial value.
 
 use super::Experiment;
-use super::requests::Variant;
-use crate::body;
+use super::requests::Encoding;
+
 use crate::table::trace::{holds, select};
 use crate::table::{Argument, Removal, Style, Write};
 use gen_model::model::{Attribute, Fact, Kind, Presence};
@@ -11,13 +17,13 @@ use serde_json::Value as Json;
 
 impl Experiment<'_> {
     /// Clears the argument, and records each attempt in `argument.removals`. It tries the provider's own way first, and
-    /// the others only if the value remains.
+    /// the others only if the value remains. `previous` is what the argument was configured with before its test value.
     pub(super) async fn measure_removals(
         &mut self,
         path: &str,
-        configured: &Json,
+        previous: &Json,
         argument: &mut Argument,
-        variant: &Variant,
+        encoding: &Encoding,
     ) {
         let trace = argument.trace(&self.tracer(path, &argument.value));
         let (Some(keys), Some(attribute)) = (
@@ -27,74 +33,78 @@ impl Experiment<'_> {
             return;
         };
         let reads = argument.update.as_ref().and_then(Write::reads);
-        let Some((before, after)) =
-            reads.filter(|_| self.is_removable(path, attribute, configured))
-        else {
+        let Some((before, after)) = reads else {
             return;
         };
+        if !self.is_removable(path, attribute, previous) {
+            return;
+        }
         let (initial, stored) = (
-            configured.is_null().then(|| select(before, keys)),
+            previous.is_null().then(|| select(before, keys)),
             select(after, keys),
         );
         let usual = Removal::usual(self.test_plan, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
+        // A read may spell a value differently than a request, as `"yes"` for `true`.
         let sent_form = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
         let default = initial.as_ref().and_then(sent_form).or(initial.clone());
         for removal in removals(attribute, usual, default.as_ref(), self.style()) {
-            let variant = Variant {
+            let encoding = Encoding {
                 removal: Some(removal),
-                ..variant.clone()
+                ..encoding.clone()
             };
-            let value = default
-                .clone()
-                .filter(|_| removal == Removal::Initial)
-                .unwrap_or_default();
-            if select(&self.subject.read, keys) != stored {
-                body::set(&mut self.subject.instance.config, path, Json::Null);
-                self.update(
-                    &Variant {
-                        removal: None,
-                        ..variant.clone()
-                    },
-                    path,
-                    &argument.value,
-                )
-                .await;
+            let value = match removal {
+                Removal::Initial => default.clone().unwrap_or_default(),
+                _ => Json::Null,
+            };
+            if select(&self.object.read, keys) != stored {
+                self.set_again(&encoding, path, &argument.value).await;
             }
-            body::set(
-                &mut self.subject.instance.config,
-                path,
-                argument.value.clone(),
-            );
-            let Ok(request) = self.request(&variant, &[(path.to_owned(), value.clone())]) else {
+            self.assume_configured(path, argument.value.clone());
+            let Ok(request) = self.request(&encoding, &[(path.to_owned(), value.clone())]) else {
                 continue;
             };
+            // Two ways may give the same body, as omitting does in a partial update, where it sends null.
             let write = match tried.iter().find(|(sent, _)| *sent == request.body) {
                 Some((_, same)) => same.clone(),
-                None => self.update(&variant, path, &value).await,
+                None => self.update(&encoding, path, &value).await,
             };
             tried.push((request.body, write.clone()));
             let is_restored = write.restores(keys, initial.as_ref())
                 && !argument.keeps_keys(attribute, keys, &write);
             argument.removals.insert(removal, write);
-            if is_restored || self.subject.read.is_null() {
+            if is_restored || self.is_object_lost() {
                 break;
             }
         }
-        let now = select(&self.subject.read, keys);
-        let remains = holds(&now, &argument.value) || now == stored && !now.is_null();
-        let value = if remains {
-            argument.value.clone()
-        } else {
-            Json::Null
-        };
-        body::set(&mut self.subject.instance.config, path, value);
+        let current = select(&self.object.read, keys);
+        let is_unchanged = current == stored && !current.is_null();
+        let remains = is_unchanged || holds(&current, &argument.value);
+        self.assume_configured(
+            path,
+            if remains {
+                argument.value.clone()
+            } else {
+                Json::Null
+            },
+        );
     }
 
-    fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
+    /// Restores the test value after a removal that has changed it, so that each way starts alike.
+    async fn set_again(&mut self, encoding: &Encoding, path: &str, value: &Json) {
+        self.assume_configured(path, Json::Null);
+        let encoding = Encoding {
+            removal: None,
+            ..encoding.clone()
+        };
+        self.update(&encoding, path, value).await;
+    }
+
+    /// Whether the object can do without the argument, as far as the model, the overrides and rejected creates show.
+    fn is_removable(&self, path: &str, attribute: &Attribute, previous: &Json) -> bool {
         let added = self.context.adjustments(&self.test_plan.type_name).added;
         let is_overridden_in_create = self.test_plan.overrides["create"].get(path).is_some()
-            && (configured.is_string() || configured.is_object());
+            && (previous.is_string() || previous.is_object());
         attribute.presence != Presence::Required
             && !self.table.is_borrowed
             && !attribute.sensitive

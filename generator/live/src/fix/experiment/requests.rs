@@ -1,6 +1,12 @@
-//! Builds the raw HTTP requests of the live test's experiment. It encodes them as the provider would, from a copy of
-//! the model with one [`Variant`] applied.
+//! Builds the experiment's raw requests. It encodes them as the provider would, from a copy of the model with one
+//! [`Encoding`] applied.
+//!
+//! | Encoding of an update that removes `motto` | Body |
+//! | --- | --- |
+//! | `removal: Null` | `{"motto": null}` |
+//! | `removal: Empty`, and a dialect with the full style | `{"name": "tf-abc", "motto": ""}` |
 
+use super::Assignment;
 use crate::body;
 use crate::plan::{DEEPEST, TestPlan, choices};
 use crate::server::Parameters;
@@ -8,7 +14,8 @@ use crate::table::trace;
 use crate::table::{Dialect, Removal, Style, full_template};
 use gen_declared as declared;
 use gen_model::model::{
-    AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource, Sent,
+    Attribute, AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider,
+    Resource, Sent,
 };
 use gen_search::tree;
 use serde_json::Value as Json;
@@ -17,7 +24,7 @@ use tfsdk_rest::observe::{Codec, HttpRequest};
 
 /// How a request differs from the model's.
 #[derive(Clone, Default, PartialEq)]
-pub struct Variant {
+pub struct Encoding {
     pub create_wrap: Option<String>,
     pub dialect: Dialect,
     pub removal: Option<Removal>,
@@ -34,14 +41,14 @@ pub struct Change<'a> {
     pub id: &'a Parameters,
     pub token: &'a str,
     /// By path. Null removes an argument.
-    pub values: &'a [(String, Json)],
+    pub values: &'a [Assignment],
 }
 
 pub struct Requests<'a> {
     test_plan: &'a TestPlan,
     model: &'a Provider,
-    /// One codec for each variant. Building a codec leaks its declaration, so each is built only once.
-    codecs: RefCell<Vec<(Variant, Codec)>>,
+    /// One codec for each encoding. Building a codec leaks its declaration, so each is built only once.
+    codecs: RefCell<Vec<(Encoding, Codec)>>,
 }
 
 impl<'a> Requests<'a> {
@@ -53,16 +60,16 @@ impl<'a> Requests<'a> {
         }
     }
 
-    pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
+    pub fn create(&self, encoding: &Encoding, config: &Json) -> Result<HttpRequest, String> {
         let mut config = config.clone();
         self.test_plan.add_provider_values(self.model, &mut config);
-        self.codec(variant).create(&config.to_string())
+        self.codec(encoding).create(&config.to_string())
     }
 
     /// Builds the request that the provider would send to apply `change`.
-    pub fn update(&self, variant: &Variant, change: &Change) -> Result<HttpRequest, String> {
+    pub fn update(&self, encoding: &Encoding, change: &Change) -> Result<HttpRequest, String> {
         let object = self.unwrapped(change.config, change.read, change.token);
-        let mut prior = planned(
+        let mut prior = prior_state(
             &self.test_plan.resource.attributes,
             change.config,
             &self.test_plan.decoded(&object),
@@ -78,7 +85,7 @@ impl<'a> Requests<'a> {
             let steps = Vec::from_iter(path.split('.').map(str::to_owned));
             tree::put(&mut plan, &steps, value.clone());
         }
-        if let Some((other, name)) = variant
+        if let Some((other, name)) = encoding
             .dialect
             .name_in
             .as_ref()
@@ -86,11 +93,11 @@ impl<'a> Requests<'a> {
         {
             plan[other] = body::get(&plan, name).clone();
         }
-        let variant = Variant {
+        let encoding = Encoding {
             strings: self.mistyped_numbers([&prior, &plan]),
-            ..variant.clone()
+            ..encoding.clone()
         };
-        self.codec(&variant)
+        self.codec(&encoding)
             .update(&prior.to_string(), &plan.to_string(), &object.to_string())
     }
 
@@ -120,19 +127,19 @@ impl<'a> Requests<'a> {
         read.pointer(&tree::pointer(&keys)).unwrap_or(read).clone()
     }
 
-    fn codec(&self, variant: &Variant) -> Codec {
+    fn codec(&self, encoding: &Encoding) -> Codec {
         let mut codecs = self.codecs.borrow_mut();
-        if let Some((_, codec)) = codecs.iter().find(|(known, _)| known == variant) {
+        if let Some((_, codec)) = codecs.iter().find(|(known, _)| known == encoding) {
             return *codec;
         }
-        let resource = variant.applied_to(&self.test_plan.resource);
+        let resource = encoding.applied_to(&self.test_plan.resource);
         let codec = declared::codec(&self.test_plan.type_name, &resource);
-        codecs.push((variant.clone(), codec));
+        codecs.push((encoding.clone(), codec));
         codec
     }
 }
 
-impl Variant {
+impl Encoding {
     fn applied_to(&self, resource: &Resource) -> Resource {
         let mut resource = resource.clone();
         let template = full_template(&resource);
@@ -204,22 +211,33 @@ fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
 }
 
 /// The state that Terraform would have: the configuration, and the computed values of `stored`.
-fn planned(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
-    let member = |(name, attribute): (&String, &gen_model::model::Attribute)| {
-        let (own, stored) = (&config[name], &stored[name]);
-        let is_kept = attribute.presence == Presence::OptionalComputed
-            && attribute.plan == PlanRule::KeepsPriorValue
-            && (!body::is_blank(stored) || attribute.is_enforced())
-            // The server may not take its own spelling of a choice.
-            && choices(attribute).zip(stored.as_str()).is_none_or(|(all, own)| all.iter().any(|one| one == own));
+fn prior_state(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
+    let member = |(name, attribute): (&String, &Attribute)| {
+        let (configured, stored) = (&config[name], &stored[name]);
         let value = match &attribute.kind {
-            Kind::Object(members) if !own.is_null() => planned(members, own, stored),
-            _ if own.is_null() && (is_kept || attribute.presence == Presence::Computed) => {
-                stored.clone()
+            Kind::Object(members) if !configured.is_null() => {
+                prior_state(members, configured, stored)
             }
-            _ => own.clone(),
+            _ if configured.is_null() && keeps_server_value(attribute, stored) => stored.clone(),
+            _ => configured.clone(),
         };
         (name.clone(), value)
     };
     attributes.iter().map(member).collect()
+}
+
+/// Whether an attribute that is not configured has the server's value in a plan.
+fn keeps_server_value(attribute: &Attribute, stored: &Json) -> bool {
+    if attribute.presence == Presence::Computed {
+        return true;
+    }
+    // The server may not take its own spelling of a choice.
+    let is_valid = choices(attribute)
+        .zip(stored.as_str())
+        .is_none_or(|(members, text)| members.iter().any(|member| member == text));
+    let has_value = !body::is_blank(stored) || attribute.is_enforced();
+    attribute.presence == Presence::OptionalComputed
+        && attribute.plan == PlanRule::KeepsPriorValue
+        && has_value
+        && is_valid
 }

@@ -1,6 +1,12 @@
-//! Looks for a value that reads lack by asking for it in a query parameter such as `fields`, `expand` or `include`.
+//! Looks for a value that reads lack by asking for it in a query parameter such as `fields`, `expand` or `include`. The
+//! query that works is a *selection*.
+//!
+//! ```text
+//! GET /pets/7                {"id": 7}                       `owner_id` was sent, but is absent
+//! GET /pets/7?expand=owner   {"id": 7, "owner": {"id": 3}}   recorded, since it also keeps all other properties
+//! ```
 
-use super::{Experiment, Subject};
+use super::{Experiment, TestObject};
 use crate::body;
 use crate::plan::arguments;
 use crate::table::Selection;
@@ -13,17 +19,23 @@ use std::collections::BTreeSet;
 
 impl Experiment<'_> {
     /// Asks for the values of the first create that its read lacks.
-    pub(super) async fn select_configured(&mut self) {
-        let subject = self.subject.clone();
-        for (path, value) in subject.instance.config.as_object().into_iter().flatten() {
+    pub(super) async fn find_selection_for_create(&mut self) {
+        let test_object = self.object.clone();
+        for (path, value) in test_object
+            .instance
+            .config
+            .as_object()
+            .into_iter()
+            .flatten()
+        {
             if !self.test_plan.resource.import.contains(path) {
-                self.select(&subject, path, value).await;
+                self.find_selection(&test_object, path, value).await;
             }
         }
     }
 
     /// If the object's read lacks the value that it was sent, records in `self.table.selection` a query that shows it.
-    pub(super) async fn select(&mut self, object: &Subject, path: &str, value: &Json) {
+    pub(super) async fn find_selection(&mut self, object: &TestObject, path: &str, value: &Json) {
         let is_secret = self
             .test_plan
             .attribute(path)
@@ -35,7 +47,7 @@ impl Experiment<'_> {
         if is_secret || !is_absent || self.table.selection.paths.contains(path) {
             return;
         }
-        for parameter in self.selectors() {
+        for parameter in self.selection_parameters() {
             for term in self.terms(&parameter, path, object) {
                 let selection = self.extended(&parameter, &term);
                 if self.shows(object, &selection, path, value).await {
@@ -43,7 +55,7 @@ impl Experiment<'_> {
                     self.table.selection = selection;
                     self.table.selection.paths.insert(path.to_owned());
                     if is_first {
-                        self.select_unsampled(object, &parameter, &term).await;
+                        self.add_untested_arguments(object, &parameter, &term).await;
                     }
                     return;
                 }
@@ -51,14 +63,20 @@ impl Experiment<'_> {
         }
     }
 
-    /// Adds the arguments that get no sample, if asking like `example` makes their properties appear. A later run
+    /// Adds the arguments that get no test value, if asking like `example` makes their properties appear. A later run
     /// could not add them, because it changes no line.
-    async fn select_unsampled(&mut self, object: &Subject, parameter: &str, example: &str) {
+    async fn add_untested_arguments(
+        &mut self,
+        object: &TestObject,
+        parameter: &str,
+        example: &str,
+    ) {
         let prefix = if example.starts_with('+') { "+" } else { "" };
         for (path, attribute) in arguments(&self.test_plan.resource.attributes, 0) {
             let has_property =
                 |read: &Json| self.tracer(&path, &Json::Null).own_keys(read).is_some();
-            let is_sent = self.sample(&path).is_some() || !object.instance.config[&path].is_null();
+            let is_sent =
+                self.new_test_value(&path).is_some() || !object.instance.config[&path].is_null();
             if is_sent
                 || !attribute.is_readable()
                 || attribute.sensitive
@@ -80,7 +98,7 @@ impl Experiment<'_> {
     }
 
     /// The read's documented query parameters that choose its properties.
-    fn selectors(&self) -> Vec<String> {
+    fn selection_parameters(&self) -> Vec<String> {
         let reads = self
             .test_plan
             .resource
@@ -109,7 +127,7 @@ impl Experiment<'_> {
     }
 
     /// The ways to ask for the argument. A list of fields may replace the default ones, so the last repeats them.
-    fn terms(&self, parameter: &str, path: &str, object: &Subject) -> Vec<String> {
+    fn terms(&self, parameter: &str, path: &str, object: &TestObject) -> Vec<String> {
         let property = self.property(path);
         let relation = relation_of(&property);
         if !lists_fields(parameter) {
@@ -159,7 +177,7 @@ impl Experiment<'_> {
 
     async fn shows(
         &self,
-        object: &Subject,
+        object: &TestObject,
         selection: &Selection,
         path: &str,
         value: &Json,
@@ -174,7 +192,7 @@ impl Experiment<'_> {
     }
 
     /// The object as a read with the selection returns it; `None` if that fails, or loses a property of the plain read.
-    async fn read_with(&self, object: &Subject, selection: &Selection) -> Option<Json> {
+    async fn read_with(&self, object: &TestObject, selection: &Selection) -> Option<Json> {
         let server = &self.context.server;
         let journaled = server.object(object.index);
         let route = journaled.read.as_ref().or(journaled.list.as_ref())?;

@@ -1,10 +1,11 @@
-//! Keeps the mapping lines that make an adaptation of the runtime needless, although no check fails without them.
+//! Keeps the mapping lines that spare the provider an *adaptation*: a further request, with which the runtime works
+//! around a server that rejects or ignores the planned one. No check fails without these lines.
 //!
 //! If the server rejects null for a string, the provider sends `""` in a second request. With `clear: send_empty`, its
 //! first request works.
 
-use super::conclusion::describe;
-use super::{Kind, Line, Repair};
+use super::describe::describe;
+use super::{Kind, Line, Need, ResourceTest};
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{OF_REMOVAL, Outcome, Step};
@@ -13,6 +14,7 @@ use gen_model::naming;
 use serde_json::json;
 use tfsdk_rest::observe::Adaptation;
 
+/// The adaptations to a server that needs more than the changed arguments in an update.
 const OF_PARTIAL_BODY: &[Adaptation] = &[
     Adaptation::AllArguments,
     Adaptation::AddDemanded,
@@ -22,8 +24,8 @@ const OF_PARTIAL_BODY: &[Adaptation] = &[
     Adaptation::RepeatUnchanged,
 ];
 
-impl Repair<'_, '_> {
-    /// Whether the lifecycle `without` the line needed an adaptation that it states, and the one `with` it did not.
+impl ResourceTest<'_, '_> {
+    /// Whether an adaptation that the line should avoid occurred `without` it, and not `with` it.
     pub(super) fn ends_adaptation(&self, fix: &Fix, with: &Outcome, without: &Outcome) -> bool {
         self.fixer.borrow().may_write()
             && self.is_adapted(fix, without)
@@ -32,16 +34,16 @@ impl Repair<'_, '_> {
     }
 
     fn is_adapted(&self, fix: &Fix, outcome: &Outcome) -> bool {
-        let stated = self.stated_by(fix).iter();
-        let mut occurrences = stated.filter_map(|adaptation| outcome.adaptations.get(adaptation));
+        let avoided = self.avoided_by(fix).iter();
+        let mut occurrences = avoided.filter_map(|adaptation| outcome.adaptations.get(adaptation));
         match fix.attribute_path() {
             Some(path) if fix.states_removal() => occurrences.any(|paths| paths.contains(path)),
             _ => occurrences.next().is_some(),
         }
     }
 
-    /// The adaptations whose behaviour the line states in advance.
-    fn stated_by(&self, fix: &Fix) -> &'static [Adaptation] {
+    /// The adaptations that the line avoids, because the first request then has what they would send.
+    fn avoided_by(&self, fix: &Fix) -> &'static [Adaptation] {
         // A full body overwrites more, so one argument that needs another does not justify it.
         let needs_whole_body = self.table.needs_whole_body || self.table.erases_omitted;
         let follow_up = fix.value_of("-");
@@ -64,25 +66,29 @@ impl Repair<'_, '_> {
     pub(super) async fn try_ending_adaptations(&mut self) {
         let mut fixes = self.lines_for_adaptations();
         while !fixes.is_empty() {
-            let new = Vec::from_iter(fixes.iter().map(|fix| Line::new(fix.clone(), Kind::Remedy)));
+            let new = Vec::from_iter(
+                fixes
+                    .iter()
+                    .map(|fix| Line::new(fix.clone(), Kind::Proposed)),
+            );
             let lines = [self.best.lines.clone(), new.clone()].concat();
-            let Some(attempt) = self
-                .attempt(lines, Scope::Whole, "with fixes that avoid retries")
+            let Some(trial) = self
+                .run_trial(lines, Scope::Whole, "with fixes that avoid retries")
                 .await
             else {
                 return;
             };
-            if let Some(key) = attempt.loss(&self.best).cloned() {
+            if let Some(key) = trial.loss(&self.best).cloned() {
                 for line in &new {
-                    self.discard(line, describe(&attempt.outcome, &key));
+                    self.note_unhelpful(line, describe(&trial.outcome, &key));
                 }
                 return;
             }
-            fixes.retain(|fix| self.ends_adaptation(fix, &attempt.outcome, &self.best.outcome));
+            fixes.retain(|fix| self.ends_adaptation(fix, &trial.outcome, &self.best.outcome));
             if fixes.len() == new.len() {
-                self.best = attempt;
+                self.best = trial;
                 for fix in &fixes {
-                    self.set_proof(fix, String::new());
+                    self.set_need(fix, Need::Presumed);
                 }
                 return;
             }

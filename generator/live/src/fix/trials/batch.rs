@@ -1,37 +1,41 @@
 //! Tries the likeliest candidate line of every argument in one lifecycle. `candidates` then tries the rest one at a time.
+//!
+//! If the removals of `motto` and `rank` have both failed, one trial has a `clear` for each. If only `motto` then
+//! passes, only its line stays. If any proven check is lost, none does.
 
-use super::candidates::add_line;
-use super::conclusion::describe;
-use super::{Attempt, Line, Repair};
+use super::candidates::Candidate;
+use super::describe::describe;
+use super::line::{Need, add_line};
+use super::{Line, ResourceTest, Trial};
 use crate::body;
 use crate::lifecycle::Scope;
-use crate::outcome::{Key, attribute_of};
+use crate::outcome::attribute_of;
 
-impl Repair<'_, '_> {
-    /// Keeps the lines that repair their cells. Returns the best attempt before them, if there are any.
-    pub(super) async fn try_batch(&mut self) -> Option<Attempt> {
+impl ResourceTest<'_, '_> {
+    /// Keeps the lines that repair their checks. Returns the best trial before them, if there are any.
+    pub(super) async fn try_batch(&mut self) -> Option<Trial> {
         let mut batch = self.batch();
         if batch.len() < 2 || !self.can_afford_lifecycle() {
             return None;
         }
-        let scope = Scope::of(batch.iter().map(|((_, path), _)| path.as_str()));
+        let scope = Scope::of(batch.iter().map(Candidate::path));
         let purpose = format!("with {} lines", batch.len());
         let mut trial = self
-            .attempt(self.lines_with(&batch), scope, &purpose)
+            .run_trial(self.lines_with(&batch), scope, &purpose)
             .await?;
         if trial.loss(&self.best).is_some() {
             return None;
         }
         let gains = trial.outcome.gains(&self.best.outcome);
-        batch.retain(|(key, _)| gains.contains(&key));
+        batch.retain(|candidate| gains.contains(&&candidate.check));
         if batch.is_empty() {
             return None;
         }
-        // The cells of the other arguments show lines that are not kept.
-        trial.outcome.scope = Some(batch.iter().map(|((_, path), _)| path.clone()).collect());
+        // The other arguments were checked with lines that are now dropped, so their results do not count.
+        trial.outcome.scope = Some(batch.iter().map(|kept| kept.path().to_owned()).collect());
         let lines = self.lines_with(&batch);
-        let best = Attempt {
-            analysis: self.draft(&lines)?,
+        let best = Trial {
+            analysis: self.rebuild(&lines)?,
             outcome: self.best.outcome.updated_by(trial.outcome),
             lines,
         };
@@ -39,32 +43,34 @@ impl Repair<'_, '_> {
     }
 
     /// At most one line for each top-level argument. It ends before the first line for the whole object, which may
-    /// repair the later cells too.
-    fn batch(&self) -> Vec<(Key, Line)> {
-        let mut batch = Vec::<(Key, Line)>::new();
-        for (key, line) in self.candidates(&[], usize::MAX) {
+    /// repair the later checks too.
+    fn batch(&self) -> Vec<Candidate> {
+        let mut batch = Vec::<Candidate>::new();
+        for candidate in self.candidates(&[], usize::MAX) {
+            let Candidate { check, line } = &candidate;
             let Some(path) = line.fix.attribute_path() else {
                 break;
             };
-            let is_own_cell = attribute_of(&key) == Some(path) && !self.needs_whole_lifecycle(&key);
+            let is_separable =
+                attribute_of(check) == Some(path) && !self.needs_whole_lifecycle(check);
             let is_first = batch
                 .iter()
-                .all(|((_, other), _)| body::root(other) != body::root(path));
-            if is_own_cell && is_first && self.has_failed_raw(&line.fix) != Some(true) {
-                batch.push((key, line));
+                .all(|other| body::root(other.path()) != body::root(path));
+            if is_separable && is_first && !self.has_raw_removal_failed(&line.fix) {
+                batch.push(candidate);
             }
         }
         batch
     }
 
-    fn lines_with(&self, batch: &[(Key, Line)]) -> Vec<Line> {
+    fn lines_with(&self, batch: &[Candidate]) -> Vec<Line> {
         let mut lines = self.best.lines.clone();
-        for (key, line) in batch {
-            let proof = Some(describe(&self.best.outcome, key));
+        for Candidate { check, line } in batch {
+            let need = Need::Shown(describe(&self.best.outcome, check));
             add_line(
                 &mut lines,
                 Line {
-                    proof,
+                    need,
                     ..line.clone()
                 },
             );

@@ -1,8 +1,9 @@
-//! Limits the requests that one resource's live test spends on trying mapping lines.
+//! Limits the requests that one resource's live test spends on trying mapping lines (`--budget`).
 //!
-//! The budget only stops new trials. A line that has helped is still verified, since it could not be written otherwise.
+//! With a budget of 400, no new candidate is tried once 400 requests have followed the first lifecycle, except as
+//! `grant_trial` says. A line that has helped is still verified, since it could not be written otherwise.
 
-use super::Repair;
+use super::ResourceTest;
 use crate::body;
 use crate::outcome::{Cell, Key, attribute_of};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +25,7 @@ pub(super) struct Budget {
     denied: BTreeSet<String>,
 }
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     /// `start` is the count of requests before that lifecycle.
     pub(super) fn note_whole_lifecycle(&self, start: u32) {
         let requests = self.context.server.own_requests();
@@ -48,7 +49,7 @@ impl Repair<'_, '_> {
             .unwrap_or(if effort.is_quick { QUICK } else { USUAL })
     }
 
-    /// Whether a line may be tried for the cell. Beyond the budget, a failed argument still gets its own trials, and a
+    /// Whether a line may be tried for the check. Beyond the budget, a failed argument still gets its own trials, and a
     /// check that the record has as proven gets all.
     pub(super) fn grant_trial(&mut self, key: &Key) -> bool {
         let argument = body::root(attribute_of(key).unwrap_or_default());
@@ -58,7 +59,8 @@ impl Repair<'_, '_> {
         let has_failed = matches!(self.best.outcome.cells.get(key), Some(Cell::Failed(_)));
         let recorded = self.context.recorded.get(self.type_name);
         let was_proven = recorded.is_some_and(|recorded| recorded.has_proven(key));
-        let is_granted = self.spent() < self.limit() || is_own_share && has_failed || was_proven;
+        let is_exempt = was_proven || (has_failed && is_own_share);
+        let is_granted = is_exempt || self.spent() < self.limit();
         if !is_granted {
             self.budget.denied.insert(argument.to_owned());
         }

@@ -1,26 +1,42 @@
-//! Tries candidate mapping lines one at a time for each check of the live test (a *cell*) that is not proven, and keeps
-//! those that help.
+//! Tries candidate lines one at a time for each check that is not proven, and keeps those that help.
+//!
+//! If the removal of `motto` fails, a short lifecycle runs with `clear: send_null`, and if that does not help, another
+//! with `clear: send_empty`. A whole lifecycle then confirms that the kept lines break nothing else.
 
-use super::conclusion::{describe, describe_loss, is_about};
-use super::observed::makes_optional;
+use super::describe::{describe, describe_loss};
+use super::line::{Need, add_line, is_about};
 use super::proposals::Proposals;
-use super::{Attempt, Kind, Line, Repair};
+use super::prune::Routes;
+use super::{Kind, Line, ResourceTest, Trial};
 use crate::fix::derive::{self, Fix};
-use crate::fix::scope::uses;
+
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Key, Outcome, Step, attribute_of};
 use crate::plan::TestPlan;
 use crate::table::{Removal, trace::Tracer};
 
-impl Repair<'_, '_> {
+/// A line, with the check that it should fix.
+pub(super) struct Candidate {
+    pub check: Key,
+    pub line: Line,
+}
+
+impl Candidate {
+    /// The check's argument; empty for the whole object.
+    pub fn path(&self) -> &str {
+        &self.check.1
+    }
+}
+
+impl ResourceTest<'_, '_> {
     /// Tries the candidates. Returns whether a line for the whole object has helped.
     pub(super) async fn try_candidates(&mut self) -> bool {
         let mut seen = Vec::new();
         let mut is_restructured = false;
-        // The last attempt that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
+        // The last trial that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
         let mut checked = self.try_batch().await;
         while !self.is_stopped() {
-            let Some((key, line)) = self.candidates(&seen, 1).pop() else {
+            let Some(Candidate { check: key, line }) = self.candidates(&seen, 1).pop() else {
                 // The whole lifecycle may reach a check that an earlier failure had hidden.
                 if self.recheck_all(checked.take()).await {
                     continue;
@@ -28,20 +44,17 @@ impl Repair<'_, '_> {
                 break;
             };
             seen.push(line.fix.clone());
-            if key.0 == Step::Remove && self.has_failed_raw(&line.fix) == Some(true) {
-                self.discard(&line, "such a request did not unset the value".to_owned());
+            if key.0 == Step::Remove && self.has_raw_removal_failed(&line.fix) {
+                self.note_unhelpful(&line, "such a request did not unset the value".to_owned());
                 continue;
             }
             if !self.grant_trial(&key) {
                 continue;
             }
             let earlier = self.best.clone();
-            let Some(has_helped) = self.try_candidate(&key, &line).await else {
-                continue;
-            };
-            if has_helped {
+            if self.try_candidate(&key, &line).await {
                 checked.get_or_insert(earlier);
-                // One lifecycle checks the lines of many arguments, but any other line may change all cells.
+                // One lifecycle checks the lines of many arguments, but any other line may change all checks.
                 if line.fix.attribute_path().is_none() || attribute_of(&key).is_none() {
                     is_restructured |= self.recheck_all(checked.take()).await;
                 }
@@ -52,7 +65,12 @@ impl Repair<'_, '_> {
     }
 
     /// Whether the experiment has sent what a `clear` line would, without an effect. That saves a lifecycle.
-    pub(super) fn has_failed_raw(&self, fix: &Fix) -> Option<bool> {
+    pub(super) fn has_raw_removal_failed(&self, fix: &Fix) -> bool {
+        self.did_raw_removal_fail(fix) == Some(true)
+    }
+
+    /// `None` if the experiment has sent no such request.
+    fn did_raw_removal_fail(&self, fix: &Fix) -> Option<bool> {
         let removal = match &fix.entries[..] {
             [(_, how)] if how == "send_null" => Removal::Null,
             [(_, how)] if how == "send_empty" => Removal::Empty,
@@ -75,40 +93,40 @@ impl Repair<'_, '_> {
         )
     }
 
-    /// Repeats all cells, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
-    async fn recheck_all(&mut self, earlier: Option<Attempt>) -> bool {
+    /// Repeats all checks, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
+    async fn recheck_all(&mut self, earlier: Option<Trial>) -> bool {
         let Some(earlier) = earlier else { return false };
-        let attempt = match self.context.effort.is_quick {
+        let trial = match self.context.effort.is_quick {
             // Each of its trials is a whole lifecycle.
             true => Some(self.best.clone()),
             false => {
-                self.attempt(self.best.lines.clone(), Scope::Whole, "with the new fixes")
+                self.run_trial(self.best.lines.clone(), Scope::Whole, "with the new fixes")
                     .await
             }
         };
-        let Some(attempt) = attempt else {
+        let Some(trial) = trial else {
             self.best = earlier;
             return false;
         };
         let is_sound =
-            attempt.loss(&earlier).is_none() && !attempt.outcome.gains(&earlier.outcome).is_empty();
-        self.best = attempt;
-        for line in self
-            .best
-            .lines
-            .iter_mut()
-            .filter(|one| !is_sound && earlier.lines.iter().all(|own| own.fix != one.fix))
-        {
-            line.proof = None;
+            trial.loss(&earlier).is_none() && !trial.outcome.gains(&earlier.outcome).is_empty();
+        self.best = trial;
+        if !is_sound {
+            // The short lifecycles have misled, so each new line must show its need again.
+            for line in &mut self.best.lines {
+                if !earlier.has_line(&line.fix) {
+                    line.need = Need::Unknown;
+                }
+            }
         }
-        self.prune(false).await;
+        self.prune(Routes::Spare).await;
         let stays = self.keep_unless_worse(earlier);
         self.learn_routes().await;
         stays
     }
 
-    /// The next untried line of at most `count` cells, each with the cell that it should repair.
-    pub(super) fn candidates(&self, seen: &[Fix], count: usize) -> Vec<(Key, Line)> {
+    /// The next untried line of at most `count` checks, each with the check that it should repair.
+    pub(super) fn candidates(&self, seen: &[Fix], count: usize) -> Vec<Candidate> {
         let Some(test_plan) = self.test_plan() else {
             return Vec::new();
         };
@@ -127,11 +145,14 @@ impl Repair<'_, '_> {
         let is_new = |line: &Line| known.iter().all(|fix| fix.entries != line.fix.entries);
 
         let mut candidates = Vec::new();
-        for (key, cell) in self.cells_to_repair() {
+        for (key, cell) in self.checks_to_fix() {
             let mut lines = self.lines_for(&proposals, key, cell).into_iter();
             let next = lines
                 .find(|line| is_new(line) && self.is_worth_trying(&line.fix, cell, &test_plan));
-            candidates.extend(next.map(|line| (key.clone(), line)));
+            candidates.extend(next.map(|line| Candidate {
+                check: key.clone(),
+                line,
+            }));
             if candidates.len() == count {
                 break;
             }
@@ -139,9 +160,9 @@ impl Repair<'_, '_> {
         candidates
     }
 
-    /// The failed cells that the overrides do not accept, and then, unless the run is quick, the others.
-    fn cells_to_repair(&self) -> Vec<(&Key, &Cell)> {
-        let accepted = self.accept_stated(&mut self.best.outcome.clone());
+    /// The failed checks that the overrides do not accept, and then, unless the run is quick, the others.
+    fn checks_to_fix(&self) -> Vec<(&Key, &Cell)> {
+        let accepted = self.apply_overrides(&mut self.best.outcome.clone());
         let (mut cells, others): (Vec<_>, Vec<_>) = self
             .best
             .outcome
@@ -155,7 +176,7 @@ impl Repair<'_, '_> {
         cells
     }
 
-    /// The experiment's unused lines and the proposals for one cell. One that has helped another resource comes first.
+    /// The experiment's unused lines and the proposals for one check. One that has helped another resource comes first.
     fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
         let mut lines = Vec::<Line>::new();
         if matches!(cell, Cell::Failed(_)) {
@@ -167,7 +188,7 @@ impl Repair<'_, '_> {
             let kind = if fix.forces_replacement() {
                 Kind::Advice
             } else {
-                Kind::Remedy
+                Kind::Proposed
             };
             lines.push(Line::new(fix, kind));
         }
@@ -186,8 +207,8 @@ impl Repair<'_, '_> {
         is_justified && !may_do_harm && !wastes_object
     }
 
-    /// Repeats the cell with the line, and returns whether that has helped. `None` if the line gives no other provider.
-    async fn try_candidate(&mut self, key: &Key, line: &Line) -> Option<bool> {
+    /// Repeats the check with the line, and keeps the line if that has helped. Returns whether it has.
+    async fn try_candidate(&mut self, key: &Key, line: &Line) -> bool {
         let mut lines = self.best.lines.clone();
         add_line(&mut lines, line.clone());
         let scope = if self.needs_whole_lifecycle(key) {
@@ -200,37 +221,43 @@ impl Repair<'_, '_> {
             )
         };
         let purpose = format!("with `{}`", self.line_text(&line.fix));
-        let mut attempt = self.attempt(lines, scope, &purpose).await?;
-        self.note_update(&line.fix, &attempt.outcome);
-        let lost = attempt.loss(&self.best);
+        let Some(mut trial) = self.run_trial(lines, scope, &purpose).await else {
+            return false;
+        };
+        self.note_update(&line.fix, &trial.outcome);
+        let lost = trial.loss(&self.best);
         if lost.is_none()
-            && let Some(repaired) = self.repaired_cell(key, &line.fix, &attempt.outcome)
+            && let Some(improved) = self.improved_check(key, &line.fix, &trial.outcome)
+            && let Some(added) = trial.lines.last_mut()
         {
-            attempt.lines.last_mut()?.proof = Some(describe(&self.best.outcome, &repaired));
-            attempt.outcome = self.best.outcome.updated_by(attempt.outcome);
-            self.best = attempt;
-            return Some(true);
+            added.need = Need::Shown(describe(&self.best.outcome, &improved));
+            trial.outcome = self.best.outcome.updated_by(trial.outcome);
+            self.best = trial;
+            return true;
         }
-        let result = describe(&attempt.outcome, lost.unwrap_or(key));
-        self.discard(
+        let result = describe(&trial.outcome, lost.unwrap_or(key));
+        self.note_unhelpful(
             line,
-            describe_loss(result, &attempt.outcome, &self.best.outcome),
+            describe_loss(result, &trial.outcome, &self.best.outcome),
         );
-        Some(false)
+        false
     }
 
     pub(super) fn needs_whole_lifecycle(&self, key: &Key) -> bool {
+        let Cell::Failed(failure) = &self.best.outcome.cells[key] else {
+            return self.context.effort.is_quick;
+        };
         // It takes two arguments for one update to erase the other.
-        let has_erased = matches!(&self.best.outcome.cells[key], Cell::Failed(failure) if failure.cause == Cause::Overwritten);
+        let has_erased = failure.cause == Cause::Overwritten;
         // A data source shows whether it has a value only if the object has that value.
-        let has_lost_value = matches!(key.0, Step::DataSource | Step::List)
-            && matches!(&self.best.outcome.cells[key], Cell::Failed(failure) if !failure.attribute.is_empty());
+        let has_lost_value =
+            matches!(key.0, Step::DataSource | Step::List) && !failure.attribute.is_empty();
         has_erased || has_lost_value || self.context.effort.is_quick
     }
 
-    /// `key` if it is better in `trial`, or else another cell. A `default` or `clear` that leaves its own cell as it was must
+    /// `key` if it is better in `trial`, or else another check. A `default` or `clear` that leaves its own check as it was must
     /// end some fault: it is not enough that a further check could be tried.
-    fn repaired_cell(&self, key: &Key, fix: &Fix, trial: &Outcome) -> Option<Key> {
+    fn improved_check(&self, key: &Key, fix: &Fix, trial: &Outcome) -> Option<Key> {
         let mut gains = trial.gains(&self.best.outcome);
         if gains.contains(&key) {
             return Some(key.clone());
@@ -240,40 +267,6 @@ impl Repair<'_, '_> {
         }
         gains.first().copied().cloned()
     }
-
-    /// Whether a search may find what the resource lacks.
-    pub(super) fn may_lack_operations(&self) -> bool {
-        let (searches, outcome) = (&self.context.options.searches, &self.best.outcome);
-        let Some(test_plan) = self.test_plan() else {
-            return false;
-        };
-        let has_unused = searches.family(self.type_name).is_some_and(|family| {
-            let mut writes = family.updates.iter().chain(&family.deletes);
-            writes.any(|one| !uses(&self.best.analysis, &test_plan.resource, one.index))
-        });
-        let is_replaced = |(step, path): &Key| {
-            *step == Step::Update && test_plan.replaces(path) && !test_plan.is_key(path)
-        };
-        let is_structural = |(key, failure): (&Key, &crate::outcome::Failure)| {
-            key.1.is_empty() || key.0 == Step::Update && failure.cause != Cause::ProviderWarning
-        };
-        searches.may_search(self.type_name)
-            && (outcome.failures().any(is_structural)
-                || has_unused && (!test_plan.can_delete() || outcome.cells.keys().any(is_replaced)))
-    }
-}
-
-/// Adds the line in place of those for the same keys. It may make the others of its argument needless, so they lose
-/// their proofs.
-pub(super) fn add_line(lines: &mut Vec<Line>, line: Line) {
-    lines.retain(|other| makes_optional(other) || !other.fix.overlaps(&line.fix));
-    let path = line.fix.attribute_path();
-    for other in lines.iter_mut() {
-        if path.is_some() && other.fix.attribute_path() == path && other.kind != Kind::Observed {
-            other.proof = None;
-        }
-    }
-    lines.push(line);
 }
 
 /// Whether the line ends a failure by giving something up, so that it passes even where a better one exists.

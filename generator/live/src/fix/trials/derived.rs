@@ -1,13 +1,17 @@
-//! Tries the mapping lines that follow from the live test's experiment.
+//! Tries the lines that `derive` finds in the experiment's observations.
+//!
+//! Many work only in combination, such as `update.body: full` with a `default`. So one trial has them all. Then the
+//! harmful ones are dropped, and each of the others must show that it is needed.
 
-use super::{Attempt, Kind, Line, Repair, fixes};
-use crate::body;
+use super::line::is_own_check;
+use super::prune::Routes;
+use super::{Kind, Line, ResourceTest, Trial, fixes};
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
-use crate::outcome::{Cell, Outcome, attribute_of};
+use crate::outcome::{Cell, Outcome};
 use crate::table::Table;
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     fn derive(&self, table: &Table) -> derive::Derived {
         let fixer = self.fixer.borrow();
         fixer.derive(
@@ -19,8 +23,8 @@ impl Repair<'_, '_> {
     }
 
     /// Whether the experiment calls for lines, and none changes an operation. The first lifecycle can then have them.
-    pub(super) fn derives_only_details(&self) -> bool {
-        if self.is_stopped() || !self.may_try() || self.table.needs_put.is_some() {
+    pub(super) fn derives_only_argument_lines(&self) -> bool {
+        if !self.may_start_trial() || self.table.needs_put.is_some() {
             return false;
         }
         let derived = self.derive(&self.table);
@@ -34,25 +38,15 @@ impl Repair<'_, '_> {
     /// Tries the experiment's lines together, because many work only in combination, and then without each.
     pub(super) async fn try_derived(&mut self) -> Result<(), String> {
         let earlier = self.best.clone();
-        // If the resource needs the `PUT`, the observations with `PATCH` are useless.
-        if self.table.needs_put.is_some() && !self.table.has_children {
-            let put = Table {
-                needs_put: self.table.needs_put.clone(),
-                ..Table::default()
-            };
-            if self.add(self.derive(&put).fixes) {
-                self.run_experiment().await?;
-            }
-        }
-        if self.is_stopped()
-            || !self.may_try() && self.baseline.is_some() && !earlier.outcome.cells.is_empty()
-        {
+        self.switch_to_put().await?;
+        let has_result = self.baseline.is_some() && earlier.has_run();
+        if self.is_stopped() || (has_result && self.is_trial_too_costly()) {
             self.best = earlier;
             return Ok(());
         }
-
         self.add_derived(&earlier.outcome);
-        if !self.best.outcome.cells.is_empty() {
+        if self.best.has_run() {
+            // No line was added, or the outcome would have been cleared.
             return Ok(());
         }
         self.best.outcome = self
@@ -62,27 +56,51 @@ impl Repair<'_, '_> {
             self.learn_routes().await;
         }
         self.release_children(&self.best.outcome);
-        self.known = self.attempt_to_beat(earlier).await;
-        if self.baseline.is_none() {
-            let mut attempts = self.known.iter().chain([&self.best]);
-            self.baseline = attempts
-                .find(|attempt| attempt.lines.iter().all(|line| line.kind == Kind::Observed))
-                .cloned();
+        self.before_derived = self.trial_to_beat(earlier).await;
+        self.adopt_baseline();
+        self.keep_needed_lines().await;
+        Ok(())
+    }
+
+    /// If the resource needs the `PUT`, the observations with `PATCH` are useless, so the experiment runs again.
+    async fn switch_to_put(&mut self) -> Result<(), String> {
+        if self.table.needs_put.is_none() || self.table.has_children {
+            return Ok(());
         }
-        let known = self.known.clone();
-        if let Some(known) = &known {
-            self.drop_harmful(known).await;
-            self.drop_if_useless(known).await;
-        }
-        self.keep_evident_lines();
-        self.prune(false).await;
-        if let Some(known) = known {
-            self.keep_unless_worse(known);
+        let only_put = Table {
+            needs_put: self.table.needs_put.clone(),
+            ..Table::default()
+        };
+        if self.add(self.derive(&only_put).fixes) {
+            self.run_experiment().await?;
         }
         Ok(())
     }
 
-    /// Adds the lines to the best attempt, and keeps their alternatives for later.
+    /// If the user's own mapping has had no lifecycle, one with only observed lines takes its place.
+    fn adopt_baseline(&mut self) {
+        if self.baseline.is_none() {
+            let mut trials = self.before_derived.iter().chain([&self.best]);
+            self.baseline = trials
+                .find(|trial| trial.lines.iter().all(|line| line.kind == Kind::Observed))
+                .cloned();
+        }
+    }
+
+    async fn keep_needed_lines(&mut self) {
+        let earlier = self.before_derived.clone();
+        if let Some(earlier) = &earlier {
+            self.drop_harmful(earlier).await;
+            self.drop_if_useless(earlier).await;
+        }
+        self.keep_evident_lines();
+        self.prune(Routes::Spare).await;
+        if let Some(earlier) = earlier {
+            self.keep_unless_worse(earlier);
+        }
+    }
+
+    /// Adds the lines to the best trial, and keeps their alternatives for later.
     fn add_derived(&mut self, earlier: &Outcome) {
         let mut derived = self.derive(&self.table);
         derived
@@ -97,15 +115,15 @@ impl Repair<'_, '_> {
             derived
                 .alternatives
                 .into_iter()
-                .map(|fix| Line::new(fix, Kind::Remedy)),
+                .map(|fix| Line::new(fix, Kind::Proposed)),
         );
         self.add(derived.fixes);
     }
 
-    /// The attempt without the derived lines, if there is one or a failure calls for it.
-    async fn attempt_to_beat(&mut self, earlier: Attempt) -> Option<Attempt> {
-        self.are_lines_harmless = false;
-        if !earlier.outcome.cells.is_empty() {
+    /// The trial without the derived lines, if there is one or a failure calls for it.
+    async fn trial_to_beat(&mut self, earlier: Trial) -> Option<Trial> {
+        self.fails_without_lines_too = false;
+        if earlier.has_run() {
             return Some(earlier);
         }
         if self.baseline.is_some()
@@ -116,26 +134,24 @@ impl Repair<'_, '_> {
         }
         // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
         let purpose = "without the proposed fixes";
-        self.are_lines_harmless = self.fails_alike_with(earlier.lines.clone(), purpose).await;
-        if self.are_lines_harmless {
+        self.fails_without_lines_too = self.fails_alike_with(earlier.lines.clone(), purpose).await;
+        if self.fails_without_lines_too {
             return None;
         }
-        self.attempt(earlier.lines, Scope::Whole, purpose).await
+        self.run_trial(earlier.lines, Scope::Whole, purpose).await
     }
 }
 
 /// A line for one argument has nothing to repair if nothing fails, and every check of that argument is proven.
 fn may_help(fix: &Fix, outcome: &Outcome) -> bool {
-    let Some(path) = fix.attribute_path() else {
+    if outcome.has_failures() {
         return true;
-    };
-    let is_own = |key| attribute_of(key).is_some_and(|own| body::is_related(own, path));
-    let mut cells = outcome
-        .cells
-        .iter()
-        .filter(|(key, _)| is_own(key))
-        .peekable();
-    outcome.has_failures()
-        || cells.peek().is_none()
-        || cells.any(|(_, cell)| !matches!(cell, Cell::Proven))
+    }
+    let own = Vec::from_iter(
+        outcome
+            .cells
+            .iter()
+            .filter(|(key, _)| is_own_check(fix, key)),
+    );
+    own.is_empty() || own.iter().any(|(_, cell)| !matches!(cell, Cell::Proven))
 }

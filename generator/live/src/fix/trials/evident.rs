@@ -3,24 +3,24 @@
 //! If the experiment has seen that null is rejected and that 19 restores the width, `default: 19` is needed. So is a line
 //! that the experiment calls for, and that a trial has already proven for another resource.
 
-use super::Repair;
+use super::{Need, ResourceTest};
 use crate::body;
 use crate::fix::derive::Fix;
 use crate::outcome::{Cell, Step, attribute_of};
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     pub(super) fn keep_evident_lines(&mut self) {
-        let is_harmless = match &self.known {
-            Some(known) => self.best.loss(known).is_none(),
-            None => self.are_lines_harmless || !self.best.outcome.has_failures(),
+        let is_harmless = match &self.before_derived {
+            Some(earlier) => self.best.loss(earlier).is_none(),
+            None => self.are_lines_harmless(),
         };
         let is_sound = self.best.outcome.is_finished && !self.best.outcome.has_overwritten();
         if !is_harmless || !is_sound || !self.fixer.borrow().may_write() {
             return;
         }
         for line in self.best.lines.clone() {
-            if line.proof.is_none() && self.is_evident(&line.fix) {
-                self.set_proof(&line.fix, String::new());
+            if line.need == Need::Unknown && self.is_evident(&line.fix) {
+                self.set_need(&line.fix, Need::Presumed);
             }
         }
     }
@@ -38,6 +38,7 @@ impl Repair<'_, '_> {
         let is_implied = fix.value_of("default").is_some_and(|value| *value == false);
         let is_shown_by_removal =
             fix.states_removal() && !is_implied && outcome.is_proven(Step::Remove, path);
+        // The experiment has itself seen the property in a read, the rejected create, or the value that changes.
         let is_shown_by_read = fix.sets("read", "always") && outcome.is_proven(Step::Import, path);
         let is_shown_by_create = fix.value_of("required").is_some();
         let is_shown_by_update =

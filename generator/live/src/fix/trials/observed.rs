@@ -1,44 +1,83 @@
-//! Adds the lines that the experiment's raw requests prove by themselves: a query for omitted properties, `optional`,
-//! `computed`, and the `clear` of a free-form object. They come before the first lifecycle, and a lifecycle without them
-//! runs only if they may do harm.
+//! Runs the experiment, and adds the lines that its raw requests prove without a trial.
+//!
+//! | Observation | Line |
+//! | --- | --- |
+//! | A read returns `owner` only with `?expand=owner` | That query for the read (a *selection*) |
+//! | A create without the required `rank` works | `optional` |
+//! | The server counts a number by itself | `computed` |
+//! | One request empties a free-form object | Its `clear` |
+//!
+//! The first two let the experiment see more, so it is repeated with them. `withdrawal` takes back harmful ones.
 
-use super::conclusion::describe;
-use super::{Kind, Line, Repair, concern};
+use super::{Kind, Line, ResourceTest};
 use crate::body;
 use crate::fix::derive::{self, Fix};
-use crate::lifecycle::Scope;
-use crate::outcome::{Cell, Key, attribute_of};
+use crate::fix::experiment::{self, Extent, Settings};
+use crate::log::Observed;
 use crate::plan::TestPlan;
 use crate::table::Created;
 
 /// The first experiment ends early for `optional`, the second may find a query, and the third has both.
 const MOST_REPEATS: usize = 2;
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     /// Runs the experiment, which replaces `table`, and repeats it with the lines that let it see more.
     pub(super) async fn run_experiment(&mut self) -> Result<(), String> {
         let is_first = self.table.created.is_none();
         let may_write = self.fixer.borrow().may_write();
-        self.measure(may_write && is_first && !self.context.effort.is_quick)
-            .await?;
+        let extent = if may_write && is_first && !self.context.effort.is_quick {
+            Extent::UntilLinesAreFound
+        } else {
+            Extent::Whole
+        };
+        self.measure(extent).await?;
         for _ in 0..MOST_REPEATS {
             let has_selected = self.add_selection();
             if !has_selected && !self.table.is_unfinished {
                 break;
             }
             self.add_optional();
-            self.measure(false).await?;
+            self.measure(Extent::Whole).await?;
         }
         if is_first && self.withdraw_optional() {
-            self.measure(false).await?;
+            self.measure(Extent::Whole).await?;
         }
-        let optional = self.best.lines.iter().filter(|line| makes_optional(line));
+        let optional = self.best.lines.iter().filter(|line| line.makes_optional());
         self.table.made_optional = optional
             .filter_map(|line| line.fix.attribute_path())
             .map(str::to_owned)
             .collect();
         self.add_for_arguments();
         self.complete_search_lines();
+        Ok(())
+    }
+
+    /// Runs the experiment once, which replaces `table`.
+    async fn measure(&mut self, extent: Extent) -> Result<(), String> {
+        let analysis = self.best.analysis.clone();
+        let settings = Settings {
+            extent,
+            // A quick run tries too few arguments to trust the list.
+            may_propose_list_refresh: self.fixer.borrow().may_write()
+                && !self.context.effort.is_quick,
+            recorded: &self.recorded,
+        };
+        let test_plans = self.context.test_plans(&analysis, self.type_name)?;
+        let is_searched = self.table.is_searched;
+        self.table = Box::pin(experiment::run(
+            self.context,
+            &analysis,
+            &test_plans,
+            settings,
+        ))
+        .await?;
+        self.table.is_searched = is_searched;
+        self.context.add_to_log(self.type_name, || {
+            Observed::Experiment(self.table.clone().into())
+        });
+        self.fixer
+            .borrow_mut()
+            .note_measured(self.type_name, &self.table);
         Ok(())
     }
 
@@ -51,21 +90,10 @@ impl Repair<'_, '_> {
         }
         let mut lines = self.best.lines.clone();
         lines.retain(|line| {
-            makes_optional(line) || !fixes.iter().any(|fix| fix.overlaps(&line.fix))
+            line.makes_optional() || !fixes.iter().any(|fix| fix.overlaps(&line.fix))
         });
         lines.extend(fixes.into_iter().map(|fix| Line::new(fix, Kind::Observed)));
         self.set_lines(lines)
-    }
-
-    /// Makes these lines the best attempt, without an outcome. Returns whether they give a provider.
-    fn set_lines(&mut self, lines: Vec<Line>) -> bool {
-        let Some(analysis) = self.draft(&lines) else {
-            return false;
-        };
-        self.best.lines = lines;
-        self.best.analysis = analysis;
-        self.best.outcome = Default::default();
-        true
     }
 
     fn add_selection(&mut self) -> bool {
@@ -93,8 +121,9 @@ impl Repair<'_, '_> {
                 ));
             }
             let reason = obstacle.unwrap_or("`optional` could not be added to the mapping");
-            self.needless.insert(path, reason.to_owned());
-            self.omission.clone_from(&self.table.omission);
+            self.still_required.insert(path, reason.to_owned());
+            self.create_without_required
+                .clone_from(&self.table.omission);
         }
         self.add_observed(fixes);
     }
@@ -106,12 +135,12 @@ impl Repair<'_, '_> {
         };
         let mut kept = Vec::new();
         for line in &self.best.lines {
-            if makes_optional(line)
+            if line.makes_optional()
                 && let Some(path) = line.fix.attribute_path()
                 && let Some(reason) =
                     derive::why_not_optional(&self.table, &self.best.analysis, &test_plan, path)
             {
-                self.needless
+                self.still_required
                     .insert(path.to_owned(), format!("with `optional`, {reason}"));
             } else {
                 kept.push(line.clone());
@@ -127,9 +156,9 @@ impl Repair<'_, '_> {
 
     /// Whether this run has proposed a `find`, or may still do so.
     fn gets_find(&self) -> bool {
-        self.has_new_find()
-            || self.table.task.is_none()
-                && self.table.created.as_ref().is_some_and(Created::lacks_id)
+        let lacks_id = self.table.created.as_ref().is_some_and(Created::lacks_id);
+        // The task that a create starts may still return the id.
+        self.has_new_find() || (lacks_id && self.table.task.is_none())
     }
 
     fn add_for_arguments(&mut self) {
@@ -157,92 +186,6 @@ impl Repair<'_, '_> {
             self.set_lines(lines);
         }
     }
-
-    /// Takes back `optional` where the argument's checks suffer, and all observed lines if they make requests fail.
-    pub(super) async fn check_observed(&mut self) {
-        let mut suspects = self.best.lines.clone();
-        suspects.retain(|line| makes_optional(line) && self.unproven_check(&line.fix).is_some());
-        self.withdraw_if_better(&suspects).await;
-
-        let is_broken =
-            self.best.outcome.failures().any(|(key, failure)| {
-                attribute_of(key).is_none() || !failure.cause.is_about_value()
-            });
-        if is_broken {
-            let mut suspects = self.best.lines.clone();
-            suspects.retain(|line| line.kind == Kind::Observed);
-            self.withdraw_if_better(&suspects).await;
-        }
-    }
-
-    fn unproven_check(&self, fix: &Fix) -> Option<&Key> {
-        let path = fix.attribute_path()?;
-        let mut cells = self.best.outcome.cells.iter();
-        let (key, _) = cells.find(|(key, cell)| {
-            body::is_within(&key.1, path) && (cell.is_open() || matches!(cell, Cell::Failed(_)))
-        })?;
-        Some(key)
-    }
-
-    async fn withdraw_if_better(&mut self, suspects: &[Line]) {
-        if suspects.is_empty() {
-            return;
-        }
-        let mut lines = self.best.lines.clone();
-        lines.retain(|line| {
-            !suspects
-                .iter()
-                .any(|suspect| suspect.fix.overlaps(&line.fix))
-        });
-        if !suspects.iter().any(makes_optional)
-            && self
-                .fails_alike_with(lines.clone(), "without the first fixes")
-                .await
-        {
-            return;
-        }
-        let Some(without) = self
-            .attempt(lines, Scope::Whole, "without the first fixes")
-            .await
-        else {
-            return;
-        };
-        let mut gains = without.outcome.gains(&self.best.outcome);
-        gains.retain(|key| concern::concerns(suspects, &self.best.outcome, key));
-        let Some(gain) = gains.first().copied().cloned() else {
-            return;
-        };
-        let is_own = |line: &Line, key: &Key| {
-            let paths = line.fix.attribute_path().zip(attribute_of(key));
-            paths.is_some_and(|(own, path)| body::is_related(own, path))
-        };
-        let mut culprits = suspects.to_vec();
-        culprits.retain(|line| gains.iter().any(|key| is_own(line, key)));
-        let is_explained = |key: &&Key| culprits.iter().any(|line| is_own(line, key));
-        if culprits.len() < suspects.len() && gains.iter().all(is_explained) {
-            return Box::pin(self.withdraw_if_better(&culprits)).await;
-        }
-        for line in suspects {
-            let result = describe(
-                &self.best.outcome,
-                self.unproven_check(&line.fix).unwrap_or(&gain),
-            );
-            if makes_optional(line)
-                && let Some(path) = line.fix.attribute_path()
-            {
-                self.needless
-                    .insert(path.to_owned(), format!("with `optional`, {result}"));
-            }
-            self.discard(line, result);
-        }
-        self.best = without;
-    }
-}
-
-/// Such a line stays beside others that decide how its argument is cleared.
-pub(super) fn makes_optional(line: &Line) -> bool {
-    let mut keys = line.fix.entries.iter().filter_map(|(keys, _)| keys.last());
-    line.kind == Kind::Observed && keys.any(|key| key == "optional")
 }
 
 fn why_still_required(test_plan: &TestPlan, path: &str, gets_find: bool) -> Option<&'static str> {

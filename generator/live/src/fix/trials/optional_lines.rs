@@ -1,12 +1,13 @@
-//! Finds the mapping lines that would improve a working provider. They mend no failure, and a test cannot show that they
-//! suit production, so the report only suggests them.
+//! Finds the mapping lines that would improve a working provider: a refresh from the list, and `stable` for outputs that
+//! no update changes, such as `created_at`. They fix no failure, and a test cannot show that they suit production, so the
+//! report only suggests them.
 
-use super::{Repair, fixes};
+use super::{ResourceTest, fixes};
 use crate::draft::Addition;
 use crate::fix::derive;
 use serde_json::json;
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     pub(super) fn optional_lines(&self) -> Vec<Addition> {
         if self.context.effort.is_quick || self.is_stopped() || self.best.outcome.has_failures() {
             return Vec::new();

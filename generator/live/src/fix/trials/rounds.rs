@@ -1,6 +1,14 @@
-//! The order of one resource's live test: the search, the first lifecycle, and the rounds of experiments and trials.
+//! The order of one resource's live test.
+//!
+//! ```text
+//! search, if a lifecycle could lose objects without it
+//! experiment, then the lifecycle of the user's mapping    (`--quick`: the lifecycle first)
+//! search and experiment, if the outcome suggests wrong operations
+//! up to three rounds: try the derived lines, then the candidates; experiment again if the structure has changed
+//! try the lines that save retries
+//! ```
 
-use super::Repair;
+use super::ResourceTest;
 use crate::body;
 use crate::lifecycle::Scope;
 use crate::outcome::{Cause, Cell, Recorded, Step};
@@ -11,19 +19,20 @@ const MOST_ROUNDS: usize = 3;
 /// One object of the search, and one of the lifecycle.
 const MOST_STUCK_QUICKLY: usize = 2;
 
-impl Repair<'_, '_> {
-    /// Measures the resource and tries proposed lines, and leaves the best attempt in `self.best`.
+impl ResourceTest<'_, '_> {
+    /// Measures the resource and tries proposed lines, and leaves the best trial in `self.best`.
     pub(super) async fn improve(&mut self) -> Result<(), String> {
         let searches_first = self.searches_first();
         if searches_first && self.search().await? {
+            // The record's results are for other operations.
             self.recorded = Recorded::default();
         }
         self.release_children_early().await;
-        let needs_repair = match self.context.effort.is_quick {
+        let needs_lines = match self.context.effort.is_quick {
             true => self.begin_quickly().await?,
             false => self.begin(searches_first).await?,
         };
-        if !needs_repair {
+        if !needs_lines {
             return Ok(());
         }
         if !searches_first && self.may_lack_operations() && self.search().await? {
@@ -42,23 +51,16 @@ impl Repair<'_, '_> {
         Ok(())
     }
 
-    /// Whether a lifecycle without a search for the operations could lose objects.
-    fn searches_first(&self) -> bool {
-        match self.fixer.borrow().is_assumed(self.type_name) {
-            true => self
-                .context
-                .test_plans(&self.best.analysis, self.type_name)
-                .is_err(),
-            false => self.context.options.searches.is_pending(self.type_name),
-        }
-    }
-
     /// Runs the experiment, and the lifecycle of the user's own mapping if that is needed. Returns whether to try lines.
     async fn begin(&mut self, is_searched: bool) -> Result<bool, String> {
-        let has_structure = !self.best.lines.is_empty();
+        let has_search_lines = !self.best.lines.is_empty();
         self.run_experiment().await?;
-        let is_new = is_searched && self.recorded.checks.is_empty();
-        if has_structure || is_new && self.derives_only_details() {
+        if has_search_lines {
+            return Ok(true);
+        }
+        // In a resource's first test, the first lifecycle can already have the derived lines.
+        let is_first_test = is_searched && self.recorded.checks.is_empty();
+        if is_first_test && self.derives_only_argument_lines() {
             return Ok(true);
         }
         self.run_baseline().await?;
@@ -80,7 +82,7 @@ impl Repair<'_, '_> {
         }
         self.release_children(&self.best.outcome);
         let mut outcome = self.best.outcome.clone();
-        self.accept_stated(&mut outcome);
+        self.apply_overrides(&mut outcome);
         if !outcome.has_failures() || !self.may_improve() {
             return Ok(false);
         }
@@ -132,7 +134,7 @@ impl Repair<'_, '_> {
     fn passes_as_recorded(&self) -> bool {
         let mut outcome = self.best.outcome.clone();
         self.flag_unproven_replacements(&mut outcome);
-        self.accept_stated(&mut outcome);
+        self.apply_overrides(&mut outcome);
         self.recorded.has_passed
             && !self.fixer.borrow().may_write()
             && !outcome.has_failures()

@@ -3,13 +3,14 @@
 //! After a rejected create, a lifecycle configures the arguments that the error names, and goes on. With a `default` that
 //! the server refuses, it would thus pass, although no user could leave that argument out.
 
-use super::Repair;
+use super::ResourceTest;
 use crate::outcome::{Cause, Cell, Failure, Outcome, Step};
 use crate::plan::{Adjustments, is_stated};
 use gen_lower::report::Analysis;
 
-impl Repair<'_, '_> {
-    /// Fails the create in `outcome` if it took arguments that `earlier` lacks, and takes those back.
+impl ResourceTest<'_, '_> {
+    /// Fails the create in `outcome` if the lifecycle had to add arguments to it since `earlier`, the adjustments before
+    /// that lifecycle. It also takes those arguments out again, so that later trials start as this one did.
     pub(super) fn check_smallest_create(
         &self,
         analysis: &Analysis,
@@ -17,6 +18,7 @@ impl Repair<'_, '_> {
         outcome: &mut Outcome,
     ) {
         let has_worked = self.best.outcome.is_proven(Step::Create, "");
+        // If no create has worked before, the server may demand an argument whatever the lines are.
         let mut needed = self.context.adjustments(self.type_name).added;
         needed.retain(|path| {
             !earlier.added.contains(path) && (has_worked || self.has_new_default(analysis, path))

@@ -1,6 +1,10 @@
-//! Reports the lines that the experiment suggests and `--fix` does not write, each with the reason.
+//! Reports the lines that the experiment suggests and `--fix` does not write, each with the reason. For example:
+//!
+//! ```text
+//! still required, although the server accepts a create without `rank`: the provider finds the object by its required values
+//! ```
 
-use super::Repair;
+use super::ResourceTest;
 use crate::draft::Addition;
 use crate::fix::derive::{self, Fix};
 use crate::outcome::{Key, Outcome, Step};
@@ -10,7 +14,7 @@ use std::collections::BTreeMap;
 
 pub(super) const ONE_VARIANT: &str = "the test has tried only one variant of the resource";
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     /// Adds each line to the `remedies` of the failure that it would end, or else to the notes.
     pub(super) fn report_unwritten(
         &self,
@@ -20,8 +24,30 @@ impl Repair<'_, '_> {
         let Some(test_plan) = self.test_plan() else {
             return;
         };
-        let analysis = &self.best.analysis;
-        for fix in derive::doubtful_replacements(&self.table, analysis, &test_plan) {
+        self.report_replacements(&test_plan, outcome, remedies);
+        self.report_counters(&test_plan, outcome);
+        if let Some(fix) = derive::selection(&self.table, &self.best.analysis, &test_plan) {
+            outcome.note(self.suggestion(&fix));
+        }
+        if self.fixer.borrow().may_write() && !self.context.effort.is_quick {
+            outcome
+                .notes
+                .extend(self.notes_on_still_required(&test_plan));
+            outcome
+                .notes
+                .extend(self.notes_on_still_optional(&test_plan));
+            outcome.notes.extend(self.note_on_find(&test_plan));
+        }
+    }
+
+    /// The arguments that the server may be unable to update, where the evidence is too weak to force replacement.
+    fn report_replacements(
+        &self,
+        test_plan: &TestPlan,
+        outcome: &mut Outcome,
+        remedies: &mut BTreeMap<Key, Vec<Addition>>,
+    ) {
+        for fix in derive::doubtful_replacements(&self.table, &self.best.analysis, test_plan) {
             let path = fix.attribute_path().unwrap_or_default();
             if outcome.has_failed(Step::Update, path) {
                 let lines = remedies.entry((Step::Update, path.to_owned())).or_default();
@@ -32,7 +58,11 @@ impl Repair<'_, '_> {
                 outcome.note(self.suggestion(&fix));
             }
         }
-        for mut counter in derive::counters(&self.table, analysis, &test_plan) {
+    }
+
+    /// The arguments that the server seems to count by itself, unless a check has shown that it stores them.
+    fn report_counters(&self, test_plan: &TestPlan, outcome: &mut Outcome) {
+        for mut counter in derive::counters(&self.table, &self.best.analysis, test_plan) {
             let path = counter.fix.attribute_path().unwrap_or_default();
             if self.context.effort.is_quick
                 || outcome.is_proven(Step::Create, path)
@@ -45,23 +75,15 @@ impl Repair<'_, '_> {
             }
             outcome.note(self.suggestion(&counter.fix));
         }
-        if let Some(fix) = derive::selection(&self.table, analysis, &test_plan) {
-            outcome.note(self.suggestion(&fix));
-        }
-        if self.fixer.borrow().may_write() && !self.context.effort.is_quick {
-            outcome.notes.extend(self.notes_on_needless(&test_plan));
-            outcome.notes.extend(self.notes_on_demanded(&test_plan));
-            outcome.notes.extend(self.note_on_find(&test_plan));
-        }
     }
 
     fn suggestion(&self, fix: &Fix) -> String {
         format!("consider {}  # {}", self.line_text(fix), fix.evidence)
     }
 
-    fn notes_on_needless(&self, test_plan: &TestPlan) -> Vec<String> {
+    fn notes_on_still_required(&self, test_plan: &TestPlan) -> Vec<String> {
         let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
-        for (path, reason) in &self.needless {
+        for (path, reason) in &self.still_required {
             if is_required(test_plan, path) {
                 by_reason.entry(reason).or_default().push(path);
             }
@@ -70,13 +92,13 @@ impl Repair<'_, '_> {
             let paths = paths.join("`, `");
             format!(
                 "still required, although the server accepts a create without `{paths}`: {reason} ({})",
-                self.omission
+                self.create_without_required
             )
         };
         let mut notes = Vec::from_iter(by_reason.into_iter().map(note));
         if let Some(name) = &test_plan.name
             && is_required(test_plan, name)
-            && !self.needless.is_empty()
+            && !self.still_required.is_empty()
         {
             notes.push(format!(
                 "no create was tried without `{name}`, because the test gives every object a name"
@@ -85,7 +107,7 @@ impl Repair<'_, '_> {
         notes
     }
 
-    fn notes_on_demanded(&self, test_plan: &TestPlan) -> Vec<String> {
+    fn notes_on_still_optional(&self, test_plan: &TestPlan) -> Vec<String> {
         let adjustments = self.context.adjustments(self.type_name);
         let mut added = adjustments.added.clone();
         added.retain(|path| !is_required(test_plan, path));

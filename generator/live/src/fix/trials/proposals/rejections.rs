@@ -1,4 +1,10 @@
 //! Proposes mapping lines for a create or an update that the server has rejected, from the arguments that its error names.
+//!
+//! | Request and error | Lines |
+//! | --- | --- |
+//! | A create without `colour`: "colour is required" | `default: null`; a new argument if the document lacks it |
+//! | An update of `motto` without `rank`: "rank is required" | A `default`, a larger body, and last `required` |
+//! | Every update that repeats `code`: "code cannot be changed" | An `update.body` without `code` |
 
 use super::{Proposals, update_body_fixes};
 use crate::body;
@@ -48,7 +54,8 @@ impl Proposals<'_> {
             let evidence = rejected_update(sent, rejection.status);
             let is_unconfigured = body::get(&failure.config, name).is_null();
             if is_unconfigured && attribute.presence != Presence::Required {
-                let mut defaults = Vec::from_iter(self.initial(name).or(empty(&attribute.kind)));
+                let mut defaults =
+                    Vec::from_iter(self.initial_value(name).or(empty(&attribute.kind)));
                 defaults.push(Json::Null);
                 defaults.retain(|value| Some(value) != sent);
                 fixes.extend(
@@ -60,6 +67,7 @@ impl Proposals<'_> {
                     requirements.push(Fix::attribute(name, "required", true, &evidence));
                 }
             } else if attribute.sent == Sent::OnCreate {
+                // The document has it only in the create, but the update needs it too.
                 fixes.push(Fix::attribute(name, "replace", false, &evidence));
             }
         }

@@ -1,4 +1,11 @@
 //! Proposes mapping lines for an argument that has an unexpected value while it is not configured.
+//!
+//! | What has happened to `rank`? | Lines |
+//! | --- | --- |
+//! | It is 5 in every new object | `default: 5`, `default: server` |
+//! | It keeps its value after a removal | `clear: send_null`, `clear: send_empty` |
+//! | The server rejects its removal | `required`, or `default: server` |
+//! | It changes when another argument is written | `volatile` |
 
 use super::Proposals;
 use crate::body;
@@ -15,11 +22,13 @@ impl Proposals<'_> {
         let is_decided = attribute
             .is_some_and(|attribute| derive::is_stated(attribute, &["default", "computed"]));
         let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
-        if !self.is_optional(path) || is_decided && is_limited {
+        // The provider then does what the user's own line asks for.
+        let is_intended = is_decided && is_limited;
+        if !self.is_optional(path) || is_intended {
             return Vec::new();
         }
         let mut fixes = Vec::from_iter(
-            self.initial(path)
+            self.initial_value(path)
                 .map(|value| Fix::observed_default(path, &value)),
         );
         if step == Step::Remove {
@@ -74,7 +83,7 @@ impl Proposals<'_> {
             return Some(Fix::attribute(path, "required", true, evidence));
         }
         let is_computed = self.test_plan.attribute(path)?.presence == Presence::OptionalComputed;
-        (is_computed && self.initial(path).is_none())
+        (is_computed && self.initial_value(path).is_none())
             .then(|| Fix::attribute(path, "default", "server", evidence))
     }
 

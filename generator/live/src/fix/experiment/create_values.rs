@@ -1,18 +1,19 @@
-//! Creates the object that a refused update would have left. Only if that works can the argument be create-only: with
-//! other values beside it, the server may accept what it has refused, as with the ends of a range.
+//! Chooses the values of a create that tests whether an argument can be set only at creation.
+//!
+//! If an update to `{min: 9, max: 5}` was rejected, a create with `min: 9` alone may work only because `max` then has
+//! another value. So the create repeats all values of that update. Only if it works is `min` create-only.
 
-use super::{Experiment, Subject};
+use super::create::CreateError;
+use super::{Assignment, Experiment, TestObject};
 use crate::body;
 use crate::fixture::Instance;
-use crate::table::Response;
+
 use serde_json::Value as Json;
 
-type Changes = Vec<(String, Json)>;
-
 impl Experiment<'_> {
-    /// The subject's configuration after an update of the argument, with its companions.
+    /// The test object's configuration after an update of the argument, with its companions.
     pub(super) async fn configuration_with(&mut self, path: &str, value: &Json) -> Json {
-        let Instance { config, marker, .. } = &self.subject.instance;
+        let Instance { config, marker, .. } = &self.object.instance;
         let base = (self.table.first_config(), marker.as_str());
         let mut config = config.clone();
         for (changed, value) in self.fixture.changes(base, path, value).await {
@@ -21,26 +22,21 @@ impl Experiment<'_> {
         config
     }
 
-    /// Creates an object with the tracers, and without the arguments that they exclude. A single tracer comes with
+    /// Creates an object with the test values, and without the arguments that they exclude. A single test value comes with
     /// all other values of its refused update.
-    pub(super) async fn create_traced(
+    pub(super) async fn create_with_values(
         &mut self,
-        group: &[(String, Json)],
-    ) -> Result<Subject, Option<Response>> {
+        group: &[Assignment],
+    ) -> Result<TestObject, CreateError> {
         let mut instance = self.fixture.instance(self.test_plan);
-        let mut changes = Changes::new();
+        let mut changes = Vec::new();
         if let [(path, _)] = group
             && let Some(refused) = self.table.arguments.get(path).map(|one| &one.refused)
             && !refused.is_null()
         {
             self.add_values(refused, "", &mut changes);
-            let subject = &self.subject.instance;
-            // Its only marks are among those values, and the subject has been deleted.
-            if !body::mentions(self.table.first_config(), &subject.marker)
-                && crate::marks::has_mark(refused, &subject.marker)
-                && !self.context.server.object(self.subject.index).is_alive()
-            {
-                instance = subject.clone();
+            if self.must_reuse_marker(refused) {
+                instance = self.object.instance.clone();
             }
         }
         for (path, _) in group {
@@ -52,9 +48,18 @@ impl Experiment<'_> {
         self.create_as(instance, &changes).await
     }
 
+    /// Whether the new object could be recognised only by the test object's marker, which is among the `repeated` values.
+    /// That marker is free once the test object has been deleted.
+    fn must_reuse_marker(&self, repeated: &Json) -> bool {
+        let marker = &self.object.instance.marker;
+        !body::mentions(self.table.first_config(), marker)
+            && crate::marks::has_mark(repeated, marker)
+            && !self.context.server.object(self.object.index).is_alive()
+    }
+
     /// Adds the values in `config`, except those that identify an object: a new one has its own.
-    fn add_values(&self, config: &Json, prefix: &str, changes: &mut Changes) {
-        let marker = &self.subject.instance.marker;
+    fn add_values(&self, config: &Json, prefix: &str, changes: &mut Vec<Assignment>) {
+        let marker = &self.object.instance.marker;
         for (name, value) in config.as_object().into_iter().flatten() {
             let path = format!("{prefix}{name}");
             let first = body::get(self.table.first_config(), &path);

@@ -1,14 +1,14 @@
 //! Decides which differences between two lifecycles count against mapping lines.
 //!
-//! An argument may stay untried for many reasons: a limit, a stuck object, a sample that the server refuses. So that
+//! An argument may stay untried for many reasons: a limit, a stuck object, a test value that the server refuses. So that
 //! is no evidence against a line for another argument. A failure is.
 
-use super::{Attempt, Line};
+use super::{Line, Trial};
 use crate::body;
 use crate::outcome::{Cell, Key, Outcome, attribute_of};
 
 /// Whether the result that `outcome` has for the check may be due to one of `lines`.
-pub(super) fn concerns<'l>(
+pub(super) fn may_be_due_to<'l>(
     lines: impl IntoIterator<Item = &'l Line>,
     outcome: &Outcome,
     key: &Key,
@@ -23,12 +23,12 @@ pub(super) fn concerns<'l>(
     })
 }
 
-impl Attempt {
+impl Trial {
     /// The first check that `earlier` has proven, and that the lines since then may have lost.
     pub(super) fn loss<'e>(&self, earlier: &'e Self) -> Option<&'e Key> {
-        let is_new = |line: &&Line| earlier.lines.iter().all(|known| known.fix != line.fix);
+        let is_new = |line: &&Line| !earlier.has_line(&line.fix);
         let mut losses = self.outcome.losses(&earlier.outcome);
-        losses.find(|key| concerns(self.lines.iter().filter(is_new), &self.outcome, key))
+        losses.find(|key| may_be_due_to(self.lines.iter().filter(is_new), &self.outcome, key))
     }
 }
 
@@ -42,8 +42,8 @@ mod tests {
     fn is_held_against(fix: Fix, path: &str, cell: Cell) -> bool {
         let mut outcome = Outcome::default();
         outcome.record(Step::Update, path, cell);
-        let line = Line::new(fix, Kind::Remedy);
-        concerns([&line], &outcome, &(Step::Update, path.to_owned()))
+        let line = Line::new(fix, Kind::Proposed);
+        may_be_due_to([&line], &outcome, &(Step::Update, path.to_owned()))
     }
 
     #[test]

@@ -1,13 +1,17 @@
-//! The short lifecycles that a resource's live test needs because others run beside it.
+//! Runs the two short lifecycles that are needed because several resources are tested at the same time.
+//!
+//! - Before: the test of `socket` waits until its parent `board` can be created and destroyed. One early lifecycle of
+//!   `board` shows that, and *releases* its children.
+//! - After: a check may have failed only because another test interfered. [`recurs`] repeats it.
 
-use super::{Repair, Tested};
+use super::{ResourceTest, Tested};
 use crate::context::Context;
 use crate::lifecycle::{self, Scope};
 use crate::outcome::{Key, Outcome, Step, attribute_of};
 use gen_lower::report::Analysis;
 use std::mem::discriminant;
 
-impl Repair<'_, '_> {
+impl ResourceTest<'_, '_> {
     /// If children wait, creates and destroys one object before the long part of the test.
     pub(super) async fn release_children_early(&self) {
         if self.context.parents.is_awaited(self.type_name)
@@ -50,6 +54,7 @@ pub async fn recurs(
         return true;
     };
     let paths = Vec::from_iter(checks.iter().filter_map(attribute_of));
+    // No short lifecycle has both the checks of arguments and those of the whole object.
     let scope = match paths.is_empty() || paths.len() == checks.len() {
         true => Scope::of(paths),
         false => Scope::Whole,

@@ -1,0 +1,117 @@
+//! Checks whether the value that an argument has in a new object is a constant, before it becomes a `default`.
+//!
+//! A `port` may be 80 only while the `protocol` is `http`. So one more object is created without `port`, and with other
+//! values for the other arguments. If its `port` differs, the value follows them.
+
+use super::{Assignment, Experiment};
+use crate::body;
+use crate::fix::derive;
+use gen_model::model::Kind;
+use serde_json::Value as Json;
+
+/// Each default costs an object.
+const MOST_DEFAULTS: usize = 6;
+
+impl Experiment<'_> {
+    /// Fills `self.table.follows_others`. The defaults that a removal needs share one object. A default that is only
+    /// preferable, to a line that would hide drift, gets its own object, in which the needed ones differ too.
+    pub(super) async fn check_defaults(&mut self) {
+        let analysis = self.fixture.analysis;
+        let (mut needed, mut preferable) = (Vec::new(), Vec::new());
+        for fix in derive::removal_lines(&self.table, analysis, self.test_plan) {
+            if let Some(path) = fix.attribute_path()
+                && !self.test_plan.replaces(path)
+                && let Some(initial) = derive::setting(&self.table, analysis, self.test_plan, path)
+            {
+                if fix.hides_drift() {
+                    preferable.push((path.to_owned(), initial));
+                } else if fix.value_of("default").is_some() && !body::is_blank(&initial) {
+                    needed.push((path.to_owned(), initial));
+                }
+            }
+        }
+        if !needed.is_empty() {
+            self.compare_defaults(needed).await;
+        }
+        preferable.retain(|(path, _)| !self.may_follow_untried_argument(path));
+        for default in preferable.into_iter().take(MOST_DEFAULTS) {
+            self.compare_defaults(vec![default]).await;
+        }
+    }
+
+    /// Whether the value has parts, which a server often builds from another argument, and some argument has had no
+    /// second value. Weights by label are `{}` only until there are labels.
+    fn may_follow_untried_argument(&self, path: &str) -> bool {
+        let has_parts = self.test_plan.attribute(path).is_some_and(|attribute| {
+            matches!(
+                attribute.kind,
+                Kind::Json | Kind::Dynamic | Kind::List(_) | Kind::Set(_)
+            )
+        });
+        let is_untried = |argument_path: &String| {
+            !body::is_related(argument_path, path) && !self.has_varied(argument_path)
+        };
+        has_parts && self.test_plan.rows().iter().any(is_untried)
+    }
+
+    /// Whether the server has accepted two values of the argument. A key differs in each object or names its parent.
+    fn has_varied(&self, argument_path: &str) -> bool {
+        let is_unique = body::mentions(
+            body::get(self.table.first_config(), argument_path),
+            &self.table.token,
+        );
+        let is_updated = self.table.arguments.iter().any(|(path, argument)| {
+            body::is_related(path, argument_path)
+                && argument.update.iter().any(|write| write.reads().is_some())
+        });
+        is_unique || is_updated || self.test_plan.is_key(argument_path)
+    }
+
+    /// Creates an object with other values for all arguments but `defaults`, and records whether those have stayed.
+    async fn compare_defaults(&mut self, defaults: Vec<Assignment>) {
+        let mut others = self.accepted_settings();
+        others.retain(|(other, _)| {
+            defaults
+                .iter()
+                .all(|(path, _)| !body::is_related(other, path))
+        });
+        let mut state = None;
+        if !others.is_empty() {
+            let Ok(object) = self.create_another(&others).await else {
+                return;
+            };
+            state = Some(self.decoded(&Json::Null, &object.read));
+            self.discard(&object).await;
+        }
+        for (path, initial) in defaults {
+            let value = state
+                .as_ref()
+                .map_or(&initial, |state| body::get(state, &path));
+            if !value.is_null() {
+                self.table
+                    .follows_others
+                    .insert(path.clone(), *value != initial);
+            }
+        }
+    }
+
+    /// The test values that no update has rejected. Made-up strings are left out, since each object has its own.
+    fn accepted_settings(&self) -> Vec<Assignment> {
+        let mut settings = Vec::new();
+        for (path, argument) in &self.table.arguments {
+            let is_accepted = argument
+                .update
+                .iter()
+                .all(|write| write.rejection().is_none());
+            let is_made_up = body::mentions(&argument.value, &self.table.token);
+            if is_accepted
+                && !is_made_up
+                && argument.companions.is_empty()
+                && !self.fixture.is_withheld(path)
+            {
+                settings.push((path.clone(), argument.value.clone()));
+            }
+        }
+        settings
+    }
+}

@@ -1,0 +1,118 @@
+//! Finds the id under which a read returns the object that a raw write has just created or moved.
+//!
+//! `POST /pets` may return `{"id": 7}`, or only a header `X-Pet-Id: 7`. Each candidate is tried with `GET /pets/7`, and
+//! for a while again, since reads may lag.
+
+use super::{Experiment, TestObject};
+use crate::body;
+use crate::fixture::Instance;
+use crate::fixture::status::Pauses;
+use crate::server::{Exchange, Lookup, Parameters};
+use gen_model::model::Told;
+use std::time::Duration;
+
+/// How long a new object may be missing from both the read and the list.
+const LONGEST_LAG: Duration = Duration::from_secs(30);
+
+/// The same, if no response shows for certain that it is missing.
+const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
+
+impl Experiment<'_> {
+    /// Tries the values of the response until a read shows the new object.
+    pub(super) async fn identify(
+        &mut self,
+        instance: &Instance,
+        creation: &Exchange,
+    ) -> Option<TestObject> {
+        let server = &self.context.server;
+        let index = server.latest(&instance.marker)?;
+        self.list_early(index).await;
+        let [mut long, mut short] = [LONGEST_LAG, UNCERTAIN_LAG]
+            .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
+        loop {
+            let found = server.look_up(index).await;
+            if matches!(found, Lookup::Found(_))
+                || self.try_returned_ids(index, instance, creation).await
+            {
+                break;
+            }
+            let pauses = if matches!(found, Lookup::Missing) {
+                &mut long
+            } else {
+                &mut short
+            };
+            if self.is_stopped() || !pauses.next().await {
+                return None;
+            }
+        }
+        let mut test_object = TestObject {
+            instance: instance.clone(),
+            index,
+            ..TestObject::default()
+        };
+        server.allow_reuse();
+        self.refresh(&mut test_object, &creation.body).await?;
+        Some(test_object)
+    }
+
+    /// Whether a new id from the write's response finds the object. The journal then has that id.
+    pub(super) async fn try_returned_ids(
+        &self,
+        index: usize,
+        instance: &Instance,
+        write: &Exchange,
+    ) -> bool {
+        let server = &self.context.server;
+        let object = server.object(index);
+        let id_attributes = Vec::from_iter(
+            object
+                .read
+                .iter()
+                .flat_map(|read| object.own_attributes(read)),
+        );
+        let state = self
+            .requests
+            .decoded(&instance.config, &write.body, &server.token);
+        let Some(last) = id_attributes.last() else {
+            return false;
+        };
+
+        // First the id that the provider would take: from the response, or else from the configuration.
+        let mut modelled = object.parents.clone();
+        for name in &id_attributes {
+            let value = [&state, &instance.config]
+                .into_iter()
+                .find_map(|values| body::text(body::get(values, name)));
+            modelled.extend(value.map(|value| ((*name).to_owned(), value)));
+        }
+        if let Some(Told::Answer(pointer)) = &self.test_plan.resource.operations.create.told
+            && let Some(id) = write.body.pointer(pointer).and_then(body::text)
+        {
+            modelled.insert((*last).to_owned(), id);
+        }
+
+        let mut candidates: Vec<Parameters> = vec![modelled.clone()];
+        for (name, value) in write.headers.iter() {
+            if name.as_str().ends_with("-id")
+                && let Ok(value) = value.to_str()
+            {
+                let mut id = modelled.clone();
+                id.insert((*last).to_owned(), value.to_owned());
+                candidates.push(id);
+            }
+        }
+        for id in candidates {
+            if id != *object.id() && server.verify_id(index, id).await {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// The last parameter of the object's URL, unless the create request had it already.
+    pub(super) fn own_id(&self, index: usize) -> Option<String> {
+        let object = self.context.server.object(index);
+        let name = object.own_attributes(object.read.as_ref()?).pop()?;
+        object.id().get(name).cloned()
+    }
+}

@@ -1,0 +1,110 @@
+//! Creates and deletes a second object like the first, to see which values the server generates and whether deletes work.
+//!
+//! If both objects have `rank: 5`, that is a default. If one has `position: 1` and the other `position: 2`, it is not.
+
+use super::Experiment;
+use crate::body;
+use crate::plan::candidates;
+use crate::table::trace::Trace;
+use serde_json::Value as Json;
+
+/// What the second object has shown about deletes, and so whether further objects may be created.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Deletes {
+    Work,
+    Fail,
+    /// There was no second object.
+    Untried,
+}
+
+impl Experiment<'_> {
+    /// Stores the second object's read in `self.table.twin`.
+    pub(super) async fn compare_with_second_object(&mut self) -> Deletes {
+        if !self.has_unique_value() {
+            return self.compare_with_other_links().await;
+        }
+        let Ok(second) = self.create_another(&[]).await else {
+            return Deletes::Untried;
+        };
+        self.table.twin = Some(second.read.clone());
+        if self.delete(second).await {
+            Deletes::Work
+        } else {
+            Deletes::Fail
+        }
+    }
+
+    /// Without a value that has the object's marker, a second create may address the first object again.
+    fn has_unique_value(&self) -> bool {
+        let (instance, import) = (&self.object.instance, &self.test_plan.resource.import);
+        let is_name_the_id = self
+            .test_plan
+            .name
+            .as_ref()
+            .is_some_and(|name| import.last() == Some(name));
+        if !is_name_the_id {
+            return body::mentions(&instance.config, &instance.marker);
+        }
+        let id = Json::from_iter(
+            import
+                .iter()
+                .map(|name| body::get(&instance.config, name).clone()),
+        );
+        body::mentions(&id, &instance.marker)
+    }
+
+    /// For an object that only links others, such as a membership. Each reference in turn gets another target, because a
+    /// value such as a position may be counted within either. The read that differs most is kept.
+    async fn compare_with_other_links(&mut self) -> Deletes {
+        let (test_plan, paths) = (self.test_plan, candidates(self.test_plan));
+        let mut links = Vec::from_iter(&test_plan.references);
+        links.retain(|(_, reference)| reference.is_needed && !reference.is_parent);
+        if links.len() < 2 || paths.is_empty() {
+            return Deletes::Untried;
+        }
+        let mut reads = Vec::new();
+        for (path, reference) in links {
+            let Ok(target) = self.fixture.second_target(path, reference).await else {
+                return Deletes::Untried;
+            };
+            let Ok(other) = self.create_another(&[(path.clone(), target)]).await else {
+                return Deletes::Untried;
+            };
+            reads.push(other.read.clone());
+            if !self.delete(other).await {
+                return Deletes::Fail;
+            }
+        }
+        let differences = |read: &Json| {
+            let [first, other] =
+                [&self.object.read, read].map(|read| self.decoded(&Json::Null, read));
+            paths
+                .iter()
+                .filter(|path| body::get(&first, path) != body::get(&other, path))
+                .count()
+        };
+        self.table.twin = reads.into_iter().max_by_key(differences);
+        Deletes::Work
+    }
+
+    /// Whether an update stores the number that the server gave the second object. Unlike a test value, that is valid.
+    pub(super) async fn stores_value_of_second_object(&mut self, path: &str) -> bool {
+        let Some((first, second)) = self.table.twin_reads() else {
+            return false;
+        };
+        let [first, second] = [first, second].map(|read| self.decoded(&Json::Null, read));
+        let value = body::get(&second, path);
+        if !value.is_number()
+            || value == body::get(&first, path)
+            || self.test_plan.is_reference(path)
+        {
+            return false;
+        }
+        let write = self.update(&self.encoding(), path, value).await;
+        body::set(&mut self.object.instance.config, path, Json::Null);
+        matches!(
+            self.tracer(path, value).in_update(&write),
+            Some(Trace::At(_))
+        )
+    }
+}

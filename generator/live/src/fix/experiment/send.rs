@@ -1,0 +1,109 @@
+//! Sends one raw write and waits until the server has carried it out.
+//!
+//! ```text
+//! PATCH /pets/7   429                      send it again
+//! PATCH /pets/7   202 {"task": 3}          poll the task
+//! GET /pets/7     {"status": "updating"}   read until the status settles
+//! ```
+
+use super::{Experiment, TestObject};
+use crate::fixture::status::Pauses;
+use crate::server::Exchange;
+use crate::table::Response;
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_rest::observe::HttpRequest;
+
+const LONGEST_BUSY: Duration = Duration::from_secs(30);
+
+impl Experiment<'_> {
+    /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
+    pub(super) async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
+        self.context.server.take_traffic();
+        self.discard_early_list();
+        let exchange = self
+            .send_patiently(request)
+            .await
+            .map_err(Response::unsent)?;
+        if !exchange.is_success() {
+            return Err((&exchange).into());
+        }
+        match self.fixture.finished_task(&exchange).await {
+            Some(task) if task.has_failed() => Err(Response {
+                status: exchange.status,
+                body: task.last,
+            }),
+            task => {
+                self.table.task = self.table.task.take().or(task);
+                Ok(exchange)
+            }
+        }
+    }
+
+    /// Repeats a write that the server was too busy for, unless it may have created something.
+    async fn send_patiently(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        let (server, mut pauses) = (&self.context.server, Pauses::within(LONGEST_BUSY));
+        let objects = server.own_object_count();
+        loop {
+            let exchange = server.send(request).await?;
+            let is_create = server.own_object_count() != objects;
+            let is_busy = match exchange.status {
+                429 => true,
+                503 => !is_create,
+                _ => false,
+            };
+            if !is_busy || !pauses.next().await {
+                return Ok(exchange);
+            }
+        }
+    }
+
+    /// Reads the object again, once neither that read nor the write's response shows it busy. `None` if it is not found.
+    pub(super) async fn refresh(
+        &mut self,
+        test_object: &mut TestObject,
+        write_response: &Json,
+    ) -> Option<()> {
+        let server = &self.context.server;
+        test_object.read = server.look_up(test_object.index).await.found()?;
+        for busy in [test_object.read.clone(), write_response.clone()] {
+            let is_same_object = crate::body::is_marked(&busy, &test_object.instance.marker);
+            if is_same_object
+                && let Some(settled) = self.fixture.settled(test_object.index, &busy).await
+            {
+                self.table.settling.get_or_insert([busy, settled.clone()]);
+                test_object.read = settled;
+                break;
+            }
+        }
+        let traffic = server.traffic();
+        test_object.etag = traffic
+            .last()
+            .and_then(|read| read.header("etag"))
+            .map(str::to_owned);
+        Some(())
+    }
+}
+
+impl Response {
+    /// Stands for a request that could not be built or sent.
+    pub(super) fn unsent(why: String) -> Self {
+        Self {
+            status: 0,
+            body: why.into(),
+        }
+    }
+
+    pub(super) fn is_unsent(&self) -> bool {
+        self.status == 0
+    }
+}
+
+impl From<&Exchange> for Response {
+    fn from(exchange: &Exchange) -> Self {
+        Self {
+            status: exchange.status,
+            body: exchange.body.clone(),
+        }
+    }
+}

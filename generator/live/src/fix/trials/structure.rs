@@ -1,0 +1,86 @@
+//! Decides when to search for a resource's operations, and adds the lines that the search finds.
+//!
+//! If a create works but the read returns 404, or if every change forces replacement while the document has an unused
+//! `PUT`, the model probably has the wrong operations. No line for a single argument would help.
+
+use super::ResourceTest;
+use crate::fix::scope::uses;
+use crate::fix::search;
+use crate::outcome::{Cause, Step};
+use crate::plan::TestPlan;
+
+impl ResourceTest<'_, '_> {
+    /// Whether a lifecycle without a search for the operations could lose objects.
+    pub(super) fn searches_first(&self) -> bool {
+        match self.fixer.borrow().is_assumed(self.type_name) {
+            true => self
+                .context
+                .test_plans(&self.best.analysis, self.type_name)
+                .is_err(),
+            false => self.context.options.searches.is_pending(self.type_name),
+        }
+    }
+
+    /// Whether the outcome so far suggests that a search may find better operations.
+    pub(super) fn may_lack_operations(&self) -> bool {
+        let Some(test_plan) = self.test_plan() else {
+            return false;
+        };
+        if !self.context.options.searches.may_search(self.type_name) {
+            return false;
+        }
+        if self.has_structural_failure() {
+            return true;
+        }
+        let lacks_write = !test_plan.can_delete() || self.replaces_on_change(&test_plan);
+        lacks_write && self.has_unused_write(&test_plan)
+    }
+
+    /// Whether a check of the whole object has failed, or an update.
+    fn has_structural_failure(&self) -> bool {
+        self.best.outcome.failures().any(|((step, path), failure)| {
+            let is_failed_update = *step == Step::Update && failure.cause != Cause::ProviderWarning;
+            path.is_empty() || is_failed_update
+        })
+    }
+
+    fn replaces_on_change(&self, test_plan: &TestPlan) -> bool {
+        self.best.outcome.cells.keys().any(|(step, path)| {
+            *step == Step::Update && test_plan.replaces(path) && !test_plan.is_key(path)
+        })
+    }
+
+    fn has_unused_write(&self, test_plan: &TestPlan) -> bool {
+        let Some(family) = self.context.options.searches.family(self.type_name) else {
+            return false;
+        };
+        let mut writes = family.updates.iter().chain(&family.deletes);
+        writes.any(|write| !uses(&self.best.analysis, &test_plan.resource, write.index))
+    }
+
+    /// Adds the lines for the structure that a search finds. Returns whether there are any.
+    pub(super) async fn search(&mut self) -> Result<bool, String> {
+        let fixes = match search::run(self.context, self.fixer, self.type_name).await? {
+            Ok(fixes) => fixes,
+            Err(why) => {
+                self.notes
+                    .push(format!("the search for other operations ended: {why}"));
+                return Ok(false);
+            }
+        };
+        self.table.is_searched = true;
+        let has_added = self.add(fixes);
+        self.learn_routes().await;
+        Ok(has_added)
+    }
+
+    /// Gives the cleanup the best trial's operations, for the objects that were created with wrong ones.
+    pub(super) async fn learn_routes(&self) {
+        if let Some(resource) = self.best.analysis.model.resources.get(self.type_name) {
+            self.context
+                .server
+                .learn_routes(self.type_name, resource)
+                .await;
+        }
+    }
+}
