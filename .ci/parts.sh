@@ -8,9 +8,9 @@
 prose_read_by() {
   case $1 in
   tests | terraform) echo . ;;
-  builds) echo docs/authentication.md ;;
+  builds) echo docs/guides/signing.md ;;
   exhaustive) echo docs/reference/faults.md ;;
-  corpus) echo docs/measurements.md ;;
+  corpus) echo docs/reference/measurements/inference.md ;;
   # The pages that `gen guide` and `gen explain` print.
   scenarios) realpath --relative-to=. generator/*.md ;;
   esac
@@ -39,7 +39,7 @@ shell_scripts() {
 }
 
 part_format() {
-  local scripts python=(scripts/check/local-lines)
+  local scripts python=(scripts/book scripts/check/local-lines)
   needs programs
   mapfile -t scripts < <(shell_scripts)
   check "rustfmt" cargo fmt --all --check
@@ -51,6 +51,7 @@ part_format() {
 
 part_tests() {
   needs programs linted_tests
+  check "the book" scripts/book target/book
   check "public API" .ci/public-api
   check "the README's test command" cargo quick-test
   check "the remaining tests" .ci/remaining-tests
@@ -68,9 +69,16 @@ part_terraform() {
   done
 }
 
+sdk_documentation() {
+  local packages
+  mapfile -t packages < <(sed -sn '/^\[package\]/,/^$/s/^name = "\(.*\)"$/--package=\1/p' sdk/*/Cargo.toml)
+  RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --lib --all-features --keep-going "${packages[@]}"
+}
+
 # The build of the tests lints only the features that they use.
 part_lint() {
   check "clippy with all features" cargo clippy --workspace --all-targets --all-features --keep-going -- -D warnings
+  check "the SDK's API documentation" sdk_documentation
 }
 
 # The part `tests` compares with the last release.
@@ -140,7 +148,7 @@ part_scenarios() {
   check "scenarios" tests/scenarios/run
 }
 
-# docs/measurements.md explains the pairs that are not kept.
+# docs/reference/measurements/providers.md explains the pairs that are not kept.
 growth() {
   scripts/check/grown-documents | tee "${scratch:?}/growth.log"
   grep -qE '^(7[89]|80) of 80 kept; regeneration stopped 0;' "$scratch/growth.log"

@@ -1,4 +1,4 @@
-# For each heading of docs/cookbook.md: what the model has with that recipe and lacks without it, by JSON pointer.
+# For each heading of docs/guides/cookbook.md: what the model has with that recipe and lacks without it, by JSON pointer.
 The API changes the case of a value:
   /resources/hosting_site/attributes/name/equality: "case_insensitive"
 A list comes back in another order:

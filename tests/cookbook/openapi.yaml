@@ -1,4 +1,4 @@
-# The API that the recipes of docs/cookbook.md apply to. Like real documents, it is silent about most of its quirks.
+# The API that the recipes of docs/guides/cookbook.md apply to. Like real documents, it is silent about most of its quirks.
 openapi: 3.0.3
 info: {title: Hosting, version: "1"}
 servers: [{url: "https://hosting.example/v1"}]

@@ -1,4 +1,4 @@
-//! A new crate as its owner gets it: the code of `docs/extending.md`, its first tests, and its place in a workspace.
+//! A new crate as its owner gets it: the code of the guides to hooks and hand-written resources, its first tests, and its place in a workspace.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,7 +7,10 @@ use std::process::Command;
 use tempfile::TempDir;
 use tests::build;
 
-const PAGE: &str = include_str!("../../docs/extending.md");
+const PAGE: &str = concat!(
+    include_str!("../../docs/guides/hooks.md"),
+    include_str!("../../docs/guides/custom-resource.md")
+);
 
 fn blocks(fence: &str) -> impl Iterator<Item = &str> {
     let starts = PAGE.split(fence).skip(1);

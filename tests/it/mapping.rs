@@ -289,16 +289,21 @@ fn the_schema_accepts_every_mapping_that_the_reader_accepts() {
 #[test]
 fn the_examples_of_the_guide_are_valid() {
     let schema = validator();
-    let pages = [
-        "mapping",
-        "regeneration",
-        "live",
-        "reference/testing",
-        "extending",
+    let prefixes = [
+        "guides/custom-resource",
+        "guides/authentication",
+        "guides/draft",
+        "guides/hooks",
+        "guides/live",
+        "guides/mapping",
+        "guides/regenerate",
         "reference/inference",
+        "reference/mapping",
+        "reference/regeneration",
         "reference/runtime",
+        "reference/testing",
     ];
-    let manual = pages.map(|page| read(&format!("docs/{page}.md"))).concat();
+    let manual = prefixes.map(tests::manual::pages).concat();
     let blocks = manual.split("```yaml\n").skip(1);
     // `commands::manual` checks the overrides.
     for rest in blocks.filter(|rest| !rest.starts_with("# overrides.yaml")) {

@@ -2,6 +2,7 @@
 
 pub mod build;
 pub mod crate_files;
+pub mod manual;
 pub mod preview;
 pub mod real_lifecycle;
 pub mod real_provider;

@@ -2,7 +2,7 @@
 
 use clap::{Arg, Command};
 
-/// The main commands, in the order of `gen --help`: those of the README's tour come first.
+/// The main commands, in the order of `gen --help`: those of the manual's tour come first.
 const MAIN: [&str; 13] = [
     "init", "review", "guide", "skill", "test", "install", "mock", "provider", "diff", "explain",
     "coverage", "preview", "import",

@@ -60,5 +60,5 @@ pub use tfsdk_derive::Model;
 
 /// The code of the guide, which is compiled as a test.
 #[cfg(doctest)]
-#[doc = include_str!("../../../docs/sdk.md")]
+#[doc = include_str!("../../../docs/guides/sdk.md")]
 mod guide {}

@@ -1,10 +1,10 @@
-//! Every recipe of `docs/cookbook.md` changes the model as `tests/cookbook/facts.yaml` states.
+//! Every recipe of `docs/guides/cookbook.md` changes the model as `tests/cookbook/facts.yaml` states.
 
 use super::Project;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-const PAGE: &str = include_str!("../../../docs/cookbook.md");
+const PAGE: &str = include_str!("../../../docs/guides/cookbook.md");
 const DOCUMENT: &str = include_str!("../../cookbook/openapi.yaml");
 const FACTS: &str = include_str!("../../cookbook/facts.yaml");
 const FENCE: &str = "```yaml\n";

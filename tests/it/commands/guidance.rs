@@ -20,7 +20,7 @@ fn without_document(arguments: &[&str]) -> String {
 #[test]
 fn the_guide_is_the_short_start_of_the_manual() {
     let guide = without_document(&["guide"]);
-    assert!(include_str!("../../../docs/mapping.md").starts_with(&guide));
+    assert!(include_str!("../../../docs/guides/mapping.md").starts_with(&guide));
     assert!(guide.split_whitespace().count() < 1500);
     assert_has(
         &guide,
@@ -123,4 +123,23 @@ fn the_requests_of_a_sample_follow_the_mapping() {
             "read: owner.id",
         ],
     );
+}
+
+/// An assistant reads these three texts for every provider.
+#[test]
+fn the_skill_and_the_guides_are_short_and_name_only_topics_that_exist() {
+    let project = Project::new(DOCUMENT);
+    super::project::run(&project, "", "skill --out skills", 0);
+    let skill = project.read("skills/terraform-provider-from-openapi/SKILL.md");
+    let guides = [&["guide"][..], &["guide", "live"]].map(without_document);
+    let text = skill + &guides.concat();
+    assert!(text.len() <= 26_000, "{} bytes", text.len());
+
+    let mentions = text.split("`gen explain ").skip(1);
+    let topics = Vec::from_iter(mentions.filter_map(|rest| rest.split('`').next()));
+    assert!(topics.contains(&"live-values"), "{topics:?}");
+    for topic in topics {
+        let answer = without_document(&["explain", topic]);
+        assert!(answer.lines().count() > 2, "{topic}: {answer}");
+    }
 }

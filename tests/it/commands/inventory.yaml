@@ -1,4 +1,4 @@
-# The types and arguments that the overrides in docs/live.md and docs/reference/testing.md name. All types share one schema.
+# The types and arguments that the overrides in the manual name. All types share one schema.
 openapi: 3.0.3
 info: {title: Acme, version: "1"}
 paths:

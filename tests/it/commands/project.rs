@@ -236,7 +236,8 @@ fn explain_lists_its_topics_and_has_each() {
     let index = run(&project, "", "explain", 0).out;
     assert_has(&index, &["logins", "versions", "overrides", "soft_delete"]);
     for (subject, parts) in [
-        ("project", ["gen.project.yaml", "--no-lock"]),
+        ("project", ["`ref_root`", "--no-lock"]),
+        ("project-files", ["mapping.yml", "node_modules"]),
         ("login", ["expires_in", "POST /login"]),
         ("versions", ["If-Match", "`etag` ("]),
         ("overrides", ["not_applicable", "`excludes`"]),

@@ -1,4 +1,4 @@
-//! The README's commands print what its text and its picture show.
+//! The commands of the README and the tour print what their texts and the picture show.
 
 use super::Project;
 use std::process::{Child, Command, Stdio};
@@ -7,6 +7,7 @@ use tests::{build, real_server::free_ports};
 use tfsdk_testing::terraform::require_terraform;
 
 const README: &str = include_str!("../../../README.md");
+const TOUR: &str = include_str!("../../../docs/start/tour.md");
 const PICTURE: &str = include_str!("../../../docs/images/tour.svg");
 const DOCUMENT: &str = include_str!("../../../specs/prefect/openapi.yaml");
 
@@ -36,10 +37,10 @@ fn assert_matches(sample: &str, text: &str) {
     assert!(matches(&sample, &lines), "{sample:#?} is not:\n{text}");
 }
 
-/// The block in `language` above the tour.
-fn opening(language: &str) -> &'static str {
-    let (top, _) = README.split_once("\n## Tour").expect("a tour");
-    let (_, rest) = top.split_once(&format!("```{language}\n")).expect(language);
+fn first_block(page: &'static str, language: &str) -> &'static str {
+    let (_, rest) = page
+        .split_once(&format!("```{language}\n"))
+        .expect(language);
     rest.split_once("```").expect("the block's end").0
 }
 
@@ -60,15 +61,18 @@ fn shell(project: &Project, line: &str) -> Command {
 }
 
 #[test]
-fn the_opening_quotes_the_document_of_the_tour() {
-    assert_matches(&format!("…\n{}…", opening("yaml")), DOCUMENT);
+fn the_tour_quotes_its_document() {
+    assert_matches(&format!("…\n{}…", first_block(TOUR, "yaml")), DOCUMENT);
 }
 
 #[test]
 fn the_first_command_prints_its_sample_and_writes_a_crate_that_git_and_the_workspace_ignore() {
     let checkout = Project::new(DOCUMENT);
     checkout.write("Cargo.toml", include_str!("../../../Cargo.toml"));
-    let line = opening("console").lines().next().expect("a command");
+    let line = first_block(README, "console")
+        .lines()
+        .next()
+        .expect("a command");
     let folder = checkout.0.path().join("specs/prefect");
     std::fs::create_dir_all(&folder).expect("a folder");
     checkout.write("specs/prefect/openapi.yaml", DOCUMENT);
@@ -99,9 +103,7 @@ fn the_help_begins_with_the_commands_of_the_tour_in_their_order() {
         .map_while(|line| line.strip_prefix("  ")?.split(' ').next());
     let listed = Vec::from_iter(names.filter(|name| !name.is_empty()));
 
-    let (_, tour) = README.split_once("## Tour").expect("a tour");
-    let (tour, _) = tour.split_once("\n## ").expect("a further section");
-    let position = |name: &&str| tour.find(&format!("gen {name}"));
+    let position = |name: &&str| TOUR.find(&format!("gen {name}"));
     let mut toured = listed.clone();
     toured.retain(|name| position(name).is_some());
     toured.sort_by_key(position);
@@ -138,8 +140,7 @@ fn the_picture_shows_what_gen_prints() {
 fn the_tour_prints_its_samples() {
     let project = Project::new(DOCUMENT);
     let port = free_ports();
-    let tour = README.split_once("## Tour").expect("a tour").1;
-    let tour = tour.replace("8080", &port.to_string());
+    let tour = TOUR.replace("8080", &port.to_string());
     let (mut mock, mut checked) = (None, 0);
     let mut plan = String::new();
     for block in tour.split("```").skip(1).step_by(2) {
@@ -175,6 +176,7 @@ fn the_tour_prints_its_samples() {
                     }
                 }
             }
+            ("yaml", text) => assert_eq!(text, first_block(TOUR, "yaml")),
             // Preparing the folder, and the live test, which `live::real` runs.
             (language, _) => assert_eq!(language, "sh"),
         }
@@ -183,6 +185,6 @@ fn the_tour_prints_its_samples() {
     assert_eq!(tour.matches("--spec").count(), 1);
     let mut words = tour.split([' ', '\n', '`', '=']);
     assert!(!words.any(|word| word == "--no-lock" || word == "--lock"));
-    super::assert_has(&project.read("main.tf"), &[opening("hcl")]);
-    assert_matches(&format!("…\n{}…", opening("text")), &plan);
+    super::assert_has(&project.read("main.tf"), &[first_block(README, "hcl")]);
+    assert_matches(&format!("…\n{}…", first_block(README, "text")), &plan);
 }

@@ -84,7 +84,8 @@ fn store_flag(api: &mut Api) {
 #[test]
 fn the_manual_lists_every_adaptation() {
     let manual =
-        std::fs::read_to_string(tests::build::root().join("docs/reference/runtime.md")).unwrap();
+        std::fs::read_to_string(tests::build::root().join("docs/reference/runtime/adaptations.md"))
+            .unwrap();
     let table = manual
         .lines()
         .skip_while(|line| !line.starts_with("| Adaptation |"));

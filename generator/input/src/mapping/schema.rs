@@ -110,7 +110,7 @@ fn by_type(all: &[&Value]) -> serde_json::Value {
 /// The same as Markdown: `docs/reference/mapping.md`.
 pub fn reference() -> String {
     let mut page = String::from(
-        "# Mapping reference\n\nEvery key of `mapping.yaml`, with its type and meaning; [the guide](../mapping.md) is the place to start. \
+        "# Mapping keys\n\nEvery key of `mapping.yaml`, with its type and meaning; [the guide](../guides/mapping.md) is the place to start. \
          This page and\n[the JSON Schema](../mapping.schema.json) are generated from \
          `generator/input/src/mapping/keys/`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
     );

@@ -196,7 +196,7 @@ fn help_without_entry(resource: &str, address: Option<&str>, key: &str) -> Strin
             "set `{key}` for `{address}` under the `attributes` of `{resource}` in the mapping, or `ignore` the attribute"
         ),
         None if ["import", "identity", "upgrades", "moved_from"].contains(&key) => {
-            format!("correct or remove `{key}`; docs/regeneration.md has examples")
+            format!("correct or remove `{key}`; docs/guides/regenerate.md has examples")
         }
         None if key == "derived" => "correct or remove the entry of `derived`".to_owned(),
         None => format!(

@@ -6,11 +6,11 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
 
-const TOPICS: [Topic; 4] = [
+const TOPICS: [Topic; 12] = [
     Topic {
         name: "projects",
         aliases: &["project", "gen.project.yaml"],
-        summary: "How commands find the document, the mapping, the lock and the records",
+        summary: "How commands share one document, mapping and lock",
         page: include_str!("../../../project.md"),
         heading: "# Projects",
         key: None,
@@ -19,27 +19,91 @@ const TOPICS: [Topic; 4] = [
         name: "logins",
         aliases: &["login", "session", "authentication"],
         summary: "Tokens from a login operation, OAuth 2 or a command",
-        page: include_str!("../../../authentication.md"),
-        heading: "## Tokens",
+        page: include_str!("../../../tokens.md"),
+        heading: "# Tokens",
         key: Some("auth.call"),
     },
     Topic {
         name: "versions",
         aliases: &["version", "revision", "if-match", "concurrency"],
         summary: "Versions of objects: ETags, revisions and concurrent changes",
-        page: include_str!("../../../runtime.md"),
-        heading: "### Concurrent changes",
+        page: include_str!("../../../concurrency.md"),
+        heading: "## Concurrent changes",
         key: Some("etag"),
     },
     OVERRIDES,
+    Topic {
+        name: "project-files",
+        aliases: &[],
+        summary: "Where each command looks for the project, its files and its lock",
+        page: include_str!("../../../project-files.md"),
+        heading: "# Project files",
+        key: None,
+    },
+    Topic {
+        name: "review-sheets",
+        aliases: &[],
+        summary: "The rows and phrases that `gen review` prints",
+        page: include_str!("../../../review-sheets.md"),
+        heading: "# Sheets",
+        key: None,
+    },
+    Topic {
+        name: "review-fixes",
+        aliases: &[],
+        summary: "Fixes to try before you give up on a fault",
+        page: include_str!("../../../review-fixes.md"),
+        heading: "# Fix a stubborn fault",
+        key: None,
+    },
+    Topic {
+        name: "mapping-requests",
+        aliases: &[],
+        summary: "Property paths, parameters, bodies, placeholders and ids",
+        page: include_str!("../../../mapping-requests.md"),
+        heading: "# Requests",
+        key: None,
+    },
+    Topic {
+        name: "mapping-attributes",
+        aliases: &[],
+        summary: "Spellings, types, undocumented properties and references",
+        page: include_str!("../../../mapping-attributes.md"),
+        heading: "# Attributes",
+        key: None,
+    },
+    Topic {
+        name: "live-values",
+        aliases: &[],
+        summary: "The rule for each obstacle of the live test, and fixtures",
+        page: include_str!("../../../live-values.md"),
+        heading: "# Give values to the live test",
+        key: None,
+    },
+    Topic {
+        name: "live-report",
+        aliases: &[],
+        summary: "The rarer lines of the live test's report",
+        page: include_str!("../../../live-report.md"),
+        heading: "# Read the live test's report",
+        key: None,
+    },
+    Topic {
+        name: "live-runs",
+        aliases: &[],
+        summary: "Saving requests, stale results, and the live test in CI",
+        page: include_str!("../../../live-runs.md"),
+        heading: "# Save requests, and repeat a live test",
+        key: None,
+    },
 ];
 
 const OVERRIDES: Topic = Topic {
     name: "overrides",
     aliases: &["overrides.yaml"],
     summary: "Your own values and skips for `gen test`",
-    page: include_str!("../../../testing.md"),
-    heading: "## Overrides",
+    page: include_str!("../../../overrides.md"),
+    heading: "# Overrides",
     key: None,
 };
 
@@ -206,7 +270,7 @@ impl fmt::Display for Index {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(out, "Topics of `gen explain TOPIC`:")?;
         for IndexEntry { topic, summary } in &self.topics {
-            writeln!(out, "  {topic:18}{summary}")?;
+            writeln!(out, "  {topic:20}{summary}")?;
         }
         writeln!(out, "\nMapping keys:")?;
         for keys in self.keys.chunks(KEYS_PER_LINE) {
