@@ -20,8 +20,6 @@ mod simulated_server;
 pub mod tree;
 
 pub use call::{Call, Key, Origin};
-#[doc(hidden)]
-pub use conclude::conclude_unwrapping_rows;
 pub use conclude::{Absence, Entries, Miss, Step, Structure, conclude, guess};
 pub use document::{BODY, Family, Operation, PATH, QUERY, families};
 #[doc(hidden)]

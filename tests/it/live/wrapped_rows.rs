@@ -39,7 +39,7 @@ components:
     Parcel: {type: object, properties: {id: {type: string}, label: {type: string}, comment: {type: string}}}
 ";
 
-fn post_office() -> (Project, FakeApi) {
+fn post_office(id_prefix: &'static str) -> (Project, FakeApi) {
     let (mut parcels, mut last) = (BTreeMap::<String, Json>::new(), 1000);
     let api = FakeApi::scripted(move |line, body| {
         let (method, path) = line.split_once(' ').expect("a request line");
@@ -52,7 +52,7 @@ fn post_office() -> (Project, FakeApi) {
             }
             ("POST", None) => {
                 last += 1;
-                (format!("parcel-0000{last}"), &body["parcels"][0])
+                (format!("{id_prefix}{last}"), &body["parcels"][0])
             }
             ("PUT", Some(id)) if parcels.contains_key(id) => (id.to_owned(), body),
             ("DELETE", Some(id)) if parcels.remove(id).is_some() => return (204, Json::Null),
@@ -70,17 +70,20 @@ fn post_office() -> (Project, FakeApi) {
 
 #[test]
 fn the_rows_are_unwrapped() {
-    let (project, _api) = post_office();
-    let report = project.json("--fix", 0);
-    assert_eq!(report["passed"], 1, "{report}");
-    let mapping = project.read("mapping.yaml").expect("a mapping");
-    assert!(mapping.contains("hits.*.source"), "{mapping}");
-    assert!(!mapping.contains("from:"), "{mapping}");
+    // A short id counts as the object's only under the name of an id, and a long one anywhere.
+    for id_prefix in ["parcel-0000", ""] {
+        let (project, _api) = post_office(id_prefix);
+        let report = project.json("--fix", 0);
+        assert_eq!(report["passed"], 1, "{report}");
+        let mapping = project.read("mapping.yaml").expect("a mapping");
+        assert!(mapping.contains("hits.*.source"), "{mapping}");
+        assert!(!mapping.contains("from:"), "{mapping}");
+    }
 }
 
 #[test]
 fn a_mapping_that_makes_each_value_two_arguments_fails() {
-    let (project, _api) = post_office();
+    let (project, _api) = post_office("parcel-0000");
     // Later versions infer the create's envelope.
     let mapping = "version: 3\nresources:\n  parcel:\n    read: {list: GET /parcels, unwrap: hits.*.source, where: {id: id}}\n";
     project.write("mapping.yaml", mapping);

@@ -68,27 +68,6 @@ impl Miss {
 /// # Errors
 /// The first step for which no operation has worked.
 pub fn conclude(family: &Family, log: &Log) -> Result<Structure, Miss> {
-    structure(family, log, Rows::Whole)
-}
-
-/// Like [`conclude`], but also finds an object that each list element wraps: `rows.*.entry`. Inference uses
-/// [`conclude`], whose results belong to released mapping versions.
-///
-/// # Errors
-/// The first step for which no operation has worked.
-#[doc(hidden)]
-pub fn conclude_unwrapping_rows(family: &Family, log: &Log) -> Result<Structure, Miss> {
-    structure(family, log, Rows::Unwrapped)
-}
-
-/// What counts as the object in a list.
-#[derive(PartialEq)]
-enum Rows {
-    Whole,
-    Unwrapped,
-}
-
-fn structure(family: &Family, log: &Log, rows: Rows) -> Result<Structure, Miss> {
     let record = log.records.last();
     let miss = |step, purpose| Miss::of(step, purpose, record);
     let subject = record.and_then(|one| TestObject::of(family, one));
@@ -107,7 +86,7 @@ fn structure(family: &Family, log: &Log, rows: Rows) -> Result<Structure, Miss> 
         .call
         .key()
         .ok_or_else(|| miss("delete", Purpose::Delete))?;
-    if rows == Rows::Unwrapped {
+    if family.unwraps_rows {
         for reading in &mut readings {
             subject.unwrap_row(reading, &key.value);
         }

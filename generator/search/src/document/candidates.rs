@@ -26,6 +26,7 @@ impl Family {
             topic,
             preferred: Vec::new(),
             key_stems: Default::default(),
+            unwraps_rows: false,
         };
         let mut near = near.to_vec();
         near.sort_by_key(|one| one.path.len());

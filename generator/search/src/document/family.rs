@@ -19,6 +19,8 @@ pub struct Family {
     pub(super) preferred: Vec<usize>,
     /// The stems of the names under which reads and deletes take a key, computed on first use.
     pub(super) key_stems: std::sync::OnceLock<Vec<String>>,
+    /// See [`Family::unwrap_rows`].
+    pub(crate) unwraps_rows: bool,
 }
 
 /// A folded name in the singular and without the noun as a prefix: `id` for `petids`, and empty for `pets`.
@@ -82,6 +84,13 @@ impl Family {
             all.sort_by_key(|one| !indexes.contains(&one.index));
         }
         self.preferred = indexes;
+    }
+
+    /// Lets the search find an object that each list element wraps, as in `rows.*.entry`. Inference does without
+    /// that, because its results belong to released mapping versions.
+    #[doc(hidden)]
+    pub fn unwrap_rows(&mut self) {
+        self.unwraps_rows = true;
     }
 
     pub(crate) fn prefers(&self, operation: &Operation) -> bool {

@@ -65,23 +65,36 @@ impl TestObject<'_> {
 
     /// The path of `value` in `object`. A short value counts only under the name of an id.
     pub fn path_of(&self, value: &Json, object: &Json) -> Option<Steps> {
+        let id_parent = self.id_parent(object);
         let mut all = tree::leaves(object);
         all.retain(|(steps, one)| {
             tree::is_same(one, value)
-                && (is_distinct(one) || self.is_tracer(one) || self.is_own_id(steps))
+                && (is_distinct(one) || self.is_tracer(one) || self.is_own_id(steps, &id_parent))
         });
         let best = all.into_iter().min_by_key(|(steps, _)| {
             (
                 steps.len(),
-                !self.is_own_id(steps),
+                !self.is_own_id(steps, &id_parent),
                 tree::name(steps) != "id",
             )
         });
         best.map(|(steps, _)| steps)
     }
 
-    fn is_own_id(&self, steps: &[String]) -> bool {
-        matches!(steps, [name] if self.family.is_key_name(&fold(name)))
+    /// The path of the JSON object whose `id` is the test object's. It is empty, unless `object` is a row that wraps
+    /// the test object and has no id of its own.
+    fn id_parent(&self, object: &Json) -> Steps {
+        let mut names = object.as_object().into_iter().flatten();
+        if !self.family.unwraps_rows || names.any(|(name, _)| self.family.is_key_name(&fold(name)))
+        {
+            return Steps::new();
+        }
+        let inner = self.wrapped_object(object, None);
+        inner.map(|one| one.envelope).unwrap_or_default()
+    }
+
+    fn is_own_id(&self, steps: &[String], id_parent: &[String]) -> bool {
+        matches!(steps.strip_prefix(id_parent), Some([name]) if self.family.is_key_name(&fold(name)))
     }
 
     /// Whether a write with `key` in `input` cannot reach another object. A short key such as `7` may be this object's
@@ -133,7 +146,7 @@ impl TestObject<'_> {
 
     /// The ids in `object`, and other distinctive values that the server generated for it.
     fn keys_in(&self, object: &Json, origin: impl Fn(Steps) -> Origin) -> Vec<Key> {
-        let sent = tree::leaves(self.sent());
+        let (sent, id_parent) = (tree::leaves(self.sent()), self.id_parent(object));
         let mut all = tree::leaves(object);
         all.retain(|(steps, value)| {
             let is_named = self.family.may_name_key(&fold(tree::name(steps)));
@@ -141,12 +154,12 @@ impl TestObject<'_> {
                 && sent.iter().all(|(_, one)| !tree::is_same(one, value));
             let is_word = tree::text(value).is_some_and(|text| !text.contains([' ', '/', ':']));
             is_word
-                && (self.is_own_id(steps)
+                && (self.is_own_id(steps, &id_parent)
                     || is_generated && (steps.len() == 1 || steps.len() == 2 && is_named))
         });
         all.sort_by_key(|(steps, _)| {
             (
-                !self.is_own_id(steps),
+                !self.is_own_id(steps, &id_parent),
                 !self.family.may_name_key(&fold(tree::name(steps))),
             )
         });

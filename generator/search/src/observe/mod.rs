@@ -165,15 +165,19 @@ impl<'a> TestObject<'a> {
 
     /// Narrows a list element to the inner object that has the key and the arguments, if there is one.
     pub fn unwrap_row(&self, reading: &mut Reading<'a>, key: &Json) {
-        let row = reading.found.object;
         if reading.list().is_some()
-            && let Some(inner) = self.find_object(row, Some(key))
-            && self.argument_count(inner.object) > self.argument_count(row)
-            && is_alone(row, &inner.envelope)
+            && let Some(inner) = self.wrapped_object(reading.found.object, Some(key))
         {
             reading.found.object = inner.object;
             reading.row_wrapper = inner.envelope;
         }
+    }
+
+    /// The object that `row` wraps, as `{"score": 1, "entry": {"id": 7, "name": "…"}}` wraps `entry`.
+    fn wrapped_object(&self, row: &'a Json, key: Option<&Json>) -> Option<FoundObject<'a>> {
+        let inner = self.find_object(row, key)?;
+        let has_the_arguments = self.argument_count(inner.object) > self.argument_count(row);
+        (has_the_arguments && is_alone(row, &inner.envelope)).then_some(inner)
     }
 
     /// The only element of a list that has the marker.
