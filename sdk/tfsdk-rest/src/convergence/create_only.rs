@@ -15,10 +15,10 @@ use tfsdk::Value;
 /// The memory keys of the create-only values in `config` whose removal no plan would show.
 pub(crate) fn configured(resource: &Resource, config: &Value) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
-    let may_have_any = |attribute: &Attribute| {
+    let may_stay = |attribute: &Attribute| {
         attribute.replaces && (stays_if_removed(attribute) || attribute.kind.has(stays_if_removed))
     };
-    if !Kind::Object(resource.attributes).has(may_have_any) {
+    if !Kind::Object(resource.attributes).has(may_stay) {
         return keys;
     }
     let traversal = Traversal::new(resource.attributes, [config]);
@@ -50,8 +50,8 @@ pub(crate) fn removed(
     let traversal = Traversal::new(attributes, [prior]);
     traversal.inspect(config, |place, config, [prior]| {
         let attribute = place.attribute;
-        // The engine takes an edited element without a key for a new one. So it plans no replacement for a removal from
-        // it, even of a value that is not computed.
+        // The plan engine of `tfsdk` takes an edited list element without a key for a new one. So it plans no
+        // replacement if a create-only value is removed from that element, even if the value is not computed.
         let is_in_edited_element = place.in_list && !place.in_renamed_element;
         let is_missed_by_engine =
             is_in_edited_element && attribute.replaces && !attribute.may_be_computed();
@@ -64,10 +64,13 @@ pub(crate) fn removed(
     addresses
 }
 
+/// Whether Terraform keeps the prior value when the argument is removed from the configuration.
 fn stays_if_removed(attribute: &Attribute) -> bool {
     attribute.presence == Presence::OptionalComputed && attribute.provider_default().is_none()
 }
 
+/// Whether the provider block supplies the value of a removed argument, such as a `region`. The plan then shows any
+/// change.
 fn defaults_to_provider_block(resource: &Resource, attribute: &Attribute) -> bool {
     (resource.binding.from_provider.iter()).any(|(name, _)| *name == attribute.name)
 }

@@ -1,5 +1,6 @@
-//! Applies the rules of this folder to a [`Decision`], from which a write's request is built. Its other edits are in
-//! `wire::request::decision::edits`.
+//! Applies the rules of this folder to a [`Decision`]: the values from which the requests of a write are built. Each
+//! method makes the requests keep or omit values that the configuration does not mention. The other edits of a decision
+//! are in `wire::request::decision::edits`.
 //!
 //! A decision has two *sides*, the plan and the prior state, and a partial body has what differs between them:
 //!
@@ -30,21 +31,23 @@ impl Decision {
 
     /// Keeps the unconfigured values that someone else has changed since the plan.
     pub(crate) fn keep_theirs(&mut self, theirs: &Theirs) {
-        let theirs = theirs.beside(self.content().plan);
+        let theirs = theirs.except_planned_changes(self.content().plan);
         for object in self.sides_mut() {
             theirs.put_into(object);
         }
     }
 
-    /// Takes the ids, versions and other values that the server assigns from `stored`, a fresh read of a list element.
-    /// Each request for an element may renew those of all.
+    /// For the update of one list element: takes its ids, versions and other values that the server assigns from
+    /// `stored`, a fresh read of it. The prior state may be outdated, because a request for one element may renew those
+    /// values in all.
     pub(crate) fn take_assigned(&mut self, stored: &Value) {
         for address in assigned_addresses(self.attributes, self.content(), stored) {
             self.hold(&address, at(stored, &address));
         }
     }
 
-    /// Keeps the flags false that the server has lowered in `stored`, the object after the write of `content`.
+    /// Keeps the unconfigured flags false that the server has turned off (*lowered*) in the write of `content`.
+    /// `stored` is the object after that write.
     pub(crate) fn keep_lowered(&mut self, content: Content<'_>, stored: &Value) {
         let attributes = self.attributes;
         for object in self.sides_mut() {
@@ -59,26 +62,33 @@ impl Decision {
         for object in self.sides_mut() {
             drop_masks(attributes, config, object);
         }
-        let mut ignored = Vec::new();
-        self.walk(&mut |attribute, chain, step| {
-            let is_mask =
-                step.wanted.as_str().is_some_and(mask::is_mask) && may_be_secret(attribute);
-            if is_mask && self.is_ignored(&address(chain)) {
-                ignored.push(address(chain));
-            }
-            matches!(attribute.kind, Kind::Object(_))
-        });
-        for secret in &ignored {
+        for secret in &self.ignored_masks() {
             *self = self.without(secret);
         }
     }
 
-    /// Sends the versions in `prior`, which the plan leaves to the server.
+    /// The addresses of the secrets outside collections for which `ignore_changes` has put a mask into the plan.
+    fn ignored_masks(&self) -> Vec<String> {
+        let mut addresses = Vec::new();
+        self.walk(&mut |attribute, chain, values| {
+            let is_mask =
+                values.wanted.as_str().is_some_and(mask::is_mask) && may_be_secret(attribute);
+            if is_mask && self.is_ignored(&address(chain)) {
+                addresses.push(address(chain));
+            }
+            // The result says whether the walk descends.
+            matches!(attribute.kind, Kind::Object(_))
+        });
+        addresses
+    }
+
+    /// Sends the versions for optimistic locking from `prior`, since the plan has them as unknown.
     pub(crate) fn send_versions(&mut self, prior: &Value) {
         echo_versions(self.attributes, prior, self.plan_mut());
     }
 
-    /// Sends the prior slugs, which the plan leaves to the server.
+    /// Sends the prior values that the server has derived from an old name, for a server that has rejected a request
+    /// without them.
     pub(crate) fn send_slugs(&mut self, followers: &Followers<'_>) {
         followers.restore_slugs(self.plan_mut());
     }
@@ -103,14 +113,16 @@ fn assigned_addresses(
     let traversal = Traversal::new(attributes, [stored, content.config]);
     traversal.inspect(content.plan, |place, planned, [stored, config]| {
         let (attribute, address) = (place.attribute, place.address());
-        let is_chosen = attribute.may_be_computed() && attribute.provider_default().is_none();
+        let is_chosen_by_server =
+            attribute.may_be_computed() && attribute.provider_default().is_none();
         // The plan only repeats a prior value, which the server no longer has.
-        let is_dropped = is_chosen && stored.is_null() && planned == at(content.prior, &address);
+        let is_dropped =
+            is_chosen_by_server && stored.is_null() && planned == at(content.prior, &address);
         let has_version = is_version(attribute) && !planned.is_null();
         let is_left_to_server = planned.is_unknown() || is_dropped || has_version;
         let is_assigned_argument = config.is_null() && !attribute.sensitive && is_left_to_server;
-        if attribute.returned && (attribute.presence == Presence::Computed || is_assigned_argument)
-        {
+        let is_assigned = attribute.presence == Presence::Computed || is_assigned_argument;
+        if is_assigned && attribute.returned {
             addresses.push(address);
         }
         descend_if(matches!(attribute.kind, Kind::Object(_)))

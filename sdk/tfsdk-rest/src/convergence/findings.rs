@@ -32,6 +32,7 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
     Resemblance::of(sent, stored) == Resemblance::Similar
 }
 
+/// One value that the response to a write does not have as planned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Difference {
     pub path: AttributePath,
@@ -67,7 +68,7 @@ impl Finding {
         observation: Option<&Observation>,
     ) -> Self {
         let mapping = match observation {
-            // That suggestion quotes the value.
+            // The suggestion for a respelled enum member quotes the value, which a finding must not contain.
             Some(Observation::Attribute(_, Trait::RespelledMember(_))) => "{}".to_owned(),
             Some(Observation::Attribute(_, observed)) => {
                 let (_, entry) = observed.row();

@@ -1,11 +1,14 @@
 //! Handles *followers* in an update: unconfigured values that the server derived from an argument which now changes.
 //!
 //! ```text
-//! name changes from "My Shop"      tie        plan       request
-//! motto = "my shop is the best"    Mention    stays      has it, since the resemblance may be chance
-//! slug = "my-shop"                 Slug       unknown    omits it; a later one has it if the server needs it
-//! url = "/shops/my-shop"           Link       unknown    always omits it
+//! changed argument        follower                         tie        plan       request
+//! name, from "My Shop"    motto = "my shop is the best"    Mention    stays      has it: the resemblance may be chance
+//! name, from "My Shop"    slug = "my-shop"                 Slug       unknown    omits it, unless the server needs it
+//! shelf_id                shelf_name = "top"               Link       unknown    always omits it
 //! ```
+//!
+//! The *tie* says how surely the value depends on the old argument. A follower's value is in the prior state if it is
+//! optional and computed, and otherwise only in the memory, as a value that the server has filled in.
 
 use super::memory::{Fact, Memory, top_level_key};
 use super::stale::{keys_in_edited_elements, keys_of_stale_members, stale_members};
@@ -22,6 +25,7 @@ pub(crate) struct Followers<'a> {
     memory: &'a Memory,
     config: &'a Value,
     prior: &'a Value,
+    /// The old values of the arguments that the update changes.
     changes: Changes,
 }
 
@@ -73,7 +77,8 @@ impl<'a> Followers<'a> {
         self.restore(stored, is_zero);
     }
 
-    /// Restores the prior value of each follower that is missing in `object`, unless it is a link.
+    /// Restores the prior value of each follower that is missing in `object`. A link is never restored, since it points
+    /// to the old target, and a request with it could move the object back there.
     fn restore(&self, object: &mut Value, is_missing: fn(&Value) -> bool) {
         if self.changes.is_empty() {
             return;
@@ -81,16 +86,17 @@ impl<'a> Followers<'a> {
         let traversal = Traversal::new(self.attributes, [self.prior, self.config]);
         traversal.visit(object, |place, value, [prior, config]| {
             let attribute = place.attribute;
-            if config.is_null()
-                && self.would_keep_prior_value(place)
-                && is_missing(value)
-                && matches!(
-                    self.changes.tie_of(attribute, prior),
-                    Some(Tie::Mention | Tie::Slug)
-                )
-            {
+            let is_missing_follower =
+                config.is_null() && self.would_keep_prior_value(place) && is_missing(value);
+            let is_slug_or_mention = || {
+                let tie = self.changes.tie_of(attribute, prior);
+                matches!(tie, Some(Tie::Mention | Tie::Slug))
+            };
+            if is_missing_follower && is_slug_or_mention() {
                 value.clone_from(prior);
             }
+            // The prior members do not fit a nested object that now has another id, name or type. Nor are they safe in
+            // a list element whose configuration is only a guess.
             let has_stale_members = stale_members(attribute, config, prior).next().is_some();
             descend_if(!place.is_guessed && !has_stale_members)
         });
@@ -98,6 +104,7 @@ impl<'a> Followers<'a> {
 
     /// Whether the plan would have the prior value of this unconfigured argument if it were no follower.
     fn would_keep_prior_value(&self, place: &Place<'_>) -> bool {
+        // An argument that the last apply configured has been removed, and returns to its default.
         let is_removed = self.memory.has(&place.key, Fact::Configured);
         place.attribute.presence == Presence::OptionalComputed
             && place.attribute.plan == Plan::KeepsPriorValue
@@ -131,6 +138,7 @@ impl<'a> Followers<'a> {
             if self.has_derived_default(place, prior) {
                 keys.push(place.key.clone());
             }
+            // A nested object with another id or type has other defaults, and so has the name in an edited element.
             keys.extend(keys_of_stale_members(place, config, prior));
             let in_elements = keys_in_edited_elements(place, config, prior);
             keys.extend(in_elements.into_iter().filter(is_name));
@@ -139,7 +147,8 @@ impl<'a> Followers<'a> {
         keys
     }
 
-    /// Whether the recorded default is a slug or a link of a changed argument, or a path in place of such a prior value.
+    /// Whether the recorded default was derived from an argument that changes: it is a slug or a link of that argument,
+    /// or it is a path and the prior value is such a slug or link.
     fn has_derived_default(&self, place: &Place<'_>, prior: &Value) -> bool {
         let attribute = place.attribute;
         let Some(default) = self

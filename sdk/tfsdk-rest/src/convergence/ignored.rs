@@ -115,6 +115,7 @@ impl Place<'_> {
                 address: &address,
                 ..self.member(attribute.name)
             };
+            // `was_configured` is about the plan's configuration, and `is_configured` about the apply's.
             let was_configured = !place.outline.is_null();
             let is_configured = !place.config.is_null();
             if was_configured != is_configured {
@@ -127,6 +128,7 @@ impl Place<'_> {
             if !was_configured || is_left_to_server {
                 put(&mut object, attribute.name, Value::Null);
             } else if !attribute.write_only {
+                // No plan has a write-only value, so that one stays as the apply's configuration has it.
                 let value = place.value(attribute, &attribute.kind, ignored);
                 put(&mut object, attribute.name, value);
             }
@@ -134,7 +136,8 @@ impl Place<'_> {
         object
     }
 
-    /// The value of `attribute`, or a part of it that is of `kind`.
+    /// The value of `attribute`, or of its element of `kind`, as the plan's configuration had it. Adds its address to
+    /// `ignored` if the apply's configuration has another.
     fn value(self, attribute: &Attribute, kind: &Kind, ignored: &mut Ignored) -> Value {
         match (kind, self.outline) {
             (Kind::Object(members), Json::Object(_)) => self.object(members, ignored),
@@ -167,7 +170,8 @@ impl Place<'_> {
         }
     }
 
-    /// Whether the plan was made from this configured value. An unknown or null plan shows nothing against that.
+    /// Whether the plan was made from this configured value. A planned value that is unknown or null cannot disprove
+    /// that.
     fn is_as_planned(self, attribute: &Attribute, kind: &Kind) -> bool {
         if !self.plan.is_wholly_known() || self.plan.is_null() {
             return true;

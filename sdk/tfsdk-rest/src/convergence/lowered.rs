@@ -14,8 +14,8 @@ use crate::wire::request::{Content, Phase};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Puts `replacement` in place of each such flag that is true in `object`, and lowered in `stored`, the object after the
-/// write of `content`. Returns their addresses.
+/// Puts `replacement` in place of each unconfigured flag that is true in `object`, but off in `stored`. Returns their
+/// addresses. `content` has the configuration, plan and prior state of the update, and `stored` is the object after it.
 pub(crate) fn replace_lowered(
     attributes: &'static [Attribute],
     (content, stored): (Content<'_>, &Value),
@@ -46,7 +46,8 @@ pub(crate) fn replace_lowered(
     lowered
 }
 
-/// The addresses of the flags that the plan shows to become true.
+/// The addresses of the flags that the plan turns on. If one of those is off afterwards, the update has failed to set
+/// it.
 fn raised_by_plan(attributes: &'static [Attribute], content: Content<'_>) -> BTreeSet<String> {
     let mut raised = BTreeSet::new();
     let traversal = Traversal::new(attributes, [content.prior]);

@@ -25,11 +25,19 @@
 //! | Memory | The facts about the server in an object's private state, each under a *key* | `"/name": {"sent": "Tea ", "stored": "Tea"}` |
 //! | Address | The attribute names that lead to a value, without indexes and map keys | `rules.port` |
 //! | Filled in | Given by the server to an optional argument that is not configured. The state has null, and the memory the value | `colour` is `"blue"` |
-//! | Zero value | A value that servers often omit | Null, `""`, `[]`, `false`, 0 |
+//! | Argument | An attribute that a configuration can set | `name`, but not a computed `id` |
+//! | Member | An attribute of a nested object, or a property of a JSON object | `port` in a rule |
+//! | Empty (`is_empty`) | A value without content | Null, `""`, `[]`, `{}` |
+//! | Zero value (`is_zero`) | A value that servers often omit | An empty value, `false`, 0 |
+//! | Create-only (`replaces`) | An argument whose change replaces the object | `zone` |
+//! | Returned | An attribute that reads show | Usually not `password` |
+//! | Inline | An attribute whose properties are directly in its parent's JSON | A variant; a map of additional properties |
+//! | Document | The value of a free-form JSON attribute | `jsonencode({a = 1})` |
 //! | Reset (`is_reset`) | An argument that returns to its default when it is removed from the configuration | |
-//! | Enforced (`is_enforced`) | A reset argument whose default is known, so that any other value is a diff | A flag |
-//! | Variant (`is_form`) | An attribute for one alternative of a `oneOf` | `card` beside `cash` |
-//! | Subset | A JSON document of which only the configured members count | `{"a": 1}` in `{"a": 1, "b": 2}` |
+//! | Enforced (`is_enforced`) | A reset argument with a declared default, or a reset boolean (*flag*). Unless it is configured, any other value than the default is a diff | |
+//! | Server default, provider default | The default that the API documents, and the one that the provider plans and sends itself | |
+//! | Variant (`is_form`) | An attribute for one alternative of a `oneOf`. Its *tag* is its discriminator | `card` beside `cash` |
+//! | Subset | A document of which only the configured members count (`equal: subset`). `sameness()` gives such a declared equality | `{"a": 1}` in `{"a": 1, "b": 2}` |
 //! | Tie | How a value depends on the old value of a changed argument: `Mention` < `Slug` < `Link` | `my-shop` is a slug of `My Shop` |
 
 mod comparison;

@@ -14,8 +14,8 @@ use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::{View, canonical, elements, member};
 use tfsdk::Value;
 
-/// Whether a second read is needed: `refreshed`, the new state made from the response `stored`, would be another if the
-/// order of its changed lists did not count.
+/// Whether a second read is worth its request: some of the drift from `state` to `refreshed` would vanish if the order
+/// of the changed lists did not count. `refreshed` is the new state made from the response `stored`.
 pub(crate) fn differs_by_order(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -82,9 +82,11 @@ fn each_list(
     [first, second]: [&Value; 2],
     mut visitor: impl FnMut(&str, &Kind, [&Value; 2]),
 ) {
+    // `state` is there only to give the elements their memory keys.
     let traversal = Traversal::new(attributes, [state, second]);
     traversal.inspect(first, |place, first, [_, second]| {
         let attribute = place.attribute;
+        // The order of a computed list is no drift, and that of an exactly compared list always is.
         if !attribute.is_argument() || attribute.is_strict() || first == second {
             return Then::Skip;
         }

@@ -7,6 +7,9 @@
 //! request    PUT {"name": "Coffee", "colour": "blue"}
 //! ```
 //!
+//! A value's *tie* says how it depends on an argument that the update changes. It may only `Mention` the old value, be
+//! a `Slug` of it, or `Link` to the old target. A link is never sent back, since it could move the object there.
+//!
 //! The last two functions restore a state and its memory after an update that has failed halfway.
 
 use super::memory::{Fact, Memory, NEW_ELEMENT, entry_key};
@@ -27,13 +30,9 @@ pub(crate) fn restore_filled(
     prior: &Value,
     object: &mut Value,
 ) {
-    restore(
-        attributes,
-        memory,
-        [prior, &Value::Null],
-        Tie::Mention,
-        object,
-    );
+    // Without a read, every filled-in value counts as missing on the server.
+    let stored = &Value::Null;
+    restore(attributes, memory, [prior, stored], Tie::Mention, object);
 }
 
 /// Adds to `plan` only those filled-in values that `stored` has lost. That includes slugs, since the server has blanked
@@ -78,6 +77,8 @@ fn restore(
             return Then::Skip;
         }
         restore_entries(memory, place, [prior, stored], planned);
+        // What the server filled into an edited element, or into an object with another id or type, may not fit any
+        // more.
         stale_keys.extend(keys_in_edited_elements(place, planned, prior));
         stale_keys.extend(keys_of_stale_members(place, planned, prior));
         Then::Descend
@@ -105,7 +106,9 @@ fn restore_entries(
             continue;
         };
         match planned {
-            Value::Map(entries) => drop(entries.insert(name, filled)),
+            Value::Map(entries) => {
+                entries.insert(name, filled);
+            }
             Value::Null => *planned = Value::map([(name, filled)]),
             _ => {}
         }
@@ -125,7 +128,8 @@ fn missing_value(
     memory.filled(key, kind).filter(|filled| !is_zero(filled))
 }
 
-/// Adds to each subset in `state` the members that only `prior` has, so that the next update can still remove them.
+/// Adds to each subset (a document of which only the configured members count) in `state` the members that only `prior`
+/// has, so that the next update can still remove them.
 pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, state: &mut Value) {
     let traversal = Traversal::new(attributes, [prior]);
     traversal.visit(state, |place, value, [prior]| {
@@ -148,6 +152,7 @@ pub(crate) fn mark_configured(
     traversal.inspect(config, |place, config, _| {
         let attribute = place.attribute;
         let is_reset = attribute.presence == Presence::OptionalComputed && attribute.is_reset();
+        // An element that the prior state lacks has no position in the memory.
         if is_reset && !config.is_null() && !place.key.starts_with(NEW_ELEMENT) {
             memory.mark(&place.key, Fact::Configured);
         }

@@ -4,10 +4,12 @@
 //! ```text
 //! prior state                           changed     stale
 //! owner = {id: 1, name: "Ann"}          id          every member
-//! owner = {id: 1, name: "Ann"}          name        the members that name the target
+//! owner = {id: 1, name: "Ann"}          name        the members that identify the owner, such as name
 //! disk = {type: "ssd", options: {…}}    type        the nested objects
 //! rules = [{port: 80, label: "http"}]   port        every member of that element
 //! ```
+//!
+//! A member that is configured is still planned and sent as configured.
 
 use super::memory::attribute_key;
 use super::visit::Place;
@@ -35,6 +37,7 @@ pub(super) fn stale_members(
         !planned.is_null() && planned != member(prior, name)
     };
     let is_id = |name: &str| id::PLAIN.contains(&name);
+    // An object with a configurable id refers to another object, its *target*.
     let is_reference = arguments().any(is_id);
     let has_new_id = arguments().any(|name| is_id(name) && is_changed(name));
     let has_new_name =

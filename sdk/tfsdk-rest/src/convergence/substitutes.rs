@@ -6,6 +6,9 @@
 //! branch = "main"             "refs/heads/main"    it is similar, and another update would end the same way
 //! zone = "b", create-only     "a"                  a replacement would end the same way
 //! ```
+//!
+//! A write calls `record` for create-only values; the comparison itself records the similar ones. A plan warns of what
+//! `recorded` returns, and asks `is_planned` before it replaces the object. A refresh calls `without_outdated`.
 
 use super::memory::{Fact, Memory, entry_key};
 use super::visit::{Place, Traversal, any_inside, descend_if};
@@ -14,6 +17,7 @@ use crate::value::secrets::mask;
 use crate::value::{View, changed, equal, holds_secrets, member, of_elements};
 use tfsdk::Value;
 
+/// One value that the server has in place of the configured one.
 pub(crate) struct Substitute {
     /// The attribute, and the key if the value is an entry of that map.
     pub address: (String, Option<String>),
@@ -23,15 +27,17 @@ pub(crate) struct Substitute {
     pub configured: Value,
     /// The server's value; `None` for a secret.
     pub stored: Option<Value>,
-    /// The value in the second object that was given to [`recorded`], such as the plan.
+    /// The value in the second object that was given to [`recorded`]: the plan, or the object that a refresh has read.
     pub other: Value,
     key: String,
     pub kind: &'static Kind,
 }
 
-/// Records a substitute in `memory` for each create-only argument outside collections where `refreshed`, the state that
-/// a read of `stored` would give, differs from `state`. After an update, only if the `earlier` memory has it: any other
-/// is an outside change.
+/// After a write, records a substitute in `memory` for each create-only argument outside collections that the next read
+/// would show as drift. `refreshed` is the state which that read of `stored` would make of `state`.
+///
+/// `earlier` is the memory before an update, and `None` after a create. An update only confirms the substitutes that it
+/// has, since any other difference is a change by someone else.
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
@@ -56,7 +62,7 @@ pub(crate) fn record(
     });
 }
 
-/// The substitutes for values of `state`. A similar one counts until the declaration accepts it.
+/// The substitutes that `memory` has for values of `state`. Each comes with its counterpart in `other`.
 pub(crate) fn recorded(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -80,7 +86,8 @@ pub(crate) fn recorded(
 
 struct Search<'a> {
     memory: &'a Memory,
-    /// The keys of the attributes that accept similar values, each with a final slash.
+    /// The memory keys of the attributes with `equal: similar`, each with a final slash. Values in them need no
+    /// warning.
     accepting_prefixes: Vec<String>,
     found: Vec<Substitute>,
 }
@@ -96,6 +103,7 @@ struct Candidate<'a> {
 }
 
 impl Search<'_> {
+    /// Checks the attribute at `place`, and each of its entries if it is a map.
     fn attribute(&mut self, place: &Place<'_>, configured: &Value, other: &Value) {
         let attribute = place.attribute;
         if attribute.may_be_similar() {
@@ -109,7 +117,7 @@ impl Search<'_> {
             configured,
             other,
         };
-        self.check(place, whole);
+        self.add_if_substituted(place, whole);
         let (Kind::Map(kind), Value::Map(entries)) = (attribute.kind, configured) else {
             return;
         };
@@ -122,11 +130,11 @@ impl Search<'_> {
                 configured,
                 other: member(other, name),
             };
-            self.check(place, entry);
+            self.add_if_substituted(place, entry);
         }
     }
 
-    fn check(&mut self, place: &Place<'_>, candidate: Candidate<'_>) {
+    fn add_if_substituted(&mut self, place: &Place<'_>, candidate: Candidate<'_>) {
         let is_similar = self.is_still_similar(place, &candidate);
         let Candidate { key, kind, .. } = candidate;
         if !is_similar && !self.memory.has(&key, Fact::Substituted) {
@@ -145,7 +153,7 @@ impl Search<'_> {
         });
     }
 
-    /// Whether a write has found a similar value, and nothing has settled that since.
+    /// Whether a write has found a similar value, and plans must still warn of it.
     fn is_still_similar(&self, place: &Place<'_>, candidate: &Candidate<'_>) -> bool {
         let &Candidate {
             ref key,
@@ -212,18 +220,20 @@ pub(crate) fn is_planned(
     if !memory.has_values() {
         return false;
     }
-    let mut is_found = false;
+    let mut is_substitute = false;
     let traversal = Traversal::new(attributes, [prior]);
     traversal.inspect(plan, |place, planned, [prior]| {
         let attribute = place.attribute;
         let is_on_the_way = is_at_or_below(address, &place.address());
         if is_on_the_way && can_be_substituted(attribute) && planned.is_wholly_known() {
+            // This asks whether the memory has the planned value as one that the server stored. The state's value
+            // matters only for a secret.
             let sent = memory.sent(&place.key, &attribute.kind, [&Value::Null, planned]);
-            is_found |= sent.is_some() && !changes_unreturned(attribute, planned, prior);
+            is_substitute |= sent.is_some() && !changes_unreturned(attribute, planned, prior);
         }
         descend_if(is_on_the_way && can_contain_substituted(attribute))
     });
-    is_found
+    is_substitute
 }
 
 fn is_at_or_below(address: &str, outer: &str) -> bool {

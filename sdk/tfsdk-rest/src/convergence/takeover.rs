@@ -6,6 +6,8 @@
 //! labels = {}                {"kubernetes.io/name": "web"}      filled in by the server, and not drift
 //! note = ""                  nothing                            null, so that no update sends ""
 //! ```
+//!
+//! SDKv2 stores the zero value (`""`, 0, `false`, an empty collection) for an argument that is not set.
 
 use super::memory::{Memory, entry_key};
 use super::visit::{Then, Traversal};
@@ -14,15 +16,16 @@ use crate::schema::is_valid;
 use crate::value::{is_zero, member};
 use tfsdk::Value;
 
-/// Moves the values that the predecessor kept out of `prior` from `state` to `memory`, as filled in by the server:
-/// optional objects, and map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Anything else is drift.
+/// Moves values that the predecessor's state `prior` lacks from `state` to `memory`, as filled in by the server. That
+/// applies to optional objects, and to map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Any other
+/// new value is drift.
 pub(crate) fn hide_filled(
     attributes: &'static [Attribute],
     memory: &mut Memory,
     prior: &Value,
     state: &mut Value,
 ) {
-    // The memory belongs to the new state, so that gives the keys.
+    // The memory belongs to the new state, so a copy of that gives list elements their keys.
     let stored = state.clone();
     let traversal = Traversal::new(attributes, [&stored, prior]);
     traversal.visit(state, |place, value, [_, prior]| {
@@ -66,7 +69,8 @@ pub(crate) fn drop_zeros(
     align_prior_zeros(attributes, plan, prior);
 }
 
-/// `false` stays: a server whose default is `true` would otherwise switch the flag on.
+/// Sets the unconfigured zero values in `plan` to null. `false` stays: a server whose default is `true` would otherwise
+/// switch the flag on.
 fn null_unconfigured_zeros(attributes: &'static [Attribute], config: &Value, plan: &mut Value) {
     let traversal = Traversal::new(attributes, [&Value::Null, config]);
     traversal.visit(plan, |place, planned, [_, config]| {
@@ -80,7 +84,8 @@ fn null_unconfigured_zeros(attributes: &'static [Attribute], config: &Value, pla
     });
 }
 
-/// The predecessor sent 0 for a removed number. Null would leave it unchanged on many servers.
+/// Plans 0 for a removed number, as the predecessor did, unless the mapping has `clear`. Null would leave the number
+/// unchanged on many servers.
 fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
     let zero = Value::from(0_i64);
     let traversal = Traversal::new(attributes, [prior]);

@@ -36,27 +36,29 @@ impl Theirs {
         mut current: Value,
         is_ignored: impl Fn(&str) -> bool,
     ) -> Option<Self> {
-        let mut has_any = false;
+        let mut has_their_change = false;
         let mut cleared = BTreeSet::new();
         let traversal = Traversal::new(attributes, [prior, config]);
         traversal.visit(&mut current, |place, current, [prior, config]| {
             let attribute = place.attribute;
             let is_unset = config.is_null() && attribute.provider_default().is_none();
             let is_unmanaged = is_unset || is_ignored(&place.address());
+            // A configured object may have unconfigured members.
             if !is_unmanaged && !attribute.kind.members().is_empty() {
                 return descend_if(current != prior);
             }
             if is_unmanaged && is_their_change(place, config, prior, current) {
-                has_any = true;
+                has_their_change = true;
                 if current.is_null() {
                     cleared.insert(place.key.clone());
                 }
             } else {
+                // The result differs from the prior state only by the changes that are kept.
                 current.clone_from(prior);
             }
             Then::Skip
         });
-        has_any.then(|| Self {
+        has_their_change.then(|| Self {
             attributes,
             prior: prior.clone(),
             current,
@@ -64,7 +66,8 @@ impl Theirs {
         })
     }
 
-    /// The values that the server has given to the new object `current` where the plan of its create has none.
+    /// Treats the values that the server has chosen for the new object `current` as changes of others, so that an
+    /// update right after the create does not erase them.
     pub(crate) fn chosen_in_create(
         attributes: &'static [Attribute],
         create: Content<'_>,
@@ -100,9 +103,9 @@ impl Theirs {
         self.current.get(path) != self.prior.get(path)
     }
 
-    /// Without the cleared values that `plan` changes. A planned removal is sent whatever a read shows, because the read
-    /// may be outdated.
-    pub(crate) fn beside(&self, plan: &Value) -> Self {
+    /// A copy that does not clear the values which `plan` changes. A planned change or removal is sent even if a read
+    /// shows that the value is gone, because the read may be outdated.
+    pub(crate) fn except_planned_changes(&self, plan: &Value) -> Self {
         let mut theirs = self.clone();
         let traversal = Traversal::new(self.attributes, [&self.prior]);
         traversal.inspect(plan, |place, planned, [prior]| {
@@ -119,6 +122,7 @@ impl Theirs {
     pub(crate) fn put_into(&self, object: &mut Value) {
         let traversal = Traversal::new(self.attributes, [&self.prior, &self.current]);
         traversal.visit(object, |place, value, [prior, theirs]| {
+            // An element with another name may be a new one, to which their changes do not belong.
             if place.in_renamed_element {
                 return Then::Skip;
             }
@@ -129,6 +133,7 @@ impl Theirs {
                 return Then::Skip;
             }
             let was_set = !prior.is_null() && !prior.is_unknown();
+            // The plan may change other members of the same object, so their values are put in one by one.
             if was_set && !place.attribute.kind.members().is_empty() {
                 return Then::Descend;
             }
@@ -148,6 +153,7 @@ fn is_their_change(place: &Place<'_>, config: &Value, prior: &Value, current: &V
     if is_in_their_element || place.is_guessed || !can_be_theirs(attribute) {
         return false;
     }
+    // A mask or a hash must never be sent in place of a secret.
     let is_readable = || is_plain_secret(attribute, current) && is_plain_secret(attribute, prior);
     if may_be_secret(attribute) && !is_readable() {
         return false;
@@ -164,7 +170,8 @@ fn absence_shows_clearing(attribute: &Attribute, config: &Value, prior: &Value) 
     was_chosen && !attribute.may_be_withheld()
 }
 
-/// Whether reads show the argument, and it can be sent without regard to its siblings.
+/// Whether a change of the argument can be kept. Reads must show it, and it must not be a variant or conflict with a
+/// sibling, which the plan may set. Sending their version would defeat optimistic locking.
 fn can_be_theirs(attribute: &Attribute) -> bool {
     let stands_alone = !attribute.inline && !attribute.has_exclusions();
     attribute.is_argument() && attribute.returned && stands_alone && !is_version(attribute)

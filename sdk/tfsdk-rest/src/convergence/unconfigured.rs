@@ -1,5 +1,6 @@
-//! Finds the unconfigured arguments that a write has changed, where no new state is compared with a prior one: in the
-//! first write of a singleton, an adoption, a reset on destroy, and an update that fails.
+//! Finds the unconfigured arguments that a write has changed, by comparing the reads before and after it. The caller
+//! warns of them. This covers the writes for which `unplanned` has no prior or no new state to go by: the first write
+//! of a singleton, an adoption, a reset on destroy, and an update that fails.
 //!
 //! ```text
 //! configuration    title = "New"
@@ -17,7 +18,7 @@ use crate::value::{elements, is_empty, is_zero, member, untyped};
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 
-/// The changes in the top-level `arguments` of an object with `attributes`.
+/// The changes in the top-level `arguments` of an object with `attributes`. `wanted` is the configuration or the plan.
 pub(crate) fn find(
     attributes: &'static [Attribute],
     arguments: &[&'static Attribute],
@@ -25,6 +26,7 @@ pub(crate) fn find(
 ) -> Unplanned {
     let mut configured = wanted.clone();
     if let Some(values) = configured.as_object_mut() {
+        // An unknown value is left to the server, and must not count as a changed argument.
         values.retain(|_, value| !value.is_unknown());
     }
     let mut search = Search {
@@ -70,6 +72,8 @@ impl Sides<'_> {
 }
 
 struct Search {
+    /// The old values of the configured arguments that the write changes, from which the server may have derived
+    /// others.
     planned: Changes,
     found: Unplanned,
 }
@@ -84,6 +88,8 @@ impl Search {
         object: Sides<'_>,
     ) {
         let sides = object.member(attribute.name);
+        // The server derives or clears an argument that conflicts with a configured one, or that belongs to another
+        // variant.
         let follows_alternative =
             !sides.is_configured() && has_alternative(siblings, attribute, object.wanted);
         if !is_compared(attribute)
@@ -100,6 +106,7 @@ impl Search {
         if sides.before == sides.after || is_empty(sides.before) {
             return;
         }
+        // An object that is gone is reported once, and not member by member.
         let is_lost_whole = !sides.is_configured() && is_zero(sides.after);
         match (kind, sides.wanted) {
             (Kind::Object(members), _) if !is_lost_whole => {
@@ -108,6 +115,8 @@ impl Search {
                 }
             }
             (Kind::Map(element_kind), Value::Map(entries)) => {
+                // A configured map or list replaces the server's on purpose, so only its configured entries are
+                // searched.
                 for key in entries.keys() {
                     self.value(chain, element_kind, sides.member(key));
                 }
@@ -145,7 +154,8 @@ impl Search {
         }
     }
 
-    /// A `retention` that was 365 and is 30 is reset. A slug that follows a new title is not, nor is a salted hash.
+    /// Whether the change of an unconfigured value is worth a warning. A `retention` that was 365 and is 30 is. A slug
+    /// that follows a new title is not, nor is a salted hash, a timestamp, or another order of the same elements.
     fn is_reset(&self, attribute: &Attribute, Sides { before, after, .. }: Sides<'_>) -> bool {
         if is_zero(after) {
             return !is_zero(before);

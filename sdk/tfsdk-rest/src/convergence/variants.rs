@@ -23,6 +23,7 @@ pub(crate) fn drop_other_variants(
     let mut has_dropped = false;
     let traversal = Traversal::new(attributes, [&Value::Null, config]);
     traversal.visit(plan, |place, planned, [_, config]| {
+        // In a set or a reordered list, `config` is only a guess (`is_guessed`), so it cannot protect the value.
         if place.is_of_other_variant && (config.is_null() || place.is_guessed) {
             has_dropped |= !planned.is_null();
             *planned = Value::Null;

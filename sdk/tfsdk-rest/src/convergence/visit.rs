@@ -87,7 +87,7 @@ pub(super) fn any_inside(
 /// Where a visited value is.
 pub(super) struct Place<'a> {
     pub attribute: &'static Attribute,
-    /// The key of the first counterpart in the memory.
+    /// The value's key in the memory, with list positions as in the first of the other objects.
     pub key: String,
     /// The attribute, or one around it, is sensitive.
     pub is_sensitive: bool,
@@ -101,6 +101,7 @@ pub(super) struct Place<'a> {
     pub in_renamed_element: bool,
     /// The second counterpart is only the best guess, because it is in a set, or in a list with another order.
     pub is_guessed: bool,
+    /// The value in each of the other objects. The second is null if there is only one.
     counterparts: [&'a Value; 2],
     /// The object that has the attribute.
     parent: Option<&'a Place<'a>>,
@@ -199,6 +200,7 @@ impl<'a> Place<'a> {
         }
     }
 
+    /// Pairs each of `objects` with the most similar element in each of the other lists, and visits its attributes.
     fn visit_elements(
         &self,
         kind: &Kind,
@@ -232,14 +234,12 @@ impl<'a> Place<'a> {
 
 /// Whether the discriminator of `attribute` has a documented value. An undocumented variant may have any attribute.
 fn has_documented_variant(siblings: &[Attribute], attribute: &Attribute, object: &Value) -> bool {
-    attribute
-        .validators
-        .iter()
-        .all(|validator| match validator {
-            Validator::OnlyWith(name, _) => {
-                (siblings.iter().filter(|sibling| sibling.name == *name))
-                    .all(|discriminator| is_valid(discriminator, member(object, name)))
-            }
-            _ => true,
-        })
+    attribute.validators.iter().all(|validator| {
+        // `OnlyWith` names the discriminator, and the values for which the attribute exists.
+        let Validator::OnlyWith(name, _) = validator else {
+            return true;
+        };
+        let mut discriminators = siblings.iter().filter(|sibling| sibling.name == *name);
+        discriminators.all(|discriminator| is_valid(discriminator, member(object, name)))
+    })
 }

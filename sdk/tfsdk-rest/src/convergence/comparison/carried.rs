@@ -23,11 +23,11 @@ pub(crate) enum Carried {
         names: BTreeSet<&'static str>,
         /// Whether the server may merge the body into the object.
         is_partial: bool,
-        /// Whether the body lacks the unchanged members of objects too.
+        /// Whether the body has only the changed members of nested objects, as a merge patch does.
         has_only_changes: bool,
         /// The top-level attributes that someone else had changed before the update.
         contested: BTreeSet<&'static str>,
-        /// Those that are known to have been as in the prior state.
+        /// The top-level attributes that a read before the update showed as in the prior state.
         intact: BTreeSet<&'static str>,
     },
 }
@@ -52,21 +52,22 @@ impl Carried {
 }
 
 impl Comparison<'_> {
-    /// Whether the server has derived the unconfigured value in this update: nobody else had changed it before, and the
-    /// server has also filled in the previous one. Of first values, only a secret counts, such as the hash of a password.
+    /// Whether this update has made the server derive a new value for an unconfigured argument, such as a slug for a
+    /// new name. That needs proof that nobody else had changed the argument. The server must also have filled in the
+    /// previous value, unless it is a secret such as the hash of a password.
     pub(super) fn is_derived_in_update(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let Carried::Update { intact, .. } = self.carried else {
             return false;
         };
-        let is_hidden =
+        let is_unset_in_terraform =
             node.config.is_null() && node.prior.is_null() && node.role != Role::ExtraElements;
-        if !is_hidden || !intact.contains(node.outermost().name) {
+        if !is_unset_in_terraform || !intact.contains(node.outermost().name) {
             return false;
         }
         let filled = self.memory.filled(&keys.old, node.kind);
-        filled.is_some_and(|value| !node.is_zero(&value))
-            || self.memory.has(&keys.old, Fact::Digest)
-            || node.within.sensitive
+        let was_filled_in = filled.is_some_and(|value| !node.is_zero(&value));
+        let is_secret = self.memory.has(&keys.old, Fact::Digest) || node.within.sensitive;
+        was_filled_in || is_secret
     }
 
     /// Whether the write did not send `node`, a member of an object or an entry of a map. Always false for a create.
@@ -81,8 +82,8 @@ impl Comparison<'_> {
         // has added the element around it.
         let is_in_new_element =
             parent.within.list && parent.prior.is_null() && !parent.config.is_null();
-        if node.config.is_null() && !is_in_new_element && contested.contains(node.outermost().name)
-        {
+        let is_contested = contested.contains(node.outermost().name);
+        if is_contested && node.config.is_null() && !is_in_new_element {
             return true;
         }
         let is_top_level = parent.parent.is_none();
@@ -100,7 +101,7 @@ impl Comparison<'_> {
         !counts_as_sent
     }
 
-    /// Whether a body that has the object or map around `node` has its value too.
+    /// Whether the request has the value of `node`, given that it has the object or map around it.
     fn is_in_body(&self, node: &Node<'_>) -> bool {
         let is_left_to_server = node.expected.is_unknown() && node.prior.is_null();
         if is_left_to_server {

@@ -19,8 +19,9 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Records the default of a member of `parent`, and whether it is configured. If the server chooses its value, sets
-    /// `node.role` to `LeftToServer` and, except for an object or a derived link, clears `node.keys`.
+    /// Records the facts about `node`, an attribute of the object `parent`, that do not depend on its verdict: its
+    /// default, and whether it is configured. If the server may choose its value, also gives it the role
+    /// `LeftToServer`.
     pub(super) fn learn_member(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
         self.learn_configured(node);
         if !node.attribute.returned || node.attribute.write_only {
@@ -36,6 +37,9 @@ impl Comparison<'_> {
             node.role = Role::LeftToServer;
             self.learn_chosen(node, &keys);
         }
+        // A value that the server chooses goes into the state as it is. Without keys, no rewrite is recorded for it. An
+        // object needs its keys for the defaults of its members, and a link that repeats an id is recorded as filled
+        // in.
         if !is_left_to_server || matches!(node.kind, Kind::Object(_)) || node.is_derived_link() {
             node.keys = Some(keys);
         }
@@ -50,16 +54,18 @@ impl Comparison<'_> {
         if !node.config.is_null() {
             return false;
         }
+        // The server decides on an unconfigured variant, and on all members of an unconfigured object.
         if node.attribute.is_form() || parent.config.is_null() {
             return true;
         }
-        // A value that the state hides stays hidden.
-        let is_hidden =
+        // A value that the server has filled in is null in the state, and must stay so.
+        let is_filled_in =
             || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
-        node.attribute.presence == Presence::OptionalComputed && !is_hidden()
+        node.attribute.presence == Presence::OptionalComputed && !is_filled_in()
     }
 
-    /// Records that the state gets a subset or a map as the server has chosen it.
+    /// Marks an unconfigured subset or map that the state gets as the server has it. If it is configured later, the
+    /// update must not take the server's own members or entries for ones that the practitioner has removed.
     fn learn_chosen(&mut self, node: &Node<'_>, keys: &Keys) {
         let was_read =
             node.prior.is_null() || self.memory.has_read_subset(node.attribute, &keys.old);
@@ -87,12 +93,14 @@ impl Comparison<'_> {
             return;
         }
         let attribute = node.attribute;
+        // Only the removal of such an argument can lead back to a default.
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
         let default = if is_needed && shows_default(parent, node) {
             Some(node.stored.clone())
         } else {
             self.memory.value(&keys.old, Fact::Default, node.kind)
         };
+        // A default that the declaration has already needs no record.
         if let Some(default) = default
             && attribute.server_default().as_ref() != Some(&default)
         {
@@ -100,7 +108,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// Records that the server has set a flag to false which it had set to true itself, until the flag is configured.
+    /// Records that the server has turned off an unconfigured flag whose default is true, so that plans do not turn it
+    /// on again. The fact lasts until the flag is configured.
     fn learn_lowered(&mut self, node: &Node<'_>, keys: &Keys) {
         if !node.config.is_null() {
             return;
@@ -124,15 +133,22 @@ impl Comparison<'_> {
         if is_list && (!node.is_ordered() || is_reordered(sent, node.stored)) {
             self.learn(node, Fact::Unordered);
         }
-        // A write that repeats a rewrite proves no more than the first, unless it has tried to remove added elements.
+        // A repeated rewrite is no more proven than the first, so its marks stay. Only `Added` ends when a write has
+        // sent the list: the server has then shown that it insists on the added elements.
         self.keep_if_repeated(node, keys, Fact::Similar);
         if node.within.omitted {
             self.keep_if_repeated(node, keys, Fact::Added);
         }
-        let values = [sent, node.stored];
-        (self.result.learned).record(&keys.new, node.kind, values, node.holds_secret());
+        let learned = &mut self.result.learned;
+        learned.record(
+            &keys.new,
+            node.kind,
+            [sent, node.stored],
+            node.holds_secret(),
+        );
     }
 
+    /// Copies `fact` to the new memory if the server has rewritten the value exactly as before.
     fn keep_if_repeated(&mut self, node: &Node<'_>, keys: &Keys, fact: Fact) {
         if self.memory.has(&keys.old, fact) && self.is_known_rewrite(node, keys) {
             self.learn(node, fact);
@@ -159,7 +175,7 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether the drift consists only of values that the write did not send.
+    /// Whether the drift consists only of values that the write did not send, such as a further key in a document.
     fn may_be_added_by_server(&self, node: &Node<'_>, keys: &Keys) -> bool {
         if node.within.omitted {
             return node.config.is_null() && node.role != Role::LeftToServer;
@@ -170,7 +186,9 @@ impl Comparison<'_> {
             return grade != Resemblance::Different;
         }
         // Some servers show a mask also for a secret that is not set.
-        !self.keeps_removed_key(node, keys) && WrittenValue::of(node, &Value::Null).keeps_secret()
+        let stored_before = &Value::Null;
+        let has_mask_for_removed_secret = WrittenValue::of(node, stored_before).keeps_secret();
+        !self.keeps_removed_key(node, keys) && has_mask_for_removed_secret
     }
 
     /// Whether a removed flag has stayed true after null was sent, and its default is unknown.
@@ -230,8 +248,9 @@ fn shows_default(parent: &Node<'_>, node: &Node<'_>) -> bool {
     was_left_open && has_value
 }
 
+/// Whether the elements that both lists have are in another order in `stored`.
 fn is_reordered(sent: &Value, stored: &Value) -> bool {
     let positions: BTreeMap<_, _> = elements(stored).iter().zip(0_usize..).collect();
-    let kept = (elements(sent).iter()).filter_map(|element| positions.get(element));
-    !kept.is_sorted()
+    let stored_positions = (elements(sent).iter()).filter_map(|element| positions.get(element));
+    !stored_positions.is_sorted()
 }

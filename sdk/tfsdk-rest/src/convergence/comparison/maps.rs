@@ -23,21 +23,23 @@ type Entries = BTreeMap<String, Value>;
 impl Comparison<'_> {
     /// Compares a map, and returns it for the state.
     ///
-    /// When a read first puts a map into the state, the keys that the server filled in are not hidden, and they stay.
-    /// Otherwise a configuration could match the map without any write having warned of those keys.
+    /// The state usually hides the entries that the server has filled in. But a read shows them if it is the first to
+    /// put the map into the state, or if the state has one of them already. Otherwise a configuration could match the
+    /// map although no write has warned of those entries.
     pub(super) fn map(&mut self, stored: &Entries, node: &Node<'_>) -> Value {
-        let found = self.entries(stored, node);
-        if self.against != Against::State || node.keys.is_none() || is_empty(&found) {
-            return found;
+        let compared = self.entries(stored, node);
+        if self.against != Against::State || node.keys.is_none() || is_empty(&compared) {
+            return compared;
         }
-        let is_hidden = |key: &String| member(&found, key).is_null() && !stored[key].is_null();
-        let shows_filled_keys = match node.expected.as_map() {
+        let is_hidden = |key: &String| member(&compared, key).is_null() && !stored[key].is_null();
+        let must_show_filled_keys = match node.expected.as_map() {
             None => true,
             Some(state) => (stored.keys()).any(|key| state.contains_key(key) && is_hidden(key)),
         };
-        if !shows_filled_keys {
-            return found;
+        if !must_show_filled_keys {
+            return compared;
         }
+        // `with_stored` drops the memory keys, so this pass hides nothing.
         let without_memory = node.with_stored(node.stored);
         self.entries(stored, &without_memory)
     }
@@ -75,7 +77,7 @@ impl Comparison<'_> {
         if has_planned_keys || is_same {
             return is_expected.then_some(value);
         }
-        // Any other null stands for an entry that is gone, or that the server has filled in.
+        // A null result means that the entry is gone or filled in, unless the server really has a null entry.
         let is_stored_null = is_stored && entry.stored.is_null();
         (!value.is_null() || is_stored_null).then_some(value)
     }
@@ -90,25 +92,33 @@ impl Comparison<'_> {
         if !is_written && !self.memory.has(&keys.old, Fact::FoldsKeys) {
             return None;
         }
-        // A removed key that the server keeps in its own spelling is not one that it has added.
+        // The prior state counts too, or a removed key that stays in the server's spelling would seem to be added.
         let known_maps = [node.expected, node.prior].map(Value::as_map);
-        let renamed = Vec::from_iter(stored.keys().map(|key| {
-            let has_key =
-                |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
-            let map = known_maps.into_iter().flatten().find(has_key);
-            map.and_then(|map| only_spelling(map, stored, key))
-                .unwrap_or(key)
-        }));
+        let renamed =
+            Vec::from_iter((stored.keys()).map(|key| known_spelling(known_maps, stored, key)));
         let differs = !renamed.iter().copied().eq(stored.keys());
         differs.then(|| Value::map(renamed.into_iter().cloned().zip(stored.values().cloned())))
     }
 }
 
-/// Whether a map entry of an argument counts as absent: if it is null, which is how servers list unset keys, or a
-/// modification time among an object's additional properties.
+/// Whether an entry of an argument counts as absent. Many servers list every unset key as null. An inline map, which
+/// collects an object's undocumented properties, may also catch a timestamp such as `updated_at`.
 fn is_absent(entry: &Node<'_>, key: &str) -> bool {
     let is_timestamp = entry.attribute.inline && stamp::is_of_server(key);
     (entry.stored.is_null() || is_timestamp) && entry.attribute.is_argument()
+}
+
+/// The stored `key` as the first of `known_maps` that has it in any letter case spells it.
+fn known_spelling<'a>(
+    known_maps: [Option<&'a Entries>; 2],
+    stored: &Entries,
+    key: &'a String,
+) -> &'a String {
+    let has_key = |map: &&Entries| map.contains_key(key) || spellings(map, key).next().is_some();
+    let Some(map) = known_maps.into_iter().flatten().find(has_key) else {
+        return key;
+    };
+    only_spelling(map, stored, key).unwrap_or(key)
 }
 
 /// The key of `map` that differs from the stored `key` only in case, unless either map has several such keys.
@@ -116,9 +126,9 @@ fn only_spelling<'a>(map: &'a Entries, stored: &Entries, key: &'a str) -> Option
     if map.contains_key(key) {
         return None;
     }
-    let mut found = spellings(map, key);
-    let first = found.next()?;
-    (found.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
+    let mut candidates = spellings(map, key);
+    let first = candidates.next()?;
+    (candidates.next().is_none() && spellings(stored, key).count() == 1).then_some(first)
 }
 
 fn spellings<'a>(map: &'a Entries, key: &'a str) -> impl Iterator<Item = &'a String> {

@@ -13,6 +13,16 @@
 //! | `Subset`, `Rekeyed`, `ByParts` | The result of comparing the parts | |
 //! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
 //!
+//! A rewrite has a *grade* (`Resemblance`). From worst to best, so that `min` picks the worse of two:
+//!
+//! | Grade | Sent | Stored | Result |
+//! | --- | --- | --- | --- |
+//! | `Different` | `"Tea"` | `"Coffee"` | Drift |
+//! | `Extended` | `[443]` | `[22, 443]` | A warning, and the next plan shows the added element |
+//! | `Similar` | `"main"` | `"refs/heads/main"` | A warning in every plan |
+//! | `Rearranged` | `[b, a]` | `[a, b]` | One warning. Rules give this grade to anything that needs just that |
+//! | `Equal` | `"Tea "` | `"Tea"` | No warning |
+//!
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which two values are compared? | `node` is one pair; `objects`, `maps` and `lists` pair their parts |
@@ -65,6 +75,7 @@ pub(crate) enum Leniency {
     Survivors,
 }
 
+/// The result of a comparison.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Compared {
     /// The new state. Nothing in it is unknown.
@@ -84,8 +95,10 @@ struct Comparison<'a> {
     memory: &'a Memory,
     /// `None` unless the comparison learns from a write.
     leniency: Option<Leniency>,
+    /// What the write has sent. A read does not use it.
     carried: &'a Carried,
     result: Compared,
+    /// The new positions of list elements after a read.
     moves: Moves,
 }
 
@@ -107,7 +120,8 @@ pub(crate) fn compare_read(
     state: &Value,
     stored: &Value,
 ) -> Value {
-    compare_refresh(attributes, memory, state, stored).0
+    let (refreshed, _moves) = compare_refresh(attributes, memory, state, stored);
+    refreshed
 }
 
 /// Like [`compare_read`], for a state that is saved. Also returns the moves that make `memory` fit that state.
@@ -119,7 +133,7 @@ pub(crate) fn compare_refresh(
 ) -> (Value, Moves) {
     let mut root = Node::root(state, stored);
     if memory.has_values() {
-        root = root.tracked();
+        root = root.with_memory_keys();
     }
     let mut comparison = Comparison::new(Against::State, memory, None);
     (comparison.object(attributes, &root), comparison.moves)
@@ -137,17 +151,19 @@ pub(crate) fn compare_write(
     let root = Node {
         config,
         prior,
-        ..Node::root(plan, stored).tracked()
+        ..Node::root(plan, stored).with_memory_keys()
     };
     let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
     comparison.carried = carried;
+    // This fact is about the server and not about one value, so it outlasts the write.
     if memory.blanks_omitted() {
         comparison.result.learned.mark_blanks_omitted();
     }
     comparison.run(attributes, &root)
 }
 
-/// Like [`compare_write`], for the first write of an object. `values` are in the same order.
+/// Like [`compare_write`], for the first write of an object. `values` are the configuration, the plan, the prior state
+/// and the stored object.
 pub(crate) fn compare_first_write(
     attributes: &'static [Attribute],
     values: [&Value; 4],
@@ -156,7 +172,8 @@ pub(crate) fn compare_first_write(
     compare_write(attributes, &memory, values, &carried, Leniency::Usual)
 }
 
-/// Whether `stored` is the value `prior` of `attribute`, as far as a read shows it and it is Terraform's.
+/// Whether the server still has the value `prior` of `attribute`. Parts that reads do not return, or that the server
+/// has added to a subset, are ignored.
 pub(super) fn stays(attribute: &'static Attribute, prior: &Value, stored: &Value) -> bool {
     let [prior, stored] =
         [prior, stored].map(|value| Value::object([(attribute.name, value.clone())]));
@@ -172,7 +189,8 @@ pub(crate) fn settles_after_create(
     planned: &Value,
     stored: &Value,
 ) -> bool {
-    let values = [planned, planned, &Value::Null, stored];
+    let (config, prior) = (planned, &Value::Null);
+    let values = [config, planned, prior, stored];
     let compared = compare_first_write(std::slice::from_ref(attribute), values);
     compared.differences.is_empty()
 }

@@ -29,10 +29,12 @@ pub(super) struct Node<'a> {
     pub expected: &'a Value,
     /// What the server returned.
     pub stored: &'a Value,
-    /// The configuration and the prior state of a write; otherwise null.
+    /// The configured value in a write. Null in a read.
     pub config: &'a Value,
+    /// The value in the state before a write. Null in a read or a create.
     pub prior: &'a Value,
-    /// `None` where the memory does not apply.
+    /// Where the memory has the facts about this value. `None` if it has no key, as a computed attribute or an element
+    /// of a list of scalars does not.
     pub keys: Option<Keys>,
     pub role: Role,
     pub within: Within,
@@ -67,16 +69,18 @@ pub(super) struct Within {
     pub create_only: bool,
     /// Responses may lack it although the API has stored it.
     pub withheld: bool,
+    /// In a list, set or map.
     pub collection: bool,
     /// In a list or set.
     pub list: bool,
     /// Not in the requests of the write.
     pub omitted: bool,
-    /// Inside a value that is declared to be compared exactly.
+    /// Inside a value that the mapping compares exactly, so that no rewrite is accepted.
     pub strict: bool,
     /// Part of a value for which the mapping accepts a similar one.
     pub accepts_similar: bool,
-    /// A configurable collection of collections, where Terraform has no computed members.
+    /// In an argument that is a collection of collections, such as a list of lists of objects. Its schema is a plain
+    /// type without nested attributes, so no member can be computed.
     pub plain_type: bool,
 }
 
@@ -106,15 +110,15 @@ impl<'a> Node<'a> {
     }
 
     /// The same node with the root's memory keys, so that the comparison uses the memory.
-    pub(super) fn tracked(mut self) -> Self {
+    pub(super) fn with_memory_keys(mut self) -> Self {
         self.keys = Some(Keys::default());
         self
     }
 
     /// The node of a member of this object. `stored` is the stored object, reduced to its chosen variant.
     pub(super) fn member(&'a self, attribute: &'static Attribute, stored: &'a Value) -> Self {
-        let is_nested = attribute.kind.element().and_then(Kind::element).is_some();
-        let is_plain = is_nested && attribute.presence != Presence::Computed;
+        let is_nested_collection = attribute.kind.element().and_then(Kind::element).is_some();
+        let has_plain_type = is_nested_collection && attribute.presence != Presence::Computed;
         let keys = match &self.keys {
             Some(keys) if attribute.is_argument() => {
                 Some(keys.below(|key| attribute_key(key, attribute)))
@@ -122,6 +126,7 @@ impl<'a> Node<'a> {
             _ => None,
         };
         let child = self.child(attribute.name, stored);
+        // Without an expected value there is nothing to compare exactly, and the server may fill one in.
         let is_strict = attribute.is_strict() && !child.expected.is_null();
         Self {
             attribute,
@@ -134,7 +139,7 @@ impl<'a> Node<'a> {
                 create_only: self.within.create_only || attribute.replaces,
                 withheld: self.within.withheld || attribute.may_be_withheld(),
                 accepts_similar: self.within.accepts_similar || attribute.may_be_similar(),
-                plain_type: self.within.plain_type || is_plain,
+                plain_type: self.within.plain_type || has_plain_type,
                 strict: self.within.strict || is_strict,
                 ..self.within
             },
@@ -154,7 +159,7 @@ impl<'a> Node<'a> {
         entry.inside(self, Step::Key(name))
     }
 
-    /// An element of a list or set, to which the memory does not apply.
+    /// The node of an element of this list or set. It has no memory keys until `Counterparts::track` gives it some.
     pub(super) fn element(&'a self, index: usize, expected: &'a Value, stored: &'a Value) -> Self {
         let element = Self {
             within: Within {
@@ -205,6 +210,7 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// A copy of this node with the values of the member or entry `name`. Every part of an unknown value is unknown.
     fn child(&self, name: &str, stored: &'a Value) -> Self {
         Self {
             expected: match self.expected {
@@ -220,6 +226,7 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// Makes this node an element or an entry of `collection`.
     fn inside(mut self, collection: &'a Self, step: Step<'a>) -> Self {
         self.attribute = collection.attribute;
         self.kind = collection.element_kind();
@@ -231,6 +238,7 @@ impl<'a> Node<'a> {
 }
 
 impl Keys {
+    /// The keys of a part of this value. `key` appends the part's name to a key.
     pub(super) fn below(&self, key: impl Fn(&str) -> String) -> Self {
         Self {
             old: key(&self.old),

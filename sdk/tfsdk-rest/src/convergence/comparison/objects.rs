@@ -20,16 +20,18 @@ use tfsdk::Value;
 impl Comparison<'_> {
     /// Compares an object, and returns it for the state.
     pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
+        // A response may fit several variants of a `oneOf`, of which the state can have only one.
         let stored = chosen(attributes, node.expected, node.stored);
-        let has_exclusions = attributes.iter().any(Attribute::has_exclusions);
+        let has_conflicts = attributes.iter().any(Attribute::has_exclusions);
         let has_unreturned_variant = expects_unreturned_variant(attributes, node.expected);
-        let shown = attributes.iter().filter(|attribute| attribute.is_shown());
-        Value::object(shown.map(|attribute| {
+        let in_schema = attributes.iter().filter(|attribute| attribute.is_shown());
+        Value::object(in_schema.map(|attribute| {
             let config = self
                 .is_learning()
                 .then(|| configured(attribute, node.config));
             let mut child = node.member(attribute, &stored);
             if let Some(config) = config.as_deref() {
+                // A write learns from each attribute.
                 child.config = config;
                 child.within.omitted = self.omits(&child);
                 self.learn_member(node, &mut child);
@@ -38,13 +40,14 @@ impl Comparison<'_> {
                 child.keys.take_if(|keys| !self.memory.covers(&keys.old));
             }
 
+            // In a collection of collections, Terraform has no computed members, so an unset one must stay null.
             let cannot_be_computed = node.within.plain_type && attribute.may_be_computed();
             // A variant that responses cannot show may come back as another one, which is no drift.
             let is_misread_variant = has_unreturned_variant && attribute.is_form();
             if child.expected.is_null() && (cannot_be_computed || is_misread_variant) {
                 return (attribute.name, Value::Null);
             }
-            if has_exclusions && self.is_derived_from_sibling(attributes, node, &child) {
+            if has_conflicts && self.is_derived_from_sibling(attributes, node, &child) {
                 self.learn_normalisation(&child, &Value::Null);
                 return (attribute.name, Value::Null);
             }
@@ -68,6 +71,7 @@ impl Comparison<'_> {
             .map(|sibling| object.member(sibling, object.stored))
             .filter(|sibling| !sibling.expected.is_null() && !is_zero(sibling.stored));
         sources.any(|source| {
+            // An earlier write has shown that the server fills it in.
             if self.filled_value(child).is_some() {
                 return true;
             }
@@ -85,16 +89,21 @@ impl Comparison<'_> {
         }
         let has_no_value = object.expected.is_unknown() || node.expected.is_null();
         let is_first_read = self.against == Against::State && has_no_value;
-        match (is_first_read, attribute.returned) {
-            (true, true) => first_read(attribute, self.value(&node.expecting_anything())),
-            (true, false) => Value::Null,
-            (false, true) => self.value(node),
-            // A value that only the response to the create shows fills in an unknown one.
-            (false, false) => resolve_unknowns(node.kind, node.expected, node.stored),
+        if is_first_read {
+            if !attribute.returned {
+                return Value::Null;
+            }
+            return first_read(attribute, self.value(&node.expecting_anything()));
         }
+        if attribute.returned {
+            return self.value(node);
+        }
+        // The expected value stays. If it is unknown, the response to the create may have shown it once.
+        resolve_unknowns(node.kind, node.expected, node.stored)
     }
 }
 
+/// Whether `expected` sets a variant of a `oneOf` that responses never show.
 fn expects_unreturned_variant(attributes: &[Attribute], expected: &Value) -> bool {
     attributes.iter().any(|attribute| {
         let is_set = || {
@@ -108,24 +117,25 @@ fn expects_unreturned_variant(attributes: &[Attribute], expected: &Value) -> boo
 }
 
 /// What a read stores for an attribute without a value in the state, as after an import.
-fn first_read(attribute: &Attribute, found: Value) -> Value {
+fn first_read(attribute: &Attribute, stored: Value) -> Value {
     match (attribute.presence, &attribute.kind) {
         // A required collection must have been configured as empty.
-        (Presence::Required, Kind::Map(_)) if found.is_null() => Value::Map(BTreeMap::new()),
-        (Presence::Required, kind) if found.is_null() && kind.element().is_some() => {
+        (Presence::Required, Kind::Map(_)) if stored.is_null() => Value::Map(BTreeMap::new()),
+        (Presence::Required, kind) if stored.is_null() && kind.element().is_some() => {
             collection(kind, Vec::new())
         }
-        (Presence::Optional, _) if counts_as_omitted(attribute, &found) => Value::Null,
-        _ => found,
+        (Presence::Optional, _) if counts_as_omitted(attribute, &stored) => Value::Null,
+        _ => stored,
     }
 }
 
 /// An empty optional value counts as omitted, unless it has a default or is the chosen variant.
-fn counts_as_omitted(attribute: &Attribute, found: &Value) -> bool {
+fn counts_as_omitted(attribute: &Attribute, stored: &Value) -> bool {
+    // An inline attribute has no property of its own. It is a variant, or the map of additional properties.
     let is_additional_properties = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
     let is_variant = attribute.inline && !is_additional_properties;
     if is_variant || attribute.provider_default().is_some() {
         return false;
     }
-    is_empty_for(attribute, found) || has_only_unknown_variants(&attribute.kind, found)
+    is_empty_for(attribute, stored) || has_only_unknown_variants(&attribute.kind, stored)
 }

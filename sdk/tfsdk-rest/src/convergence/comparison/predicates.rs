@@ -31,8 +31,9 @@ impl Node<'_> {
         is_zero(value) && !self.has_tag(value)
     }
 
-    /// Whether `value` is a variant with a discriminator, which means something even without other values.
-    /// An element has the `attribute` of its collection, so only its members can show a variant.
+    /// Whether `value` is or has a variant with a *tag* (a discriminator). `{"type": "cash"}` selects a variant, so it
+    /// is not empty although no attribute in it has a value. The members are checked too, because the `attribute` of an
+    /// element is that of its collection.
     fn has_tag(&self, value: &Value) -> bool {
         let mut members = self.kind.members().iter();
         variant::has_tag(self.attribute, value)

@@ -52,7 +52,7 @@ impl Comparison<'_> {
         node.config.is_null() && member(&filled, key) == node.stored
     }
 
-    /// The value that the server stored for the prior state.
+    /// What the server had before this write: its recorded rewrite of the prior state, or else the prior state itself.
     pub(super) fn stored_before(&self, node: &Node<'_>, keys: &Keys) -> Value {
         let recorded = |fact| self.memory.value(&keys.old, fact, node.kind);
         match recorded(Fact::Stored) {

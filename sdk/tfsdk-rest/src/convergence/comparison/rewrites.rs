@@ -8,7 +8,10 @@
 //! "Tea"         "Coffee"             Different    drift
 //! ```
 //!
-//! Grades are ordered from `Different` up to `Equal`, so `min` picks the worse of two, and `max` the better.
+//! Grades are ordered from `Different` up to `Equal`, so `min` picks the worse of two, and `max` the better. `Rearranged`
+//! means "accepted with one warning", and `Extended` that a list has further elements. A *survivor* is a value that the
+//! configuration lacks, and that the server still has. `Fact::Added` marks elements that the server has added to a list,
+//! and that no write has tried to remove yet.
 
 use super::Comparison;
 use super::node::{Keys, Node, Role, Step};
@@ -24,12 +27,14 @@ use tfsdk::Value;
 impl Comparison<'_> {
     /// The verdict if the stored value is an acceptable rewrite of the configured one.
     pub(super) fn classify_written(&self, node: &Node<'_>, keys: &Keys) -> Option<Verdict> {
+        // A subset has a rule of its own in `classify`.
         let is_subset = node.equality == Equality::Subset && !node.config.is_null();
         if !self.is_graded_whole(node, keys) || is_subset || node.stored_equals(node.config) {
             return None;
         }
         let grade = match self.grade_rewrite(node, keys) {
             Resemblance::Different => return None,
+            // A mask such as `****1234` is no rewrite: `classify` goes on to find it the same as the secret.
             Resemblance::Similar | Resemblance::Rearranged if node.is_mask_of_expected() => {
                 return None;
             }
@@ -46,6 +51,7 @@ impl Comparison<'_> {
     fn is_graded_whole(&self, node: &Node<'_>, keys: &Keys) -> bool {
         match (node.kind, node.config, node.stored) {
             (Kind::Object(_), Value::Object(_), Value::Object(_)) => false,
+            // A map is compared entry by entry, unless the memory explains all of it.
             (Kind::Map(_), _, Value::Map(_)) => {
                 self.is_back_at_default(node, keys) || self.is_known_rewrite(node, keys)
             }
@@ -53,8 +59,9 @@ impl Comparison<'_> {
         }
     }
 
-    /// Whether the server has kept the added elements that this write was to remove, or has added a key to a configured
-    /// map and no earlier write warned of that.
+    /// Whether an accepted value needs one warning all the same. That is so for added elements that this write has
+    /// failed to remove, and for a key that the server has added to a configured map, unless an earlier write has
+    /// warned of it.
     fn must_warn_of_addition(&self, node: &Node<'_>, keys: &Keys) -> bool {
         if self.memory.has(&keys.old, Fact::Added) {
             return !node.within.omitted;
@@ -68,7 +75,8 @@ impl Comparison<'_> {
             return false;
         }
         if self.is_known_rewrite(node, keys) {
-            // A key that the state shows has come from a refresh.
+            // The server has added this key before. That write has warned, unless the map was not configured then. A
+            // key that the prior state shows has come from a refresh, which does not warn either.
             return map.prior.is_null() || !node.prior.is_null();
         }
         // A removed key that the server keeps has a warning of its own.
@@ -100,6 +108,7 @@ impl Comparison<'_> {
             return grade;
         }
         let survivor = self.grade_survivor(node, keys);
+        // The server has ignored the change, but a comparison of the values alone would accept them.
         if keeps_removed_attribute(node) || ignores_tag(node) {
             return survivor;
         }
@@ -123,13 +132,15 @@ impl Comparison<'_> {
         node.prior.is_null() || self.memory.sent(&keys.old, node.kind, values).is_some()
     }
 
-    /// Grades the configured elements in another order, if the server reorders this list or the last write is unknown.
+    /// Grades a list that has the configured elements in another order. `None` unless the server is known to reorder
+    /// it, or the result of the last write is unknown, as after an import.
     fn grade_reordering(&self, node: &Node<'_>) -> Option<Resemblance> {
         let is_unordered = self.is_unordered(node);
         let may_be_reordered = is_unordered || self.memory.has_missed_write();
         if !may_be_reordered || !node.stored_has_elements_of(node.config) {
             return None;
         }
+        // The earlier write of the same list has warned.
         if is_unordered && node.config == node.prior {
             return Some(Resemblance::Equal);
         }
@@ -142,6 +153,7 @@ impl Comparison<'_> {
         let mut written = WrittenValue::of(node, &stored_before);
         written.may_merge = self.carried.is_partial() && !node.within.list;
 
+        // Many servers list the unset keys of a document as null, which is no change.
         let without_nulls = self.without_added_nulls(node);
         if let Some(stored) = &without_nulls
             && !node.config.is_null()

@@ -20,7 +20,8 @@ pub(crate) fn is_proven_equal(kind: &Kind, left: &Value, right: &Value) -> bool 
             Resemblance::of(left, right) == Resemblance::Equal
         }
         (Value::Number(left), Value::Number(right)) if left != right => {
-            // An integer that has lost digits, such as an id, is a different value.
+            // A server may round a number to a 64-bit float. But an integer that has lost digits, such as an id, is a
+            // different value.
             let may_round = matches!(kind, Kind::Number) || left.to_i128().is_none();
             may_round && left.to_f64().is_normal() && left.to_f64() == right.to_f64()
         }

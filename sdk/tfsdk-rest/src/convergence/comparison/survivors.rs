@@ -8,6 +8,10 @@
 //!
 //! A survivor is usually a failed removal, and so drift. But if it entered the state by an import, or appeared without
 //! being sent, the server may have set it itself, and no update will remove it. [`Leniency::Survivors`] accepts those.
+//!
+//! A grade of `Equal` accepts the value, `Rearranged` accepts it with one warning, `Extended` takes it for elements
+//! that the server has added, and `Different` is drift. A *missed write* is one whose result the provider has not seen:
+//! the object was imported, or the response to the last update was lost.
 
 use super::node::{Keys, Node, Step};
 use super::spelling::includes;
@@ -25,9 +29,11 @@ impl Comparison<'_> {
             return Resemblance::Different;
         }
         let has_missed_write = self.memory.has_missed_write();
+        // The request has certainly asked for the removal, so the value that remains is the server's.
         if has_missed_write && node.config.is_null() && is_clearable(node) {
             return Resemblance::Equal;
         }
+        // An earlier write has noted that the server may have set this value, so the prior state is no evidence.
         if self.memory.has_around(&keys.old, Fact::Unexplained) {
             return grade_as_create(node);
         }
@@ -38,7 +44,8 @@ impl Comparison<'_> {
         Resemblance::Different
     }
 
-    /// Whether the server still has a map entry that the write removed: any object, or a value as it was, however empty.
+    /// Whether the server still has a map entry that the write has removed. An object counts whatever its content. Any
+    /// other value counts if it is unchanged, even if it is empty.
     pub(super) fn keeps_removed_key(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let is_removed_entry = matches!(node.parent, Some((_, Step::Key(_))))
             && node.config.is_null()
@@ -60,6 +67,7 @@ impl Comparison<'_> {
         if self.is_known_rewrite(node, keys) {
             return Resemblance::Equal;
         }
+        // These are the extra elements that earlier writes have accepted.
         let recorded = self.memory.value(&keys.old, Fact::Stored, node.kind);
         let recorded = recorded.unwrap_or_default();
         let kind = node.element_kind();
@@ -72,6 +80,7 @@ impl Comparison<'_> {
             if is_recorded {
                 return Resemblance::Equal;
             }
+            // An element that resembles none of the removed ones is the server's addition.
             let is_survivor = (elements(node.prior).iter()).any(|removed| includes(extra, removed));
             if !is_survivor {
                 Resemblance::Extended
@@ -93,7 +102,8 @@ fn is_clearable(node: &Node<'_>) -> bool {
     is_string_in_collection || node.attribute.clear == Clear::Null
 }
 
-/// Grades the write as if there were no prior state. Further elements that the state showed do not count as added.
+/// Grades the write as if there were no prior state, so that a kept value passes for the server's default. Further
+/// elements that the prior state showed are not news, so they need only one warning.
 fn grade_as_create(node: &Node<'_>) -> Resemblance {
     let written = WrittenValue {
         sent_before: &Value::Null,
@@ -109,8 +119,10 @@ fn grade_as_create(node: &Node<'_>) -> Resemblance {
     }
 }
 
-/// Whether the server still has a removed attribute, though masked or with the members of others.
+/// Whether the server still has a removed attribute, although the stored value is not exactly the prior one: it may be
+/// masked, or be a subset with further members.
 pub(super) fn keeps_removed_attribute(node: &Node<'_>) -> bool {
+    // The string `{}` is an empty JSON document.
     let was_set = !node.is_zero(node.prior) && node.prior.as_str() != Some("{}");
     let is_removed = was_set && node.config.is_null();
     is_removed
@@ -120,13 +132,13 @@ pub(super) fn keeps_removed_attribute(node: &Node<'_>) -> bool {
         && stays(node.attribute, node.prior, node.stored)
 }
 
-/// Whether the server has dropped a variant that has only its discriminator, or kept a removed one. Without values, such
-/// a variant would pass for none.
+/// Whether the server has dropped a variant that has only its *tag* (discriminator), such as `{"type": "cash"}`, or has
+/// kept such a variant after its removal. No attribute in it has a value, so other rules would take it for null.
 pub(super) fn ignores_tag(node: &Node<'_>) -> bool {
     if !is_zero(node.config) || !is_zero(node.stored) {
         return false;
     }
-    // Unlike the function above, the node's method also sees the discriminator.
+    // The free function `is_zero` ignores a tag, but `Node::is_zero` counts it as a value.
     let has_configured_tag = !node.is_zero(node.config);
     let has_stored_tag = !node.is_zero(node.stored);
     let is_dropped = has_configured_tag && !has_stored_tag;

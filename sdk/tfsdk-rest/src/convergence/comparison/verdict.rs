@@ -50,6 +50,7 @@ impl Comparison<'_> {
         if node.expected.is_unknown() {
             return Verdict::Chosen;
         }
+        // A map key that only one side has is a difference even if its value is empty.
         if node.role == Role::OneSidedEntry {
             return Verdict::Drift;
         }
@@ -68,14 +69,18 @@ impl Comparison<'_> {
 
     /// The verdict if the server rewrote the sent value. A write grades the rewrite; a read looks it up in the memory.
     fn classify_as_rewrite(&self, node: &Node<'_>) -> Option<Verdict> {
+        // An unconfigured `owner_url` that only repeats `owner_id` stays null in the state.
         if !node.within.strict && !node.stored.is_null() && node.is_derived_link() {
             return Some(Verdict::Normalised(Value::Null));
         }
+        // Any value is right for such an argument, so there is no rewrite.
         if node.role == Role::LeftToServer {
             return None;
         }
         let keys = node.keys.as_ref()?;
+        // A substitute is a value that the server has stored in place of a create-only one. No update can correct it.
         let is_substituted = self.memory.has(&keys.old, Fact::Substituted);
+        // An exact comparison accepts no rewrite, except that a response may omit the value, or have a substitute.
         if node.within.strict && !is_empty(node.stored) && !is_substituted {
             return None;
         }
@@ -85,6 +90,7 @@ impl Comparison<'_> {
         if !self.is_learning() {
             return self.recorded_rewrite(node, keys).map(Verdict::Normalised);
         }
+        // After a write, `substitutes::record` checks whether the substitute is still the same.
         if is_substituted {
             return None;
         }
@@ -93,7 +99,8 @@ impl Comparison<'_> {
 
     /// In a read: the sent value for which the memory has the stored one.
     fn recorded_rewrite(&self, node: &Node<'_>, keys: &Keys) -> Option<Value> {
-        // The state shows the stored value, so a recorded rewrite belongs to an element that is gone.
+        // The facts of elements are kept by position. If the state equals the stored value, a rewrite that is recorded
+        // at this position belongs to an element that is gone.
         if node.within.list && node.expected == node.stored {
             return None;
         }
@@ -114,7 +121,8 @@ impl Comparison<'_> {
             return None;
         }
         let part = json_text::stated_part(node.kind, node.expected, node.stored)?;
-        // A prior state that came from a read also has the members of others, which no write removes.
+        // A member that only the prior state and the server have is a failed removal. That does not hold if the prior
+        // state came from a read, as after an import: it then has the server's own members too, which no write removes.
         let prior_is_read = match &node.keys {
             Some(keys) => self.memory.has_read_subset(node.attribute, &keys.old),
             None => self.memory.is_imported(),

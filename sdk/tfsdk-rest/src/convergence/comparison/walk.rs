@@ -24,7 +24,9 @@ impl Comparison<'_> {
         self.resolve(verdict, node)
     }
 
+    /// Acts on `verdict`, and returns the value for the state.
     pub(super) fn resolve(&mut self, verdict: Verdict, node: &Node<'_>) -> Value {
+        // Each write builds a new memory, so this fact must be recorded again.
         if self.is_learning() && self.is_unordered(node) {
             self.learn(node, Fact::Unordered);
         }
@@ -32,6 +34,7 @@ impl Comparison<'_> {
             Verdict::Same => node.expected.clone(),
             Verdict::Normalised(sent) => {
                 self.learn_normalisation(node, &sent);
+                // Go on as if the server had returned the sent value, which the state then gets.
                 self.value(&node.with_stored(&sent))
             }
             Verdict::Similar(sent, resemblance) => {
@@ -46,6 +49,7 @@ impl Comparison<'_> {
                     ..node.clone()
                 })
             }
+            // The part has only the expected members, so it is compared as an ordinary document.
             Verdict::Subset(part) => self.value(&Node {
                 equality: match node.equality {
                     Equality::Subset => Equality::Json,
@@ -72,23 +76,26 @@ impl Comparison<'_> {
     /// A read takes the stored value. A write reports it, and keeps the planned one as Terraform requires.
     fn drift(&mut self, node: &Node<'_>) -> Value {
         // The stored value as a state would show it, without the parts that the server has filled in.
-        let found = self.parts(&node.expecting_anything());
-        let has_only_filled_parts = node.is_empty(&found) && !is_empty(node.stored);
-        let shows_nothing = has_only_filled_parts || has_only_unknown_variants(node.kind, &found);
+        let stored_for_state = self.parts(&node.expecting_anything());
+        let has_only_filled_parts = node.is_empty(&stored_for_state) && !is_empty(node.stored);
+        let shows_nothing =
+            has_only_filled_parts || has_only_unknown_variants(node.kind, &stored_for_state);
+        // Neither side has anything that a plan could show, so there is no drift.
         if shows_nothing && node.is_zero(node.expected) {
             return node.expected.clone();
         }
         if self.against == Against::State {
-            return found;
+            return stored_for_state;
         }
         self.learn_unexplained(node);
-        self.report(node, self.result.differences.len(), found);
+        self.report(node, self.result.differences.len(), stored_for_state);
         resolve_unknowns(node.kind, node.expected, &Value::Null)
     }
 
-    /// Inserts the difference between the plan and `found` at `position` of the differences.
+    /// Reports that the server has `found` in place of the planned value. `position` is the index in the list of
+    /// differences, by which a collection gets ahead of its elements.
     pub(super) fn report(&mut self, node: &Node<'_>, position: usize, found: Value) {
-        let is_shown = !node.within.sensitive && !holds_secrets(node.kind);
+        let may_show_values = !node.within.sensitive && !holds_secrets(node.kind);
         let difference = Difference {
             path: node.path(),
             mismatch: match node.expected {
@@ -97,7 +104,7 @@ impl Comparison<'_> {
                 _ => Mismatch::Changed,
             },
             resemblance: Resemblance::Different,
-            values: is_shown.then(|| (node.expected.clone(), found)),
+            values: may_show_values.then(|| (node.expected.clone(), found)),
         };
         self.result.differences.insert(position, difference);
     }
@@ -107,12 +114,12 @@ impl Comparison<'_> {
         if node.within.accepts_similar {
             return;
         }
-        let is_shown = !node.holds_secret();
+        let may_show_values = !node.holds_secret();
         self.result.similar.push(Difference {
             path: node.path(),
             mismatch: Mismatch::Similar,
             resemblance,
-            values: is_shown.then(|| (node.config.clone(), node.stored.clone())),
+            values: may_show_values.then(|| (node.config.clone(), node.stored.clone())),
         });
     }
 }

@@ -19,7 +19,7 @@ use crate::wire::{identity, request::is_of_another_variant};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// Moves the optional values that would be invalid in a configuration from `state` to `memory`.
+/// Replaces each value of `state` that would be invalid in a configuration, and records the server's value in `memory`.
 pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state: &mut Value) {
     let attributes = resource.attributes;
     let stored = state.clone();
@@ -29,7 +29,8 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
     let traversal = Traversal::new(attributes, [&stored]);
     traversal.visit(state, |place, value, [stored]| {
         let attribute = place.attribute;
-        // By reference, since another attribute may have an equal value.
+        // The ids must stay as they are. They are recognised by reference, since another attribute may have an equal
+        // value.
         let is_id = ids.iter().any(|id| std::ptr::eq(*id, stored));
         if is_id || !attribute.is_argument() || !attribute.returned {
             return Then::Skip;
@@ -62,13 +63,15 @@ fn configurable(attribute: &Attribute, value: &Value) -> Value {
     if let Some(spelling) = allowed.find(|allowed| allowed.eq_ignore_ascii_case(text)) {
         return Value::string(*spelling);
     }
+    // Such an argument cannot be left null, so even an invalid value stays.
     if attribute.presence == Presence::Required || attribute.provider_default().is_some() {
         return value.clone();
     }
     Value::Null
 }
 
-/// The zero value that an absent property stands for.
+/// The zero value that an absent property stands for, since many servers omit `false` and 0. An absent secret stands
+/// for nothing: responses hide it.
 fn implied_zero(attribute: &Attribute) -> Option<Value> {
     if attribute.sensitive || attribute.write_only {
         return None;
@@ -78,7 +81,7 @@ fn implied_zero(attribute: &Attribute) -> Option<Value> {
     match (attribute.presence, attribute.kind) {
         (Presence::Required, Kind::Boolean) => Some(Value::Bool(false)),
         (Presence::Required, Kind::Integer | Kind::Number) => Some(Value::from(0_i64)),
-        // Any other validator may make the default conflict with a sibling.
+        // The state gets a default that is zero. A validator other than a range might make it conflict with a sibling.
         (Presence::OptionalComputed, _) if attribute.validators.iter().all(is_bound) => {
             literal_value(&attribute.kind, attribute.default?).filter(is_zero)
         }
@@ -102,6 +105,7 @@ fn is_blank_object(attribute: &Attribute, value: &Value) -> bool {
     })
 }
 
+/// The memory keys of the redundant members of the object, or of the list's objects, at `place`.
 fn redundant_keys_inside(place: &Place<'_>, value: &Value) -> Vec<String> {
     match place.attribute.kind {
         Kind::Object(members) => redundant_keys(members, &place.key, value),
@@ -138,6 +142,7 @@ fn is_redundant(
     }
     let is_derived_from_id = attribute.presence == Presence::Optional
         && is_link_of_reference(siblings, attribute, object);
+    // The server returns a zero value for an unset argument, but a configuration may set it only with a sibling.
     let is_stray_zero = is_zero(value) && lacks_required_sibling(attribute, object);
     is_derived_from_id
         || is_stray_zero
@@ -155,7 +160,8 @@ fn lacks_required_sibling(attribute: &Attribute, object: &Value) -> bool {
         })
 }
 
-/// Of conflicting values, one that is not zero stays, and among equals the first by name.
+/// Whether a conflicting sibling stays in place of `attribute`. A value that is not zero wins, and otherwise the first
+/// name in the alphabet.
 fn loses_conflict(siblings: &[Attribute], attribute: &Attribute, object: &Value) -> bool {
     let rank = |attribute: &Attribute| (is_zero(member(object, attribute.name)), attribute.name);
     let mut conflicting = siblings.iter().filter(|other| attribute.excludes(other));

@@ -6,6 +6,8 @@
 //! {"a": 1, "b": 2}    {"a": 1}, a subset     no change: the import cannot know which members will be configured
 //! size = 5            no size                a change, and one that the configuration does not mention
 //! ```
+//!
+//! A *subset* is a JSON document of which only the configured members count (`equal: subset`).
 
 use crate::convergence::memory::Memory;
 use crate::convergence::visit::{Then, Traversal, descend_if};
@@ -27,13 +29,13 @@ pub(crate) fn differs_only_by_import(attribute: &Attribute, plan: &Value, prior:
         && is_subset(&attribute.kind, plan, prior)
 }
 
-/// Whether `plan` has such a difference, and no other change.
+/// Whether `plan` differs from the imported state `prior`, but only in ways that an import cannot avoid.
 pub(crate) fn is_unchanged_import(
     attributes: &'static [Attribute],
     [config, prior]: [&Value; 2],
     plan: &Value,
 ) -> bool {
-    let mut has_any = false;
+    let mut has_unavoidable_difference = false;
     let mut reverted = plan.clone();
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.visit(&mut reverted, |place, planned, [prior, config]| {
@@ -42,14 +44,14 @@ pub(crate) fn is_unchanged_import(
         if is_unavoidable || is_left_to_server {
             planned.clone_from(prior);
         }
-        has_any |= is_unavoidable;
+        has_unavoidable_difference |= is_unavoidable;
         Then::Descend
     });
-    has_any && reverted == *prior
+    has_unavoidable_difference && reverted == *prior
 }
 
-/// Reduces `state` to what an update to `plan` may change. If a subset was imported or not configured, its further
-/// members belong to others, and the update must not take them for removed.
+/// Removes from `state`, before an update to `plan`, the members of documents that Terraform has never set. A subset
+/// that was imported or not configured also has the server's members, and the update must not take them for removed.
 pub(crate) fn reduce_to_managed_part(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -71,7 +73,8 @@ pub(crate) fn reduce_to_managed_part(
     });
 }
 
-/// Only documents may have further members: a map has the same keys, and a list the same length.
+/// Whether `prior` is `plan` with further members in its documents. A map must have the same keys, and a list the same
+/// length.
 fn is_subset(kind: &Kind, plan: &Value, prior: &Value) -> bool {
     match (kind, plan, prior) {
         (Kind::List(inner), Value::List(plan), Value::List(prior)) => {
@@ -106,7 +109,7 @@ pub(crate) fn unconfigured_changes(
     addresses
 }
 
-/// Whether the server will lose the value `prior`.
+/// Whether the change from `prior` to `planned` makes the server lose a value.
 fn resets(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
     if prior.is_null() || !changed(attribute, planned, prior) {
         return false;

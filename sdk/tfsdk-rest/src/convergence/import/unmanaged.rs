@@ -6,6 +6,10 @@
 //! adoption     colour = "blue"                 filled in, and the state has null
 //! upgrade      a value for a new argument      filled in, or the default if one is enforced
 //! ```
+//!
+//! A *reset* argument returns to its default when it is not configured, and is *enforced* if every plan does that. So
+//! these functions either record the server's value as the default, or hide it: the state gets null, and the memory the
+//! value.
 
 use crate::convergence::memory::{Fact, Memory};
 use crate::convergence::visit::{Then, Traversal, descend_if};
@@ -13,8 +17,9 @@ use crate::declaration::{Attribute, Presence, Resource};
 use tfsdk::Value;
 use tfsdk_conventions::is_listed;
 
-/// Records the imported value as the default of each boolean that servers often turn on by themselves, of every
-/// boolean of a singleton, and where the mapping asks for it. Plans would otherwise reset those that are not configured.
+/// Records an imported value as the argument's default, so that plans do not reset it while it is not configured. That
+/// is done where the mapping asks for it, and for a boolean without a documented default that the server may have
+/// turned on: one with a name such as `enabled`, or any of a singleton, which Terraform never creates.
 pub(crate) fn record_imported_defaults(
     resource: &Resource,
     is_singleton: bool,
@@ -79,11 +84,13 @@ pub(crate) fn hide_added(
         if !attribute.is_argument() {
             return Then::Skip;
         }
+        // An older argument may have new members.
         if value.is_null() || !added.contains(&place.address()) {
             return descend_if(!prior.is_null());
         }
         let is_planned_null =
             attribute.presence == Presence::Optional && attribute.provider_default().is_none();
+        // A plan would show the value as removed. A variant of a `oneOf` stays, since it says what the object is.
         if is_planned_null && !attribute.is_form() {
             memory.hide(place, value);
         } else if attribute.is_enforced() && !place.holds_secret() {

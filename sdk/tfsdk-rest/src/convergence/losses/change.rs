@@ -16,6 +16,8 @@ use tfsdk_conventions::{fold, id, stamp};
 /// A greater number may be a Unix time.
 const EARLIEST_TIME: f64 = 1.5e9;
 
+/// Whether a property has lost its value. One that is emptied has, unless it was only `false` or 0. Any other change
+/// counts only with `evidence` that the server may have reset it.
 pub(super) fn is_lost([before, after]: [&Json; 2], evidence: Evidence) -> bool {
     let [old, new] = [before, after].map(|json| decode_quietly(&Kind::Dynamic, json));
     if is_empty(&old) {
@@ -33,13 +35,15 @@ pub(super) fn is_lost([before, after]: [&Json; 2], evidence: Evidence) -> bool {
     }
 }
 
-/// An object may have changed by itself, so only the length of the list shows its loss.
+/// Whether the list is shorter, or has lost a scalar. An object in it may have changed by itself, so objects are only
+/// counted.
 fn lacks_element(before: &[Json], after: &[Json]) -> bool {
     let is_missing = |element: &Json| element.as_object().is_none() && !after.contains(element);
     after.len() < before.len() || before.iter().any(is_missing)
 }
 
-/// Whether a protection has ended.
+/// Whether the change ends a protection: `is_private` becomes false, `public` becomes true, or `"private"` becomes
+/// `"public"`.
 pub(super) fn is_switched_off(name: &str, values: [&Json; 2]) -> bool {
     let name = fold(name);
     match values {
@@ -78,6 +82,7 @@ pub(in crate::convergence) fn changes_by_itself(name: &str, values: [&Json; 2]) 
     matches!(times, [Some(before), Some(after)] if before <= after)
 }
 
+/// Whether a number has fallen by one, as a count or a position does when an element is removed.
 pub(super) fn counts_down(values: [&Json; 2]) -> bool {
     matches!(values.map(number), [Some(before), Some(after)] if after == before - 1.0)
 }

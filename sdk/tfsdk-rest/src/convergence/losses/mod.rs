@@ -6,9 +6,9 @@
 //! after     {"name": "Coffee", "rules": [{"port": 80, "note": ""}]}      `rules/*/note` is lost
 //! ```
 //!
-//! Nothing says which of them the server computes, so without further [`Evidence`] only an emptied one counts, and a
-//! setting that is switched off. This file finds the properties, and `change` judges each. A `path` is empty or ends in
-//! a slash.
+//! The document does not say which of these properties the server computes. So without further [`Evidence`], a property
+//! counts as lost only if it is emptied, or is a setting that is switched off. This file finds the properties, and
+//! `change` judges each. A `path` leads to the object being compared: it is empty, or ends in a slash as `rules/*/` does.
 
 mod change;
 
@@ -74,7 +74,7 @@ impl Losses {
             return;
         }
         if let [Json::Object(properties), Json::Object(_)] = values {
-            // That is another object, which the response only embeds.
+            // An object with an id is another resource that the response only embeds, and may change by itself.
             if has_id(before) && has_id(after) {
                 return;
             }
@@ -100,7 +100,8 @@ impl Losses {
         self.unmanaged_below(path, attributes, &[], objects, evidence);
     }
 
-    /// `outer` leads from the object with `attributes` to `objects`, as `spec` does for an attribute at `/spec/size`.
+    /// An attribute may be deep in the JSON, as `size` is at `/spec/size`. `outer` has the property names that lead
+    /// from the object with `attributes` down to `objects`, such as `["spec"]`.
     fn unmanaged_below(
         &mut self,
         path: &str,
@@ -121,12 +122,14 @@ impl Losses {
             let inner_path = format!("{path}{name}/");
             match claim(attributes, &steps) {
                 Claim::Undocumented => self.property(path, name, objects, evidence),
+                // The property only contains attributes, as `spec` does.
                 Claim::Around => {
                     self.unmanaged_below(&inner_path, attributes, &steps, [before, after], evidence)
                 }
                 Claim::Attribute(attribute) if attribute.is_argument() => {
                     self.inside_argument(&inner_path, &attribute.kind, [before, after], evidence);
                 }
+                // The server may change a computed attribute, and a converted property belongs to its attribute.
                 Claim::Attribute(_) | Claim::Converted => {}
             }
         }
@@ -172,7 +175,8 @@ impl Losses {
         }
     }
 
-    /// Compares all of an element that the write should have left alone. Its secrets have a check of their own.
+    /// Compares every property of a list element that the write should have left alone, because it is about another
+    /// element. Secrets have a check of their own.
     pub(crate) fn sibling(
         &mut self,
         path: &str,
@@ -188,7 +192,7 @@ impl Losses {
             if !is_compared(attribute) || may_be_secret(attribute) {
                 continue;
             }
-            // The server may compute such a member.
+            // An argument with a computed member may change by itself.
             let evidence = if attribute.kind.has(|member| !is_compared(member)) {
                 Evidence::None
             } else {
@@ -198,6 +202,7 @@ impl Losses {
         }
     }
 
+    /// Whether `value` contains a string that the write has removed on purpose, as a URL contains an old name.
     fn quotes_removed_string(&self, value: &Json) -> bool {
         let quotes = |text: &str, removed: &str| {
             if removed.len() < MIN_QUOTED {
@@ -209,7 +214,8 @@ impl Losses {
     }
 }
 
-/// A nested object with another key, such as its `name`, has replaced the old one with all its properties.
+/// Whether a nested object is the same one before and after. One with another key, such as its `name`, has replaced the
+/// old one with all its properties.
 fn is_same_object(kind: &Kind, objects: [&Json; 2]) -> bool {
     let has_key = kind
         .members()

@@ -22,7 +22,7 @@ pub(in crate::convergence) enum Fact {
     Configured,
     /// The server has turned this unconfigured flag off in an update, so plans leave it to the server.
     Lowered,
-    /// The state has this unconfigured subset as it was read, with the members of others.
+    /// The state has this unconfigured subset as the server returned it, so its members need not be Terraform's.
     Read,
     /// The server does not keep the order of this list.
     Unordered,

@@ -56,7 +56,8 @@ impl Memory {
         self.has(OBJECT, Fact::Imported)
     }
 
-    /// Whether the provider has not seen the result of the last write.
+    /// Whether the provider has not seen the result of the last write: the object was imported, or the response was
+    /// lost.
     pub(crate) fn has_missed_write(&self) -> bool {
         self.is_imported() || self.has(OBJECT, Fact::Unexplained)
     }
@@ -76,6 +77,7 @@ impl Memory {
 
     /// Whether there is a fact about any attribute.
     pub(crate) fn has_values(&self) -> bool {
+        // Every key but that of the whole object begins with a slash.
         self.covers("/")
     }
 
@@ -93,12 +95,14 @@ impl Memory {
         self.has(&key, Fact::Added) || self.has_below(&key, Fact::Added)
     }
 
-    /// Whether the state has a subset as the server returned it, with the members of others, and not as configured.
+    /// Whether the state has a subset (a JSON document of which only the configured members count) as the server
+    /// returned it, and not as it was configured. It may then have members that are not Terraform's.
     pub(super) fn has_read_subset(&self, attribute: &Attribute, key: &str) -> bool {
         if self.is_imported() || self.has(key, Fact::Read) {
             return true;
         }
-        // A write that the provider has seen marks each such argument that is configured.
+        // The last write would have marked such an argument as `Configured`. Without the mark, its value came from a
+        // read.
         let would_be_marked = attribute.presence == Presence::OptionalComputed
             && attribute.kind.element().is_none()
             && attribute.is_reset();
@@ -121,9 +125,9 @@ impl Memory {
 
     fn has_below(&self, key: &str, fact: Fact) -> bool {
         let prefix = format!("{key}/");
-        let mut below =
-            (self.0.range(prefix.clone()..)).take_while(|(found, _)| found.starts_with(&prefix));
-        below.any(|(found, _)| self.has(found, fact))
+        let mut below = (self.0.range(prefix.clone()..))
+            .take_while(|(stored_key, _)| stored_key.starts_with(&prefix));
+        below.any(|(stored_key, _)| self.has(stored_key, fact))
     }
 
     pub(super) fn has_anywhere(&self, fact: Fact) -> bool {
@@ -135,14 +139,14 @@ impl Memory {
     /// Whether there may be a fact at or below `key`.
     pub(super) fn covers(&self, key: &str) -> bool {
         let next = self.0.range(key.to_owned()..).next();
-        next.is_some_and(|(found, _)| found.starts_with(key))
+        next.is_some_and(|(stored_key, _)| stored_key.starts_with(key))
     }
 
-    /// The pointer tokens directly below `key`.
+    /// The last steps of the keys directly below `key`, still escaped: `team` for `/labels/team` below `/labels`.
     pub(super) fn children(&self, key: &str) -> Vec<&str> {
         let prefix = format!("{key}/");
         let below = self.0.range(prefix.clone()..);
-        let rests = below.map_while(|(found, _)| found.strip_prefix(&prefix));
+        let rests = below.map_while(|(stored_key, _)| stored_key.strip_prefix(&prefix));
         rests.filter(|rest| !rest.contains('/')).collect()
     }
 

@@ -36,8 +36,11 @@ impl Moves {
     }
 }
 
-/// The facts of the elements that are gone take the free positions, in order. The next write may restore such an
-/// element in the place of someone else's, and must then know what the server fills in.
+/// The new position of the element that was at `old`.
+///
+/// The facts of elements that are gone take the free positions, in order. They are kept because the next write may
+/// restore such an element, and must then know what the server fills in. If only element 0 is kept and moves to 2, the
+/// facts of 1 and 2 move to 0 and 1.
 fn new_position(kept: &BTreeMap<usize, usize>, old: usize) -> usize {
     if let Some(new) = kept.get(&old) {
         return *new;

@@ -47,8 +47,8 @@ impl Memory {
         self.record_at(place, [&Value::Null, &stored]);
     }
 
-    /// The value that was sent, if the server still has `stored` as recorded. For a secret, `state` if the digest
-    /// matches.
+    /// The value that was sent, if the server still has `stored` as recorded. Of a secret the memory has only a digest,
+    /// so the result is `state`, the value in Terraform's state, if the digest matches that and `stored`.
     pub(in crate::convergence) fn sent(
         &self,
         key: &str,

@@ -32,35 +32,33 @@ const NOT_IN_EFFECT: [&str; 12] = [
 impl Case<'_> {
     /// Looks for the planned value of a top-level argument in exactly one other property of the response.
     pub(super) fn find_elsewhere(&self) -> Option<Observation> {
+        // `chain` has the attributes that lead to the value, so a top-level argument has one.
         let [attribute] = self.chain()[..] else {
             return None;
         };
         let (object, object_pointer) = self.response?;
         let planned = self.value_in(self.plan())?;
+        // No mapping key can move a single element, and a zero value may be anywhere by chance.
         if !self.is_attribute() || is_zero(planned) {
             return None;
         }
         let declared = pointer::of_attribute(attribute);
-        let found = self.only_other_pointer(attribute, planned, object)?;
-        let further_steps = fold(&found.replacen(&declared, "", 1));
-        if !self.may_show(&found)
-            || NOT_IN_EFFECT
-                .iter()
-                .any(|word| further_steps.contains(word))
-        {
+        let actual = self.only_other_pointer(attribute, planned, object)?;
+        if !self.may_show(&actual) || is_not_in_effect(&actual, &declared) {
             return None;
         }
-        if let Some(envelope) = found.strip_suffix(&declared)
+        // If no argument is where the document has it, the whole object is in an envelope.
+        if let Some(envelope) = actual.strip_suffix(&declared)
             && !self.has_any_argument(object)
         {
             return Some(Observation::ResponseEnvelope(format!(
                 "{object_pointer}{envelope}"
             )));
         }
-        let is_nested = found.starts_with(&format!("{declared}/"));
+        let is_nested = actual.starts_with(&format!("{declared}/"));
         let is_renamed =
             object.pointer(&declared).is_none() && self.is_distinctive(attribute, planned);
-        (is_nested || is_renamed).then(|| self.observed(Trait::ReturnedElsewhere(found)))
+        (is_nested || is_renamed).then(|| self.observed(Trait::ReturnedElsewhere(actual)))
     }
 
     /// The one undeclared property of `object` that has the planned value. One with the attribute's name takes precedence.
@@ -75,14 +73,17 @@ impl Case<'_> {
         let mut pointers = Vec::new();
         search(object, "", &is_planned, &mut pointers);
         let attributes = self.resource.attributes;
-        pointers.retain(|found| {
+        pointers.retain(|candidate| {
             !attributes
                 .iter()
-                .any(|other| pointer::of_attribute(other) == *found)
+                .any(|other| pointer::of_attribute(other) == *candidate)
         });
         let declared = pointer::of_attribute(attribute);
-        if pointers.iter().any(|found| found.ends_with(&declared)) {
-            pointers.retain(|found| found.ends_with(&declared));
+        if pointers
+            .iter()
+            .any(|candidate| candidate.ends_with(&declared))
+        {
+            pointers.retain(|candidate| candidate.ends_with(&declared));
         }
         let [only] = <[String; 1]>::try_from(pointers).ok()?;
         Some(only)
@@ -101,6 +102,12 @@ impl Case<'_> {
             .filter(|other| member(self.plan(), other.name) == planned);
         is_long && enum_members(attribute).is_empty() && holders.count() == 1
     }
+}
+
+/// Whether the pointer `actual` adds a word such as `previous` to the `declared` one.
+fn is_not_in_effect(actual: &str, declared: &str) -> bool {
+    let addition = fold(&actual.replacen(declared, "", 1));
+    NOT_IN_EFFECT.iter().any(|word| addition.contains(word))
 }
 
 /// Collects the pointers of the properties below `json`, which is at `base`, that `is_sought` accepts.

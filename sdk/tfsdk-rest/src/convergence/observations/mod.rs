@@ -8,7 +8,8 @@
 //! "Tea"           nothing           see `elsewhere`
 //! ```
 //!
-//! Most differences get no suggestion: one write cannot distinguish a harmless habit of the API from a refused value.
+//! A [`Trait`] is the behaviour of the API that an observation names for one attribute. Most differences get no suggestion:
+//! one write cannot distinguish a harmless habit of the API from a refused value.
 
 mod elsewhere;
 mod notation;
@@ -40,6 +41,7 @@ impl<'a> Case<'a> {
     pub(crate) fn of_difference(&self, difference: &Difference) -> Option<Observation> {
         let attribute = *self.chain().last()?;
         if attribute.presence == Presence::Computed {
+            // The advice would make the value unknown in every update.
             return (!self.may_be_referred_to()).then(|| self.observed(Trait::ComputedChanged));
         }
         // `None` for a secret.
@@ -47,6 +49,7 @@ impl<'a> Case<'a> {
         let is_configured = self.value_in(self.config()).is_some();
         let observed = match difference.mismatch {
             Mismatch::Kept => self.kept_unless_emptied(attribute, values),
+            // The plan has only repeated the prior value, which the server may derive from an argument.
             _ if !is_configured => self
                 .follows_argument(values?)
                 .then_some(Trait::FollowsArgument),
@@ -64,7 +67,7 @@ impl<'a> Case<'a> {
         Some(self.observed(self.respelled([prior, stored])?))
     }
 
-    /// Explains a value of another type than the schema's. `found` is that value, if it is a scalar.
+    /// Explains a *misfit*: a value of another type than the schema's. `found` is that value, if it is a scalar.
     pub(crate) fn of_misfit(&self, found: Option<&Json>) -> Option<Observation> {
         let chain = self.chain();
         let attribute = *chain.last()?;
@@ -80,6 +83,7 @@ impl<'a> Case<'a> {
             {
                 notation::flag_as_word(attribute, words)?
             }
+            // A number that does not fit an integer has a fraction.
             (Kind::Integer, Some(Json::Number(_))) => Trait::OtherType("number"),
             // No request has a computed value, so any type that fits will do.
             (_, Some(_)) if is_computed && is_scalar => Trait::OtherType("string"),
@@ -101,7 +105,8 @@ impl<'a> Case<'a> {
         (is_removed && has_stayed && may_be_emptied(attribute)).then_some(Trait::KeptUnlessEmptied)
     }
 
-    /// Whether the string changed as an argument in it did: `/a/old` to `/a/new` when a name goes from `old` to `new`.
+    /// Whether the stored string is the planned one with an argument's new value in place of its old one: `/a/new` for
+    /// `/a/old` when a name goes from `old` to `new`. Letter case and separators are ignored.
     fn follows_argument(&self, values: [&Value; 2]) -> bool {
         let folded = |value: &Value| value.as_str().map(fold).filter(|text| !text.is_empty());
         let [Some(planned), Some(stored)] = values.map(folded) else {

@@ -47,6 +47,7 @@ pub(super) fn other_format(attribute: &Attribute, [sent, stored]: [&Value; 2]) -
     };
     let (sent, stored) = (sent.as_str()?, stored.as_str()?);
     if is_equal_as(Form::Decimal) {
+        // `1.50` for `1.5` shows a fixed number of decimals. A single one, as in `1.0`, may be a version.
         let has_scale = (stored.split_once('.')).is_some_and(|(_, decimals)| decimals.len() > 1);
         return (has_scale && stored.starts_with(sent)).then_some(Trait::PaddedDecimal);
     }
@@ -55,6 +56,7 @@ pub(super) fn other_format(attribute: &Attribute, [sent, stored]: [&Value; 2]) -
         let is_domain = top_level_domain.starts_with(char::is_alphabetic);
         return (is_domain && stored.ends_with('.')).then_some(Trait::AbsoluteDnsName);
     }
+    // The server has only added or dropped a unit, which is no conversion.
     if amount(sent) == amount(stored) {
         return None;
     }
@@ -70,7 +72,8 @@ fn amount(text: &str) -> Option<Number> {
     Number::parse(&text[..unit.unwrap_or(text.len())]).ok()
 }
 
-/// Recognises a number that the server has rounded to a float, without losing a digit that someone wrote.
+/// Recognises a number that the server has rounded to a float. There is no suggestion for an integer, or if the float
+/// has lost digits that someone wrote on purpose, since the advice would hide that loss.
 pub(super) fn rounding([sent, stored]: [&Value; 2]) -> Option<Trait> {
     let Value::Number(number) = sent else {
         return None;

@@ -19,7 +19,7 @@ use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 use tfsdk_conventions::id;
 
-/// Values that only identify the object keep their prior value.
+/// Makes the outdated values in `plan` unknown. Values that only identify the object keep their prior value.
 pub(crate) fn predict_computed(
     resource: &Resource,
     [config, prior]: [&Value; 2],
@@ -31,36 +31,41 @@ pub(crate) fn predict_computed(
     let attributes = resource.attributes;
     let changes = Changes::of(attributes, config, prior);
     predict_ids(resource, &changes, prior, plan);
-    forget_conflicting(attributes, config, prior, plan);
+    make_conflicting_unknown(attributes, config, prior, plan);
     let prediction = Prediction {
         changes,
         identity: Identity::of(resource, prior, plan),
     };
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.visit(plan, |place, planned, [prior, config]| {
+        // In a set or a reordered list, it is only a guess which configured element belongs to a planned one.
         if place.is_guessed || is_unconfigured_reference(place.attribute, config) {
             return Then::Skip;
         }
         prediction.predict(place, config, prior, planned);
-        prediction.forget_stale_members(place.attribute, config, prior, planned);
+        prediction.make_stale_members_unknown(place.attribute, config, prior, planned);
         Then::Descend
     });
 }
 
 struct Prediction<'a> {
+    /// The old values of the arguments that the update changes.
     changes: Changes,
     identity: Identity<'a>,
 }
 
 impl Prediction<'_> {
+    /// Corrects `planned`, the value of one attribute.
     fn predict(&self, place: &Place<'_>, config: &Value, prior: &Value, planned: &mut Value) {
         let attribute = place.attribute;
+        // The attribute did not apply to the prior variant, so the server may give it its first value.
         let is_of_new_variant = planned.is_null()
             && attribute.may_be_computed()
             && is_of_another_variant(attribute, place.counterpart_of_parent());
-        forget_conflicting(attribute.kind.members(), config, prior, planned);
+        make_conflicting_unknown(attribute.kind.members(), config, prior, planned);
 
         let is_output = attribute.presence == Presence::Computed && attribute.returned;
+        // The object's own URL stays as long as its ids do.
         if is_output && self.identity.is_kept_url(prior) {
             planned.clone_from(prior);
             return;
@@ -77,12 +82,15 @@ impl Prediction<'_> {
         if self.changes.is_empty() || !is_chosen_by_server(attribute, config) {
             return false;
         }
+        // A value that only mentions the old argument may do so by chance. It must be a slug of it, or a link to it.
         if self.changes.tie_of(attribute, prior) < Some(Tie::Slug) {
             return false;
         }
+        // `predict_ids` has decided on the ids, by a stricter rule.
         if self.identity.is_id(prior) || self.identity.is_copy_of_kept_id(attribute, prior) {
             return false;
         }
+        // The declaration may state that a value survives renames. A computed path is outdated even then.
         let may_be_slug = attribute.may_follow_name() && !place.is_sensitive;
         let is_computed_path = attribute.presence == Presence::Computed
             && prior.as_str().is_some_and(|text| text.contains('/'));
@@ -90,7 +98,7 @@ impl Prediction<'_> {
     }
 
     /// Makes the unconfigured members of a nested object unknown if its `id`, `name` or `type` changes.
-    fn forget_stale_members(
+    fn make_stale_members_unknown(
         &self,
         attribute: &Attribute,
         config: &Value,
@@ -112,7 +120,12 @@ impl Prediction<'_> {
 }
 
 /// Makes the unconfigured members of an object unknown that conflict with a changed one: the server derives or clears them.
-fn forget_conflicting(members: &[Attribute], config: &Value, prior: &Value, planned: &mut Value) {
+fn make_conflicting_unknown(
+    members: &[Attribute],
+    config: &Value,
+    prior: &Value,
+    planned: &mut Value,
+) {
     if !members.iter().any(Attribute::has_exclusions) {
         return;
     }
@@ -141,7 +154,8 @@ fn is_chosen_by_server(attribute: &Attribute, config: &Value) -> bool {
     }
 }
 
-/// Whether it is an unconfigured object with an id of its own, whose names are not derived from this object's.
+/// Whether `attribute` is an unconfigured reference to another object, such as `owner = {id, name}`. Its members do not
+/// follow this object's arguments, even if they resemble them.
 fn is_unconfigured_reference(attribute: &Attribute, config: &Value) -> bool {
     let Kind::Object(members) = attribute.kind else {
         return false;

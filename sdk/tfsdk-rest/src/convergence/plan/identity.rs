@@ -26,10 +26,11 @@ pub(super) fn predict_ids(resource: &Resource, changes: &Changes, prior: &Value,
         let Some(attribute) = declared(resource.attributes, address) else {
             continue;
         };
+        // A configured id is planned as it is configured, and the declaration may state that an id survives renames.
         if attribute.presence != Presence::Computed || !attribute.may_follow_name() {
             continue;
         }
-        // The last part identifies the object, and any other a parent.
+        // The last id is the object's own, which a rename may change. Any other is a parent's, which a move may change.
         let is_outdated = if Some(address) == addresses.last() {
             changes.renames(resource.type_name, attribute, at(prior, address))
         } else {
@@ -43,7 +44,7 @@ pub(super) fn predict_ids(resource: &Resource, changes: &Changes, prior: &Value,
 
 /// The identity of an object in its prior state.
 pub(super) struct Identity<'a> {
-    /// References into the prior state.
+    /// The values of the id attributes, as references into the prior state.
     ids: Vec<&'a Value>,
     is_kept_by_plan: bool,
     /// The last two segments of the path that reads the object, as in `/widgets/7`.
@@ -89,6 +90,7 @@ impl<'a> Identity<'a> {
 /// `None` if the object has no URL of its own, and is found in a list.
 fn path_ending(resource: &Resource, state: &Value) -> Option<String> {
     let binding = resource.binding;
+    // `among` is set for a read that searches a list.
     let read = binding.read.as_ref().filter(|read| read.among.is_empty())?;
     let text_of = |parameter: &str| {
         let address = parameter_attribute(parameter, resource.attributes, binding.path_parameters)?;

@@ -27,7 +27,8 @@ use super::visit::{Then, Traversal};
 use crate::declaration::Attribute;
 use tfsdk::Value;
 
-/// Whether `plan` differs from `prior` only in the computed values that any update makes unknown.
+/// Whether `plan` differs from `prior` only in the computed values that any update makes unknown. No update is needed
+/// then.
 pub(crate) fn changes_only_computed(
     attributes: &'static [Attribute],
     memory: &Memory,

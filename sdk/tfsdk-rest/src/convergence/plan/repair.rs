@@ -25,6 +25,8 @@ pub(crate) fn take_server_choices(
         let is_chosen_by_server = match attribute.presence {
             Presence::Computed => true,
             Presence::OptionalComputed => {
+                // An argument with a default, or one that is being removed, has a planned value that the repair must
+                // still reach.
                 let has_default = attribute.default.is_some() || attribute.is_enforced();
                 let is_removal = planned.is_null() && attribute.is_reset();
                 let is_blanked = is_zero_for(attribute, stored);

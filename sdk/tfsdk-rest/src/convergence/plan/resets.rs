@@ -8,6 +8,9 @@
 //! 5        no                unknown    5, the server's choice
 //! true     no                unknown    false, since flags are enforced
 //! ```
+//!
+//! A *reset* argument returns to its default when it is removed. An *enforced* one (a boolean, or one with a declared
+//! default) also returns to it after drift, although it was never configured.
 
 use crate::convergence::is_respelled;
 use crate::convergence::memory::{Fact, Memory, top_level_key};
@@ -28,6 +31,7 @@ pub(crate) fn reset_removed(
     }
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.visit(plan, |place, planned, [prior, config]| {
+        // In a set or a reordered list, it is only a guess which configured element belongs to a planned one.
         if place.is_guessed {
             return Then::Skip;
         }
@@ -54,6 +58,7 @@ pub(crate) fn reset_removed(
 fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Value> {
     let attribute = place.attribute;
     let was_configured = memory.has(&place.key, Fact::Configured);
+    // A flag that the server has turned off by itself (`Lowered`) is left to the server.
     let is_enforced = attribute.is_enforced() && !memory.has(&place.key, Fact::Lowered);
     if !was_configured && !is_enforced {
         return None;
@@ -68,6 +73,7 @@ fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Valu
         if was_configured && default.as_str() == Some("{}") {
             return Some(Value::unknown());
         }
+        // A default with nested attributes is left to the server below.
         if attribute.kind.members().is_empty() {
             return Some(default);
         }
@@ -75,7 +81,7 @@ fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Valu
     match prior {
         // No response could make an unknown value known.
         Value::Bool(false) if !attribute.returned => None,
-        // A nullable flag is cleared by null, and its default may be true.
+        // A flag is reset to false. A nullable one is cleared by null instead, since its default may be true.
         Value::Bool(true) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),
     }
@@ -98,12 +104,13 @@ pub(crate) fn removed_create_only<'a>(
         member(config, attribute.name).is_null()
             && memory.has(&top_level_key(attribute), Fact::Configured)
     };
-    (attributes.iter())
-        .filter(move |attribute| {
-            attribute.replaces && attribute.is_reset() && is_removed(attribute)
-        })
-        .filter(|attribute| !is_documented_default(attribute, member(prior, attribute.name)))
-        .map(|attribute| attribute.name)
+    let needs_replacement = move |attribute: &&Attribute| {
+        attribute.replaces
+            && attribute.is_reset()
+            && is_removed(attribute)
+            && !is_documented_default(attribute, member(prior, attribute.name))
+    };
+    (attributes.iter().filter(needs_replacement)).map(|attribute| attribute.name)
 }
 
 fn is_documented_default(attribute: &Attribute, value: &Value) -> bool {

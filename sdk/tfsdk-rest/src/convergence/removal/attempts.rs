@@ -10,6 +10,8 @@
 //!                                 3. "", for strings that the update may require: each alone, then all
 //!                                 4. their empty or else their prior value
 //! ```
+//!
+//! For a removed `note` in a PUT, the first choice omits it, and the second sends `""`.
 
 use super::choices::Removed;
 use crate::convergence::Memory;
@@ -48,6 +50,7 @@ impl Removal<'_> {
         let mut plans = vec![
             self.first(plan),
             self.fill(plan, |removed| removed.choice_without_null()),
+            // The rejected request has changed nothing, so the server still has the prior state.
             self.second(plan, self.prior),
         ];
         plans.dedup();
@@ -65,18 +68,19 @@ impl Removal<'_> {
         plans.split_off(1)
     }
 
-    /// The plans with an empty string for a removed one that the server should choose, but that the update may require.
-    /// Each is first emptied alone, so that the server still chooses those that can be omitted.
+    /// The plans that send `""` for removed strings whose value the server should choose. The update may require such a
+    /// string, and so have rejected its omission. Each is first emptied alone, so that the server still chooses the
+    /// others. The last plan empties all.
     fn with_empty_strings(self, plan: &Value) -> Vec<Value> {
-        let mut keys = Vec::new();
+        let mut required_keys = Vec::new();
         let all_emptied = self.fill(plan, |removed| {
             if removed.first_choice().is_none() && removed.may_be_required_string() {
-                keys.push(removed.place.key.clone());
+                required_keys.push(removed.place.key.clone());
                 return Some(Value::string(""));
             }
             removed.last_resort()
         });
-        let emptied_alone = keys.iter().take(MAX_SINGLE_STRINGS).map(|key| {
+        let emptied_alone = required_keys.iter().take(MAX_SINGLE_STRINGS).map(|key| {
             self.fill(plan, |removed| {
                 if removed.place.key == *key {
                     return Some(Value::string(""));
@@ -116,6 +120,7 @@ impl Removal<'_> {
                 update: self.update,
                 memory: self.memory,
             };
+            // An inline attribute, such as a variant, has no property of its own that could be cleared.
             if attribute.is_argument() && !attribute.inline && is_in_body(&removed) {
                 *planned = choose(&removed).unwrap_or_default();
             }
@@ -125,7 +130,8 @@ impl Removal<'_> {
     }
 }
 
-/// An attribute that is declared as never sent may still be named by the update's list of attributes or its template.
+/// Whether the update can send the argument. One that is declared as never sent may still be named by the update's list
+/// of attributes, or by its body template (`Body::Fixed`).
 fn is_in_body(removed: &Removed<'_>) -> bool {
     let may_be_in_template = !removed.is_top_level && matches!(removed.update.body, Body::Fixed(_));
     removed.attribute.sent != Sent::Never
@@ -133,7 +139,8 @@ fn is_in_body(removed: &Removed<'_>) -> bool {
         || may_be_in_template
 }
 
-/// Whether `value`, a reference into `object`, is a property of the body itself, as the members of its variant are.
+/// Whether `value`, a reference into `object`, is a property of the body itself. The members of a top-level variant are
+/// too, since a variant has no property of its own.
 fn is_top_level(attributes: &[Attribute], object: &Value, value: &Value) -> bool {
     attributes.iter().any(|attribute| {
         let child = member(object, attribute.name);

@@ -10,6 +10,10 @@
 //!
 //! With `None`, the body's style decides: a full body omits the property, and a partial one has null. `explicit_null()`
 //! is sent as null in any body.
+//!
+//! A *reset* argument returns to its default when it is removed. `Clear::ByBody` means that the mapping has no `clear`
+//! for the argument. `View::Whole` is a full body, and `View::Top` a PATCH with each changed top-level attribute whole.
+//! `may_be_merged` holds for a plain PATCH, of which it is unknown whether the server merges or replaces nested objects.
 
 use super::empty::{allows_empty, empty, is_flag_cleared_only_by_null, is_string_chosen_by_server};
 use crate::convergence::comparison::stays;
@@ -27,12 +31,14 @@ pub(super) struct Removed<'a> {
     pub prior: &'a Value,
     /// The value that the server still has.
     pub stored: &'a Value,
+    /// Whether it is a property of the body itself, and not of a nested object.
     pub is_top_level: bool,
     pub update: &'a Operation,
     pub memory: &'a Memory,
 }
 
 impl Removed<'_> {
+    /// The value that is most likely to clear the argument.
     pub(super) fn first_choice(&self) -> Option<Value> {
         let attribute = self.attribute;
         // The declaration states how it is cleared, and the body follows that.
@@ -40,7 +46,7 @@ impl Removed<'_> {
             return None;
         }
         if attribute.is_reset() {
-            // Null would also remove the members of others.
+            // Of a subset, Terraform manages only some members. Null would remove the server's own too.
             if attribute.sameness() == Equality::Subset
                 && attribute.presence == Presence::OptionalComputed
             {
@@ -68,7 +74,8 @@ impl Removed<'_> {
         if first.is_none() {
             return self.choice_after_none();
         }
-        // An empty map merges to nothing; its keys are then sent as null. So are the members of a subset.
+        // A server that merges ignores an empty map or subset. The choice stays, and the repeated request has null for
+        // each remaining key.
         if matches!(attribute.kind, Kind::Map(_)) || attribute.sameness() == Equality::Subset {
             return first;
         }
@@ -81,7 +88,7 @@ impl Removed<'_> {
         if attribute.clear != Clear::ByBody {
             return self.choice_after_declared_clear();
         }
-        // A partial body has had an empty list.
+        // A partial body sends `[]` for a removed list, so null is the way that remains.
         let is_list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
         if is_list && self.is_top_level && may_be_merged(self.update) {
             return Some(explicit_null());
@@ -90,13 +97,15 @@ impl Removed<'_> {
         if has_sent_null {
             return empty(attribute, self.stored);
         }
+        // The first request has omitted the property. Only a reset argument may be emptied in place of null.
         if !attribute.is_reset() {
             return Some(explicit_null());
         }
         empty(attribute, self.stored).or_else(|| Some(explicit_null()))
     }
 
-    /// Only a nullable argument has an alternative to the declared way: its empty value.
+    /// The second choice if the declaration states how the argument is cleared. Only null has an alternative: the empty
+    /// value.
     fn choice_after_declared_clear(&self) -> Option<Value> {
         let attribute = self.attribute;
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
@@ -113,7 +122,8 @@ impl Removed<'_> {
         }
     }
 
-    /// The value for a server that may have rejected a null.
+    /// The value for a server that may have rejected a null. If no other choice is left, a prior value that is empty or
+    /// zero is sent again.
     pub(super) fn choice_without_null(&self) -> Option<Value> {
         match self.first_choice() {
             Some(first) if first == explicit_null() => None,
@@ -194,6 +204,7 @@ impl Removed<'_> {
 
     /// Whether a server that merges nested objects would keep the omitted value, and no read would show that.
     fn may_stay_unnoticed(&self) -> bool {
+        // This is a PATCH whose body the mapping lists or gives as a template.
         let is_spelled_out_patch =
             matches!(body_style(self.update), Body::Only(_) | Body::Fixed(_))
                 && View::of(self.update) == View::Top;
@@ -211,6 +222,7 @@ impl Removed<'_> {
     /// Whether nothing shows that the first choice has failed.
     fn seems_cleared(&self) -> bool {
         let attribute = self.attribute;
+        // If the server may choose the value, any other than the prior one may be its default.
         let is_new_default = attribute.presence == Presence::OptionalComputed
             && !stays(attribute, self.prior, self.stored);
         is_zero_for(attribute, self.stored) || is_new_default || !attribute.returned

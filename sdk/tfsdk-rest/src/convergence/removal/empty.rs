@@ -24,10 +24,12 @@ pub(super) fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     valid_empty(attribute, stored)
 }
 
+/// Whether the argument's type has an empty value that its validators accept.
 pub(super) fn allows_empty(attribute: &Attribute) -> bool {
     valid_empty(attribute, &Value::Null).is_some()
 }
 
+/// Whether the server chooses the string when it is not configured. Sending `""` would take that choice away.
 pub(super) fn is_string_chosen_by_server(attribute: &Attribute) -> bool {
     attribute.presence == Presence::OptionalComputed
         && matches!(attribute.kind, Kind::String)
@@ -66,14 +68,15 @@ fn valid_empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     is_valid(attribute, &value).then_some(value)
 }
 
-/// An object that clears each member that `stored` has.
+/// An object that clears each member that `stored` has. `None` if a member is required or a variant, so that an empty
+/// object would be invalid.
 fn emptied_object(members: &[Attribute], stored: &Value) -> Option<Value> {
     let needs_value = |inner: &Attribute| inner.presence == Presence::Required || inner.is_form();
     if members.iter().any(needs_value) {
         return None;
     }
-    let shown = members.iter().filter(|inner| inner.is_shown());
-    Some(Value::object(shown.map(|inner| {
+    let in_schema = members.iter().filter(|inner| inner.is_shown());
+    Some(Value::object(in_schema.map(|inner| {
         let cleared = cleared_member(inner, member(stored, inner.name));
         (inner.name, cleared.unwrap_or_default())
     })))

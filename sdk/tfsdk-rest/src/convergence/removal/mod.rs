@@ -32,7 +32,9 @@ use crate::wire::request::{Content, explicit_null};
 use std::borrow::Cow;
 use tfsdk::Value;
 
-/// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument.
+/// Sets to null each unknown value in `plan` that stands for a removed optional and computed argument. The plan leaves
+/// such a value to the server, but a request needs null to clear it. The memory shows that the last apply configured
+/// it.
 pub(crate) fn mark(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -52,7 +54,8 @@ pub(crate) fn mark(
     });
 }
 
-/// `state` without the top-level objects that `plan` returns to their default, since their secrets go with them.
+/// `state` without the top-level objects that `plan` returns to their default. The secrets in them must not be copied
+/// from `state` into the new one.
 pub(crate) fn without_removed<'a>(
     attributes: &[Attribute],
     memory: &Memory,
@@ -70,7 +73,8 @@ pub(crate) fn without_removed<'a>(
     state
 }
 
-/// Where `request` has an emptied object for one that `plan` removes, sends null for the members that would stay otherwise.
+/// Where `request` has an emptied object in place of one that `plan` removes, sets those members to null that a merging
+/// server would otherwise keep.
 pub(crate) fn null_members(
     attributes: &'static [Attribute],
     [prior, plan]: [&Value; 2],
@@ -81,6 +85,7 @@ pub(crate) fn null_members(
         let is_removed = planned.is_null() && !prior.is_null();
         if is_removed && sent.as_object().is_some() {
             for inner in place.attribute.kind.members() {
+                // No state has a write-only value, so the server may have one.
                 let was_set = inner.write_only || !is_zero_for(inner, member(prior, inner.name));
                 if was_set && clears_nothing(inner, member(sent, inner.name)) {
                     put(sent, inner.name, explicit_null());

@@ -6,6 +6,10 @@
 //! "abcd1234"    a rotation with "wxyz9876"            "wxyz9876"
 //! "abcd1234"    a rotation with "****9876"            "abcd1234", reported as outdated
 //! ```
+//!
+//! Before an update, `expect_new_secrets` makes the secrets unknown that a request may renew, and
+//! `restore_unknown_secrets` gives requests the prior ones. Afterwards `renew_secrets` takes the new ones from a
+//! response. `keep_secrets` runs on responses that may hide them.
 
 use crate::convergence::visit::{Place, Then, Traversal, descend_if};
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
@@ -30,6 +34,7 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
         if stored == known || is_empty(known) || place.is_of_other_variant {
             return Then::Skip;
         }
+        // A secret that a removal clears may really be gone.
         let is_cleared = attribute.sensitive && attribute.is_reset() && is_empty(stored);
         if is_cleared {
             return Then::Skip;
@@ -60,6 +65,8 @@ pub(crate) fn restore_unknown_secrets(
     });
 }
 
+/// Whether the prior value is still valid after an update: a secret that is set once or never returned, or another
+/// value that only the state has.
 fn outlasts_updates(attribute: &Attribute) -> bool {
     let is_unreturned_argument = attribute.is_argument() && !attribute.returned;
     let is_lasting = attribute.plan == Plan::KeepsPriorValue || is_unreturned_argument;
@@ -72,6 +79,7 @@ pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut
     let traversal = Traversal::new(resource.attributes, [&Value::Null, config]);
     traversal.visit(plan, |place, planned, [_, config]| {
         let is_id = identity.contains(&place.address().as_str());
+        // `may_follow_name` is false if the declaration states that the value survives updates such as a rename.
         let may_change = config.is_null() && place.attribute.may_follow_name() && !is_id;
         if may_change && may_be_renewed(place, planned) {
             *planned = Value::unknown();
@@ -80,6 +88,8 @@ pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut
     });
 }
 
+/// Whether a request may give the attribute a new secret. A computed one may be marked as a secret, or be returned only
+/// once and look like one. An argument qualifies only if the server is free to choose it.
 fn may_be_renewed(place: &Place<'_>, value: &Value) -> bool {
     let attribute = place.attribute;
     match attribute.presence {
@@ -111,6 +121,7 @@ pub(crate) fn renew_secrets(
         if config.is_null() && !is_id && shows_other_secret(place, returned, known) {
             // The response may have only a part of an object, so a known one is renewed member by member.
             let is_taken_whole = place.attribute.kind.members().is_empty() || is_empty(known);
+            // The mask of another value shows that the secret was renewed, but not to what.
             if mask::is_mask(returned.as_str().unwrap_or_default()) {
                 if returned != known && !is_empty(known) {
                     outdated.push(place.address());
@@ -124,7 +135,8 @@ pub(crate) fn renew_secrets(
     outdated
 }
 
-/// Whether `returned` is a generated secret, and no mask or hash of the `known` one.
+/// Whether `returned` is a generated secret that does not merely hide the `known` one. The hash of an argument, such as
+/// a password, is no new secret.
 fn shows_other_secret(place: &Place<'_>, returned: &Value, known: &Value) -> bool {
     let attribute = place.attribute;
     let is_hashed_argument =
@@ -150,7 +162,7 @@ fn hides(attribute: &Attribute, returned: &Value, known: &Value) -> bool {
     let (Some(returned), Some(known)) = (returned.as_str(), known.as_str()) else {
         return false;
     };
-    // An argument may really have become a part of its old value.
+    // An argument may really have been shortened, or a document have lost members. That is drift, and no mask.
     let may_be_part = known.starts_with(returned)
         || known.ends_with(returned)
         || matches!(attribute.kind, Kind::Json);

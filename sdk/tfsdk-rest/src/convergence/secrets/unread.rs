@@ -31,6 +31,7 @@ pub(crate) fn is_unread(attribute: &Attribute, stored: &Value, secret: &Value) -
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
     let traversal = Traversal::new(attributes, [&Value::Null, config]);
     traversal.visit(object, |place, value, [_, config]| {
+        // In a set or a reordered list, the configured counterpart is only a guess, so its null proves nothing.
         let is_unconfigured = config.is_null() && !place.is_guessed;
         let is_secret = place.is_sensitive || may_be_secret(place.attribute);
         if is_unconfigured && is_secret && is_mask_or_hash(place.attribute, value) {
@@ -48,8 +49,9 @@ fn is_mask_or_hash(attribute: &Attribute, value: &Value) -> bool {
     mask::is_mask(text) || (mask::is_hash(text) && !attribute.name.contains("hash"))
 }
 
-/// After a failed update: takes the old values out of `state` that no read shows and that an accepted request, with the
-/// attributes `sent`, may have replaced. The next apply then sends the configured one, whichever that is.
+/// After a failed update: removes from `state` each old value that no read shows and that the update may have replaced.
+/// `sent` names the top-level attributes in its accepted requests. The next plan then has a diff, whether the
+/// configuration has the new value or the old one again.
 pub(crate) fn forget_unread(
     attributes: &'static [Attribute],
     sent: &[&str],
@@ -72,7 +74,8 @@ pub(crate) fn forget_unread(
     });
 }
 
-/// Null; for a map, the keys of both with null. A merge patch needs them, to remove those that the configuration lacks.
+/// What the state gets in place of `old`: null. A map keeps its old and its planned keys, with null values, so that a
+/// later merge patch can remove those that the configuration lacks.
 fn forgotten(old: &Value, planned: &Value) -> Value {
     let (Some(old), Some(planned)) = (old.as_map(), planned.as_map()) else {
         return Value::Null;

@@ -33,7 +33,7 @@ use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk_conventions::secret;
 
-/// By address, what the reads before and after showed; `None` if that may be secret.
+/// For the address of each changed argument, its values before and after the write; `None` if they may be secret.
 pub(crate) type Unplanned = BTreeMap<String, Option<[Value; 2]>>;
 
 /// One value in Terraform and on the server.
@@ -100,7 +100,8 @@ fn holds_secret(chain: &[&Attribute]) -> bool {
         || chain.last().is_some_and(has_secret_member)
 }
 
-/// Whether someone else may have put a secret into a map or a document.
+/// Whether a key or a string in `value` mentions a credential. Someone else may have put a secret into a map or a
+/// document that is not marked as sensitive.
 fn names_credential(value: &Value) -> bool {
     match value.undynamic() {
         Value::Map(entries) | Value::Object(entries) => entries

@@ -7,6 +7,9 @@
 //! refreshed      {"a": 1, "b": 9}    someone has added b
 //! after          {"a": 2}            the write has removed it
 //! ```
+//!
+//! `refreshed` is the state that a refresh just before the write would have given. Where it differs from the prior
+//! state, someone else (*they*) has made a change. `before` and `after` are the reads around the write.
 
 use super::{Sides, counterparts, is_compared};
 use crate::convergence::comparison::parsed;
@@ -16,7 +19,8 @@ use crate::value::{elements, is_zero};
 use tfsdk::Value;
 use tfsdk_conventions::stamp;
 
-/// Looks into documents, objects, maps and lists, at any depth.
+/// Whether the write has undone their change of a part of this value. Looks into documents, objects, maps and lists, at
+/// any depth. Timestamps such as `updated_at` do not count.
 pub(super) fn loses_their_part(kind: &Kind, sides: Sides<'_>) -> bool {
     if sides.refreshed == sides.prior {
         return false;
@@ -32,6 +36,7 @@ pub(super) fn loses_their_part(kind: &Kind, sides: Sides<'_>) -> bool {
     }
 }
 
+/// The same for strings that hold JSON.
 fn loses_their_part_of_document(text: Sides<'_>) -> bool {
     let documents = Sides {
         plan: &parsed(text.plan),

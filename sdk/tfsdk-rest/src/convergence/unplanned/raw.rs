@@ -28,7 +28,7 @@ pub(crate) struct Converted<'a> {
 
 /// The changes that a conversion hides: where both reads have the same converted value, but not the same raw one.
 pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
-    let mut found = Unplanned::new();
+    let mut changes = Unplanned::new();
     for chain in leaves(attributes, &[]) {
         let address = address(&chain);
         let [before, after] = reads.map(|read| raw_by_converted(attributes, &address, read));
@@ -36,10 +36,10 @@ pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 
             (before.iter()).find_map(|(converted, old)| replaced_value(old, after.get(converted)?));
         if let Some(values) = change {
             let is_secret = values.iter().any(names_credential);
-            found.insert(address, (!is_secret).then_some(values));
+            changes.insert(address, (!is_secret).then_some(values));
         }
     }
-    found
+    changes
 }
 
 /// A value of `old` that `new` lacks, and the one in its place. Both have the raw values behind one converted value; there
@@ -49,7 +49,8 @@ fn replaced_value(old: &[Value], new: &[Value]) -> Option<[Value; 2]> {
     if let Some(gained) = new.iter().find(|raw| !old.contains(raw)) {
         return Some([lost.clone(), gained.clone()]);
     }
-    // If fewer elements have the converted value, the plan may have changed or removed that one.
+    // No value is new, as in `[90, 60]` to `[60, 60]`. If fewer elements have the converted value than before, the plan
+    // may have changed or removed the missing one, so that is not reported.
     let duplicate = new.get(old.len() - 1)?;
     Some([lost.clone(), duplicate.clone()])
 }
@@ -60,17 +61,18 @@ fn leaves(
     attributes: &'static [Attribute],
     outer: &[&'static Attribute],
 ) -> Vec<Vec<&'static Attribute>> {
-    let mut found = Vec::new();
+    let mut chains = Vec::new();
     for attribute in attributes {
         let chain = [outer, &[attribute]].concat();
         match attribute.kind.members() {
             _ if !is_compared(attribute) || may_be_secret(attribute) => {}
+            // An inline attribute has no property of its own to compare.
             [] if attribute.inline => {}
-            [] => found.push(chain),
-            members => found.extend(leaves(members, &chain)),
+            [] => chains.push(chain),
+            members => chains.extend(leaves(members, &chain)),
         }
     }
-    found
+    chains
 }
 
 /// The raw values of the attribute at `address`, by what each was converted to.
@@ -79,17 +81,18 @@ fn raw_by_converted(
     address: &str,
     read: Converted<'_>,
 ) -> BTreeMap<Value, Vec<Value>> {
-    let mut found = BTreeMap::<_, Vec<_>>::new();
-    for place in places::of(attributes, address, read.json, places::in_response) {
-        let raw = read.raw_at(&place).and_then(comparable);
-        if let Some((raw, converted)) = raw.zip(read.json.pointer(&place)) {
-            found
+    let mut raw_values = BTreeMap::<_, Vec<_>>::new();
+    // An attribute inside a list has one JSON pointer for each element.
+    for pointer in places::of(attributes, address, read.json, places::in_response) {
+        let raw = read.raw_at(&pointer).and_then(comparable);
+        if let Some((raw, converted)) = raw.zip(read.json.pointer(&pointer)) {
+            raw_values
                 .entry(decode_quietly(&Kind::Dynamic, converted))
                 .or_default()
                 .push(raw);
         }
     }
-    found
+    raw_values
 }
 
 /// A raw value without its order and its timestamps. `None` for an object with an id: the response only embeds it, and

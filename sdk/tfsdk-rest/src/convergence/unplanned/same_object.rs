@@ -35,7 +35,8 @@ pub(in crate::convergence) fn counterparts(
         .collect()
 }
 
-/// Whether the server has given two objects different ids. A computed member that is `in_requests` is an id too.
+/// Whether the server has given two objects different ids. Beside names such as `id` and `uuid`, a computed member
+/// counts as an id if it is among `in_requests`, the attributes by which a request addresses the object.
 pub(crate) fn has_another_id(
     members: &[Attribute],
     in_requests: &[&Attribute],

@@ -8,7 +8,9 @@
 //! null     null       "blue"    ""      unplanned: a filled-in value is lost
 //! ```
 //!
-//! A `chain` is the list of attributes that leads to a value.
+//! `before` and `after` are the reads around the write. `refreshed` is the state that `before` would give, so it differs
+//! from `prior` where someone else has changed the object since the plan. A `chain` is the list of attributes that leads
+//! to a value.
 
 use super::overwritten::{loses_their_element, loses_their_part};
 use super::{Sides, Unplanned, counterparts, has_alternative, is_compared, record};
@@ -45,6 +47,7 @@ pub(crate) fn find(
 
 struct Search {
     phase: Phase,
+    /// The old values of the arguments that the plan changes, from which the server may have derived others.
     planned: Changes,
     /// Whether the plan changes a part of the top-level argument that is being searched.
     is_edited: bool,
@@ -64,6 +67,7 @@ impl Search {
         if sides.before == sides.after || !is_compared(attribute) {
             return;
         }
+        // The server derives or clears an unset variant, and an argument that conflicts with one that is or was set.
         let follows_alternative = has_alternative(siblings, attribute, object.plan)
             || has_alternative(siblings, attribute, object.prior);
         if sides.plan.is_null() && follows_alternative {
@@ -74,6 +78,7 @@ impl Search {
         }
     }
 
+    /// Compares one value, by its parts if the plan has them.
     fn value(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
         if sides.before == sides.after {
             return;
@@ -81,19 +86,20 @@ impl Search {
         match (kind, sides.plan) {
             (Kind::Object(members), Value::Object(_)) => self.object(chain, members, sides),
             // A create sets a collection as a whole.
-            _ if self.phase != Phase::Update => self.whole(chain, kind, sides),
+            _ if self.phase != Phase::Update => self.record_if_unplanned(chain, kind, sides),
             (Kind::Map(element_kind), Value::Map(_)) => self.map(chain, element_kind, sides),
             (
                 Kind::List(element_kind) | Kind::Set(element_kind),
                 Value::List(_) | Value::Set(_),
             ) => {
                 self.elements(chain, element_kind, sides);
+                // A change that is reported for a member is not reported again for its list.
                 if !self.has_found_inside(chain) {
-                    self.whole(chain, kind, sides);
+                    self.record_if_unplanned(chain, kind, sides);
                 }
             }
             _ if loses_their_part(kind, sides) => self.record(chain, sides),
-            _ => self.whole(chain, kind, sides),
+            _ => self.record_if_unplanned(chain, kind, sides),
         }
     }
 
@@ -103,6 +109,7 @@ impl Search {
         members: &'static [Attribute],
         object: Sides<'_>,
     ) {
+        // If the plan gives the object another id or type, its other members are expected to change too.
         let stale = Vec::from_iter(stale_members(last(chain), object.plan, object.prior));
         for attribute in members {
             if stale.iter().all(|stale| stale.name != attribute.name) {
@@ -116,6 +123,7 @@ impl Search {
             .into_iter()
             .filter_map(Value::as_map);
         for key in BTreeSet::from_iter(reads.flat_map(BTreeMap::keys)) {
+            // A key such as `updated_at` changes with every write.
             if !stamp::is_of_server(key) {
                 self.entry(chain, kind, key, entry_in_any_case(map, key));
             }
@@ -123,6 +131,8 @@ impl Search {
     }
 
     fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, entry: Sides<'_>) {
+        // The plan showed the key as new, but someone else has added it since, and the write may have replaced their
+        // value.
         let is_added_by_both =
             entry.prior.is_null() && !entry.plan.is_null() && !entry.refreshed.is_null();
         let overwrites_theirs =
@@ -171,12 +181,13 @@ impl Search {
         }
     }
 
-    fn whole(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
+    fn record_if_unplanned(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
         if self.is_unplanned(last(chain), kind, sides) {
             self.record(chain, sides);
         }
     }
 
+    /// Whether a value that is compared as a whole has changed, and the plan does not account for that.
     fn is_unplanned(&self, attribute: &Attribute, kind: &Kind, sides: Sides<'_>) -> bool {
         let equality = attribute.sameness();
         if !differ(kind, equality, sides.before, sides.after) {
@@ -194,14 +205,17 @@ impl Search {
         if differ(kind, equality, sides.refreshed, sides.prior) {
             return true;
         }
-        // A planned value has only been encoded again, as a salted hash is.
+        // The plan and the refreshed state agree on this value, so the server has only encoded it anew, as with a
+        // salted hash.
         if !sides.plan.is_null() {
             return false;
         }
         !self.is_filled_in_again(attribute, sides)
     }
 
-    /// Whether a value that the state hides has changed to fit an edit around it, or an argument from which it is derived.
+    /// Whether the server had a reason to change a value that it had filled in. A slug or a link of a changed argument
+    /// may change or vanish. A value that only mentions such an argument, or is inside an edited one, may change but
+    /// must not be emptied.
     fn is_filled_in_again(&self, attribute: &Attribute, sides: Sides<'_>) -> bool {
         let has_value = !is_zero(sides.after);
         match self.planned.tie_of(attribute, sides.before) {

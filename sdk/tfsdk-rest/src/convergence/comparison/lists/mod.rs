@@ -1,5 +1,5 @@
 //! Compares lists and sets: pairs each expected element (from the plan or state) with one that the server has stored,
-//! and compares the pairs.
+//! and compares the pairs. A *position* is an index into the server's list.
 //!
 //! ```text
 //! expected    [a, b]
@@ -38,25 +38,24 @@ impl Comparison<'_> {
             let values = positions.map(|position| self.take_stored(list, position));
             return collection(list.kind, values.collect());
         }
+        // The configured and the prior version of each element. Only a list of objects with memory keys has them.
         let counterparts = self.counterparts(list);
         let counterparts = counterparts.as_ref();
         let mut pairs = self.pair_elements(list, counterparts);
         let order_counts = self.order_counts(list, counterparts, &pairs);
 
-        // Anything but `Equal` makes a write warn.
-        let mut grade = Resemblance::Equal;
-        if let Some(counterparts) = counterparts {
-            let is_reordered = !order_counts && self.has_new_order(list, counterparts, &pairs);
-            grade = self.drop_server_additions(list, counterparts, &mut pairs);
-            if is_reordered {
-                grade = grade.min(Resemblance::Rearranged);
+        let grade = match counterparts {
+            Some(counterparts) => {
+                self.accept_server_changes(list, counterparts, order_counts, &mut pairs)
             }
-        }
+            None => Resemblance::Equal,
+        };
 
         let differences_before = self.result.differences.len();
         let (mut state, has_unrelated_pair) = self.compare_pairs(list, counterparts, &pairs);
         let has_wrong_order = order_counts && !pairs.are_in_order();
         if self.against == Against::State {
+            // A read shows the extra elements, so that the next plan removes them.
             for &position in &pairs.extra {
                 let value = self.take_stored(list, position);
                 state.push(Element { position, value });
@@ -66,6 +65,7 @@ impl Comparison<'_> {
             }
             self.record_moves(list, &pairs, &state);
         } else if !pairs.are_complete() || has_wrong_order || has_unrelated_pair {
+            // The difference of the whole list goes before those inside its elements.
             let found = stored_at(list, &pairs.stored_positions());
             self.report(list, differences_before, found);
         } else if grade != Resemblance::Equal {
@@ -75,14 +75,33 @@ impl Comparison<'_> {
         collection(list.kind, values.collect())
     }
 
+    /// Accepts the order and the elements that the server itself has given to the list. A write warns unless the result
+    /// is `Equal`.
+    fn accept_server_changes(
+        &mut self,
+        list: &Node<'_>,
+        counterparts: &Counterparts<'_>,
+        order_counts: bool,
+        pairs: &mut Pairs,
+    ) -> Resemblance {
+        let is_reordered = !order_counts && self.has_new_order(list, counterparts, pairs);
+        let grade = self.drop_server_additions(list, counterparts, pairs);
+        if is_reordered {
+            return grade.min(Resemblance::Rearranged);
+        }
+        grade
+    }
+
     /// The stored element at `position` as the state shows it.
     fn take_stored(&mut self, list: &Node<'_>, position: usize) -> Value {
         let stored = &elements(list.stored)[position];
         self.value(&list.element(position, &UNKNOWN, stored))
     }
 
-    /// Compares each expected element with its partner. Also returns whether a pair differs that was matched only by
-    /// similarity. Those may be two unrelated elements, so the whole collection is reported in place of their difference.
+    /// Compares each expected element with its stored partner, and returns the elements for the state.
+    ///
+    /// The flag says whether two elements differ that were paired only because they are similar. They may be unrelated,
+    /// so their differences are dropped, and the caller reports the whole list.
     fn compare_pairs(
         &mut self,
         list: &Node<'_>,
@@ -111,9 +130,9 @@ impl Comparison<'_> {
             let value = self.value(&element);
             state.push(Element { position, value });
 
-            let is_certain =
+            let is_same_element =
                 pairs.is_exact[index] || is_paired_in_place || !expected.is_wholly_known();
-            if !is_certain && self.result.differences.len() > differences_before {
+            if !is_same_element && self.result.differences.len() > differences_before {
                 self.result.differences.truncate(differences_before);
                 has_unrelated_pair = true;
             }
@@ -121,20 +140,26 @@ impl Comparison<'_> {
         (state, has_unrelated_pair)
     }
 
-    /// Empties `pairs.extra` if the server added those elements by itself. Returns `Equal` unless the write must warn of
-    /// them. Together, they are compared like one value that the server has filled in, under the memory key `LIST/-`.
+    /// Empties `pairs.extra` if the server has added those elements by itself, such as a default rule. Returns `Equal`
+    /// unless the write must warn of them.
+    ///
+    /// The extra elements together are compared like one value that the server has filled in. Its memory key is that of
+    /// the list with `/-`, as in `/rules/-`.
     fn drop_server_additions(
         &mut self,
         list: &Node<'_>,
         counterparts: &Counterparts<'_>,
         pairs: &mut Pairs,
     ) -> Resemblance {
-        let (Some(keys), false) = (&list.keys, pairs.extra.is_empty()) else {
+        let Some(keys) = &list.keys else {
             return Resemblance::Equal;
         };
-        let kept: BTreeSet<_> = counterparts.prior_positions.iter().flatten().collect();
+        if pairs.extra.is_empty() {
+            return Resemblance::Equal;
+        }
+        let still_configured: BTreeSet<_> = counterparts.prior_positions.iter().flatten().collect();
         let priors = counterparts.priors.iter().enumerate();
-        let removed = priors.filter(|(position, _)| !kept.contains(position));
+        let removed = priors.filter(|(position, _)| !still_configured.contains(position));
         let extra = Node {
             expected: &Value::Null,
             config: &Value::Null,
@@ -162,7 +187,7 @@ impl Comparison<'_> {
         };
         let mut new_state = Vec::from_iter(new_state);
         if matches!(list.kind, Kind::Set(_)) {
-            // As in `Value::set`.
+            // `Value::set` sorts its elements and drops duplicates, which changes their positions.
             new_state.sort_by_key(|element| &element.value);
             new_state.dedup_by_key(|element| &element.value);
         }
@@ -170,9 +195,9 @@ impl Comparison<'_> {
         for (new, element) in new_state.into_iter().enumerate() {
             new_positions[element.position] = Some(new);
         }
-        let kept = (pairs.partners.iter().enumerate())
+        let old_to_new = (pairs.partners.iter().enumerate())
             .filter_map(|(old, on_server)| Some((old, new_positions[(*on_server)?]?)));
-        self.moves.record(&keys.old, kept.into_map());
+        self.moves.record(&keys.old, old_to_new.into_map());
     }
 }
 

@@ -21,9 +21,11 @@ impl Comparison<'_> {
         counterparts: Option<&Counterparts<'_>>,
         pairs: &Pairs,
     ) -> bool {
+        // The declaration may say that the order has no meaning, as that of a set does.
         if !list.is_ordered() {
             return false;
         }
+        // Without counterparts, the memory has no facts about the elements that could excuse another order.
         let Some(counterparts) = counterparts else {
             return true;
         };
@@ -42,21 +44,24 @@ impl Comparison<'_> {
         counterparts: &Counterparts<'_>,
         pairs: &Pairs,
     ) -> bool {
+        // A list that was not sent proves nothing, and a strictly compared one must keep its order.
         if list.within.omitted || list.within.strict || pairs.are_in_order() {
             return false;
         }
         let has_old_order = pairs.partners == counterparts.retained_positions();
+        // After an import or a lost response, the prior order came from a read, and may be the server's own.
         !has_old_order || self.memory.has_missed_write()
     }
 
-    /// Whether the write must warn that the server has reordered the configured objects, and learns that it does so.
-    /// There is no warning if the declaration makes their order irrelevant, or an earlier write of the same list gave it.
+    /// Whether the write must warn that the server has reordered the configured objects. Also records that the server
+    /// does so. There is no warning if the order has no meaning, or if an earlier write of the same list has warned.
     pub(super) fn has_new_order(
         &mut self,
         list: &Node<'_>,
         counterparts: &Counterparts<'_>,
         pairs: &Pairs,
     ) -> bool {
+        // `MatchedBy` pairs the elements by a key, but their configured order still has a meaning.
         let is_matched_by_key = matches!(
             (list.kind, list.equality),
             (Kind::List(_), Equality::MatchedBy(_))

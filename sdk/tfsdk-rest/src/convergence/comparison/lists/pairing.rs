@@ -43,7 +43,9 @@ impl Pairs {
 
 /// The configured and the prior counterpart of each expected element.
 pub(super) struct Counterparts<'a> {
+    /// For each expected element, its configuration.
     configs: Vec<Value>,
+    /// The elements of the prior state, in their own order.
     pub priors: &'a [Value],
     /// For each expected element, its position in the prior state.
     pub prior_positions: Vec<Option<usize>>,
@@ -52,9 +54,12 @@ pub(super) struct Counterparts<'a> {
 impl Counterparts<'_> {
     /// Like `prior_positions`, with `None` for an element that has replaced an unrelated one.
     pub(super) fn retained_positions(&self) -> Vec<Option<usize>> {
-        let all = self.prior_positions.iter().zip(&self.configs);
-        all.map(|(position, config)| position.filter(|at| resembles(config, &self.priors[*at])))
-            .collect()
+        let retained = |(position, config): (&Option<usize>, &Value)| {
+            let position = (*position)?;
+            resembles(config, &self.priors[position]).then_some(position)
+        };
+        let elements = self.prior_positions.iter().zip(&self.configs);
+        elements.map(retained).collect()
     }
 
     /// Gives `element`, which is at `index` of `list`, its memory keys, configuration and prior state.
@@ -68,8 +73,17 @@ impl Counterparts<'_> {
     }
 }
 
+/// The configuration of each `planned` element. One that has none stands for itself.
+fn configs_in_planned_order(planned: &[Value], configs: &[Value]) -> Vec<Value> {
+    let pairs = planned.iter().zip(pair(planned, configs));
+    pairs
+        .map(|(element, position)| position.map_or(element, |index| &configs[index]).clone())
+        .collect()
+}
+
 impl Comparison<'_> {
-    /// `None` if the memory does not apply to the elements.
+    /// `None` if the elements have no memory keys: the list has none, its elements are not objects, or a write has
+    /// configured or got back no element.
     pub(super) fn counterparts<'a>(&self, list: &Node<'a>) -> Option<Counterparts<'a>> {
         if list.keys.is_none() || !list.has_keyed_parts() {
             return None;
@@ -90,9 +104,7 @@ impl Comparison<'_> {
         let configs = match list.kind {
             Kind::List(_) if configs.len() == expected.len() => configs.to_vec(),
             // Computed members can give a planned set another order.
-            _ => (expected.iter().zip(pair(expected, configs)))
-                .map(|(planned, position)| position.map_or(planned, |at| &configs[at]).clone())
-                .collect(),
+            _ => configs_in_planned_order(expected, configs),
         };
         Some(Counterparts {
             prior_positions: pair(&configs, priors),
@@ -111,16 +123,17 @@ impl Comparison<'_> {
         let (expected, stored) = (elements(list.expected), elements(list.stored));
         let kind = list.element_kind();
         let mut pairing = Pairing::new(kind, list.equality, expected, stored);
-        let has_no_memory = counterparts.is_none();
+        // The last pass also pairs leftover elements by their order. With counterparts, their similarity decides below.
+        let is_last_pass = counterparts.is_none();
         match (list.kind, list.equality) {
             (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
-                pairing.by_key(key, has_no_memory)
+                pairing.by_key(key, is_last_pass)
             }
             _ if list.is_ordered() && expected.len() == stored.len() => {
-                pairing.by_position(has_no_memory)
+                pairing.by_position(is_last_pass)
             }
             _ => {
-                pairing.by_content(has_no_memory);
+                pairing.by_content(is_last_pass);
                 if counterparts.is_some() && !self.is_learning() {
                     self.unpair_rewritten(list, &mut pairing.partners);
                 }
@@ -139,7 +152,8 @@ impl Comparison<'_> {
         }
     }
 
-    /// If the server rewrites an element, a stored one that equals the state must be a different element.
+    /// Undoes the pairs of the elements that the server is known to rewrite. If it stores `{name: "A"}` as `{name:
+    /// "a"}`, then a stored `{name: "A"}` is another element, although it equals the state.
     fn unpair_rewritten(&self, list: &Node<'_>, partners: &mut [Option<usize>]) {
         let Some(keys) = &list.keys else {
             return;

@@ -9,6 +9,9 @@
 //! none           ["a", "b"]    ["a"]              Different: an element is missing
 //! ["a", "b"]     ["a"]         ["a", "b"]         Different: the removal was ignored
 //! ```
+//!
+//! `Rearranged` is accepted with one warning. Added elements (`Extended`) show in the next plan, and `Different` is
+//! drift.
 
 use super::{WrittenValue, worst};
 use crate::convergence::comparison::spelling::{folded, includes};
@@ -42,10 +45,12 @@ impl WrittenValue<'_> {
         !before.is_empty() && before.iter().all(is_kept)
     }
 
-    /// A removed element does not count as kept if it is the server's spelling of a newly sent one.
+    /// Whether the server still has an element that this write has removed. That element does not count if it may be
+    /// the server's spelling of a newly sent one.
     fn keeps_removed_element(self) -> bool {
         let (sent, sent_before) = (folded_set(self.sent), folded_set(self.sent_before));
         let missing = without(self.sent, self.stored);
+        // Only a proven spelling counts, unless the mapping has `equal: similar`.
         let least_grade = if self.accepts_similar {
             Resemblance::Extended
         } else {
@@ -54,8 +59,8 @@ impl WrittenValue<'_> {
         elements(self.stored).iter().any(|stored| {
             let spelling = folded(stored);
             let is_removed = sent_before.contains(&spelling) && !sent.contains(&spelling);
-            let stands_for = |new: &&Value| self.grade_element(new, stored) >= least_grade;
-            is_removed && !missing.iter().any(stands_for)
+            let is_its_source = |new: &&Value| self.grade_element(new, stored) >= least_grade;
+            is_removed && !missing.iter().any(is_its_source)
         })
     }
 
@@ -87,6 +92,7 @@ impl WrittenValue<'_> {
             let grade = unmatched.values_mut().find_map(take_match);
             grade.unwrap_or(Resemblance::Different)
         }));
+        // A stored element that is left over is an addition, unless the server had it before the write.
         let is_new = |element: &&Value| !elements(self.stored_before).contains(element);
         if unmatched.values().flatten().any(is_new) {
             return grade.min(Resemblance::Extended);
@@ -104,9 +110,11 @@ impl WrittenValue<'_> {
         Some(grade)
     }
 
-    /// An element has no history of its own, so it gets one that leads to the same conclusion as the list's.
+    /// Grades one element. Its values from before the write are not known, so they are made up such that
+    /// `follows_request` gives the same answer for the element as for its list.
     fn grade_element(self, sent: &Value, stored: &Value) -> Resemblance {
         let (sent_before, stored_before) = if self.follows_request() {
+            // The server has acted on the write, so the element is graded as in a create.
             (&Value::Null, &Value::Null)
         } else if self.sent == self.sent_before {
             // The list was once stored as it is sent.
@@ -127,6 +135,7 @@ impl WrittenValue<'_> {
     }
 }
 
+/// The elements without differences in letter case, spaces, or a final dot or slash.
 fn folded_set(list: &Value) -> BTreeSet<Value> {
     elements(list).iter().map(folded).collect()
 }

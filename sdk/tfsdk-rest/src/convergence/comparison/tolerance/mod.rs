@@ -9,6 +9,7 @@
 //! "red"          "red"            none      "red"                Different: the removal was ignored
 //! ```
 //!
+//! Between these, `Similar` warns in every plan, and `Rearranged` only once. A *document* is free-form JSON.
 //! An object, map or document gets the worst grade of its parts. `lists` grades lists and sets.
 
 mod lists;
@@ -29,16 +30,17 @@ pub(super) struct WrittenValue<'a> {
     pub stored: &'a Value,
     /// The prior state.
     pub sent_before: &'a Value,
+    /// What the server had stored for the prior state.
     pub stored_before: &'a Value,
     /// A secret may come back hashed or encrypted.
     pub is_secret: bool,
     /// Whether its strings are members of an enum.
     pub is_enum: bool,
-    /// Whether the server may have merged a document into one to which someone else had added.
+    /// Whether the request was partial, so that the stored document may also have members that someone else has added.
     pub may_merge: bool,
     /// The type of the innermost values.
     pub scalar_kind: &'static Kind,
-    /// Inside a JSON document, only the same document is proven equal.
+    /// Whether the value is inside a document, where `"a "` and `"a"`, or null and 0, may mean different things.
     pub in_document: bool,
     /// Whether the value is a list that is declared to have no order.
     pub ignores_order: bool,
@@ -83,7 +85,7 @@ impl<'a> WrittenValue<'a> {
         match kind {
             Kind::Object(members) if self.sent.is_null() => self.grade_unsent_object(members),
             Kind::Json => self.grade_documents(),
-            // Enum members such as `m` and `M` differ.
+            // Another member of the enum is another value, however alike the two are, as with `m` and `M`.
             _ if !self.sent.is_null() && self.stored.as_str().is_some_and(is_enum_member) => {
                 Resemblance::Different
             }
@@ -94,7 +96,8 @@ impl<'a> WrittenValue<'a> {
         }
     }
 
-    /// Of an object that was not sent, only the members count that a removal clears, and that are not at their default.
+    /// Grades an object that was not sent, but that the server has. A member counts only if the removal of the object
+    /// should have cleared it, and if it is not at its default.
     fn grade_unsent_object(self, members: &[Attribute]) -> Resemblance {
         let counted = members.iter().filter(|attribute| {
             let is_cleared = matches!(attribute.presence, Presence::Required | Presence::Optional)
@@ -127,7 +130,8 @@ impl<'a> WrittenValue<'a> {
         document.grade_values()
     }
 
-    /// An old value that was stored as sent, and is still there, is no spelling of a similar new one.
+    /// Like `grade_by_type`, but detects an ignored update: if `"read"` is sent and the server still has the earlier
+    /// `"read-write"`, that is no spelling of the new value.
     fn grade_values(self) -> Resemblance {
         let is_ignored = self.stored == self.sent_before && self.stored == self.stored_before;
         match self.grade_by_type() {
@@ -151,12 +155,14 @@ impl<'a> WrittenValue<'a> {
                 let added = stored.keys().filter(|name| !sent.contains_key(*name));
                 worst(sent.keys().chain(added).map(|name| self.grade_member(name)))
             }
+            // Rounding to a float is harmless even in a document.
             (Value::Number(_), _) if is_proven() => Resemblance::Equal,
             _ if is_proven() => self.grade_equivalent(),
             _ if is_zero(sent) && is_zero(stored) => self.grade_equivalent(),
             (Value::Null, _) if self.keeps_secret() || self.ignores_removal() => {
                 Resemblance::Different
             }
+            // Nothing was sent, and the server has filled in a value.
             (Value::Null, _) => Resemblance::Equal,
             (Value::String(sent), Value::String(stored)) => self.grade_strings(sent, stored),
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => self.grade_list(),
@@ -183,16 +189,18 @@ impl<'a> WrittenValue<'a> {
         self.stored == self.stored_before || self.keeps_all_elements()
     }
 
-    /// Grades two strings. What the server kept may be its spelling of a new string too, so only the two are compared.
+    /// Grades two strings that are not proven equal.
     fn grade_strings(self, sent: &str, stored: &str) -> Resemblance {
         // The server once stored this very string as it was sent, so it is unlikely to rewrite it.
         let was_stored_as_sent = self.sent == self.sent_before && !self.follows_request();
+        // In these cases a prefix, a suffix or a slug is not plausible. Only case, spaces or a final dot may differ.
         if self.is_enum || stored.is_empty() || was_stored_as_sent {
             if is_respelled(self.sent.undynamic(), self.stored.undynamic()) {
                 return Resemblance::Similar;
             }
             return Resemblance::Different;
         }
+        // A secret may come back as any hash or ciphertext. It is enough that the server has reacted to it.
         if self.is_secret && self.follows_request() {
             return Resemblance::Equal;
         }
@@ -209,6 +217,7 @@ impl<'a> WrittenValue<'a> {
 
     fn grade_member(self, name: &str) -> Resemblance {
         let part = self.member(name);
+        // Servers often leave a member such as `password` out of every response.
         let is_never_returned = part.stored.is_null() && part.stored_before.is_null();
         if is_never_returned && secret::mentions_credential(name) {
             return Resemblance::Equal;
@@ -239,8 +248,8 @@ impl<'a> WrittenValue<'a> {
         is_removed && self.stored.as_str().is_some_and(mask::is_stand_in)
     }
 
-    /// Whether the server reacts to this value: an unchanged one was rewritten in the earlier write too, or a changed one
-    /// has changed the stored one.
+    /// Whether the stored value is the server's reaction to the sent one. If the same value was sent before, the server
+    /// must have rewritten it then too. If a new value was sent, the stored one must have changed.
     fn follows_request(self) -> bool {
         if self.sent == self.sent_before {
             self.sent_before != self.stored_before
