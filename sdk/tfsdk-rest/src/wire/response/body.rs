@@ -10,6 +10,10 @@
 use crate::value::secrets::{Secrets, Shown};
 use tfsdk::value::json::Json;
 
+/// The most that an error shows in all, and of the body.
+const MAX_ERROR_LENGTH: usize = 300;
+const MAX_QUOTE_LENGTH: usize = 80;
+
 /// The JSON of a body; `None` when there is none.
 ///
 /// # Errors
@@ -22,10 +26,13 @@ pub(crate) fn parse(body: &[u8], secrets: &Secrets) -> Result<Option<Json>, Show
     Json::parse_bytes(body).map(Some).map_err(|error| {
         // Broken JSON may hold values that must not be shown.
         if matches!(text.trim_ascii_start().first(), Some(b'{' | b'[' | b'"')) {
-            return secrets.shown(&format!("is {error}"), 300);
+            return secrets.shown(&format!("is {error}"), MAX_ERROR_LENGTH);
         }
-        let beginning = secrets.shown(&String::from_utf8_lossy(text), 80);
-        secrets.shown(&format!("is {error}; it begins with: {beginning}"), 300)
+        let beginning = secrets.shown(&String::from_utf8_lossy(text), MAX_QUOTE_LENGTH);
+        secrets.shown(
+            &format!("is {error}; it begins with: {beginning}"),
+            MAX_ERROR_LENGTH,
+        )
     })
 }
 

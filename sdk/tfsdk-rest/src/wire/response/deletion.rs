@@ -1,4 +1,5 @@
-//! Recognises the progress of a deletion in an object that can still be read, by its statuses and flags.
+//! Recognises the progress of a deletion in an object that can still be read after its delete request, by its statuses
+//! and flags. The destroy polls while it is `Running`. Names are compared *folded*: in lower case without separators.
 //!
 //! ```text
 //! {"status": "deleting"}                              Running
@@ -36,7 +37,7 @@ const RUNNING: [&str; 5] = [
 
 const STATUS_ENDINGS: [&str; 4] = ["status", "state", "phase", "lifecycle"];
 
-/// The server's clock may be ahead by so much.
+/// The server's clock may be ahead by this much, so a time that is this near counts as past.
 const CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 impl Deletion {
@@ -44,7 +45,8 @@ impl Deletion {
         if members(object).any(|(name, value)| is_end_of_grace_period(&fold(name), value)) {
             return Self::Recorded;
         }
-        // Any other nested object may be a reference, with a status of its own.
+        // `status` and `metadata` describe the object itself. Any other nested object may be a reference to another
+        // one.
         let own_parts =
             members(object).filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
         let mut properties = members(object).chain(own_parts.flat_map(|(_, part)| members(part)));
@@ -88,7 +90,7 @@ impl Deletion {
     }
 }
 
-/// The object of a `type_name` without the statuses of other things, such as `backup_status` in a disk.
+/// `object` without the statuses of other things. For the resource type `acme_disk`, that drops `backup_status`.
 pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
     let noun = type_name.rsplit('_').next().unwrap_or_default();
     let mut own = object.clone();
@@ -98,7 +100,8 @@ pub(crate) fn with_own_statuses(type_name: &str, object: &Json) -> Json {
     own
 }
 
-/// `status`, `disk_status` and `lifecycle_state` are about the disk itself.
+/// Whether a property is the status of something other than the `noun`. For a disk, `backup_status` is, but `status`,
+/// `disk_status` and `lifecycle_state` are not.
 fn is_foreign_status(folded_name: &str, noun: &str) -> bool {
     const QUALIFIERS: &str = "current delete deletion entity lifecycle object operating operation operational \
         provision provisioning resource";
@@ -119,7 +122,8 @@ fn has_earlier_status(before: &Json, object: &Json) -> bool {
         .is_some_and(|status| !status.starts_with("delet") && status_of(before) == Some(status))
 }
 
-/// Such as `purge_at` or `scheduledDeletionDate`, unless it is past: that is the time of a backup or an earlier purge.
+/// Whether a property such as `purge_at` or `scheduledDeletionDate` says when the object will finally vanish. A time in
+/// the past does not: it is that of a backup or an earlier purge.
 fn is_end_of_grace_period(folded_name: &str, value: &Json) -> bool {
     let has = |word: &str| folded_name.contains(word);
     let is_time = (["at", "after", "date", "time", "until"].iter())
@@ -142,6 +146,7 @@ fn is_status(folded_name: &str) -> bool {
         .any(|ending| folded_name.ends_with(ending))
 }
 
+/// Whether a property such as `is_deleting` or `deletionTimestamp` shows a running deletion just by being set.
 fn is_flag(folded_name: &str) -> bool {
     let word = folded_name.trim_start_matches("is");
     matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)

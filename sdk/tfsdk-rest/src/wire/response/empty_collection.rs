@@ -9,6 +9,9 @@
 //! {"status": "maintenance"}        a notice, which shows nothing
 //! {"colour": "red"}                not recognisable as the envelope of a list
 //! ```
+//!
+//! `read.unwraps` is the pointer to the collection. The response is either an *envelope*, which exists only for its
+//! list, or a *parent* object that has the collection among other properties, as `GET /shelves/7` has `/spec/boxes`.
 
 use super::notice::{is_good_news, names_condition, says_all_is_well};
 use super::{has_condition, is_notice, paging, reports_error};
@@ -36,7 +39,8 @@ pub(crate) fn omits_collection(read: &Operation, json: &Json) -> bool {
     !is_envelope_without_list || describes_list(read, json)
 }
 
-/// Like [`omits_collection`], if `json` is known to be a parent object.
+/// Like [`omits_collection`], if `json` is known to be a parent object. Follows `unwraps` as far as it leads, and
+/// checks that the last object on the way is not just a notice.
 pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
     let mut holder = json;
     for step in PropertyPath::new(read.unwraps).steps() {
@@ -44,6 +48,7 @@ pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
             // Go writes null for an empty list, and a conversion from XML an empty string.
             Some(Json::Null) => return !reports_error(json),
             Some(Json::String(text)) => return text.is_empty(),
+            // A scalar on the way shows that the response has another shape.
             Some(Json::Bool(_) | Json::Number(_)) => return false,
             Some(inner) => holder = inner,
             None => break,
@@ -52,6 +57,7 @@ pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
     if is_notice(holder) {
         return false;
     }
+    // A `status` or a `message` may be the parent's own, but only if something else identifies the parent.
     !has_condition(holder) || is_about_request(read, json) || is_about_request(read, holder)
 }
 
@@ -60,7 +66,8 @@ pub(super) fn selects(step: &str) -> bool {
     matches!(step, "0" | "*") || placeholder::address(step).is_some()
 }
 
-/// Whether `json` has the key of an object, a parameter of `read`, or pagination, none of which a notice has.
+/// Whether `json` has a key such as `id` or `name`, a path parameter of `read`, or pagination. A notice has none of
+/// these.
 fn is_about_request(read: &Operation, json: &Json) -> bool {
     let mut members = json.as_object().into_iter().flatten();
     members.any(|(name, _)| {
@@ -82,6 +89,8 @@ fn is_in_envelope(read: &Operation, property: &str) -> bool {
     read.pages.is_some() || is_named_by_path || is_generic
 }
 
+/// Whether `json` is recognisable as the envelope of an empty list: it is empty, has metadata of a list, or reports
+/// success.
 fn describes_list(read: &Operation, json: &Json) -> bool {
     let Some(members) = json.as_object() else {
         return json.is_null();
@@ -96,7 +105,8 @@ fn describes_list(read: &Operation, json: &Json) -> bool {
 }
 
 /// Whether `json` reports success or a count of zero under any name, as `{"result": "ok"}` and `{"hits": 0}` do, and
-/// nothing else that could be news, such as `"index": "rebuilding"` or objects under another name than the list's.
+/// nothing else. A word as in `"index": "rebuilding"`, a true flag or a list with elements may mean that the collection
+/// is not empty.
 fn only_confirms(json: &Json) -> bool {
     let (mut has_good_news, mut has_other_news) = (false, false);
     embedded::walk("", json, &mut |name, value| {
@@ -107,7 +117,7 @@ fn only_confirms(json: &Json) -> bool {
         has_other_news |= match value {
             Json::Array(elements) => !elements.is_empty(),
             Json::Bool(is_set) => *is_set,
-            // A version or a time begins with a digit.
+            // A string that begins with a digit, such as a version or a time, reports nothing.
             Json::String(text) => text.starts_with(char::is_alphabetic),
             _ => false,
         };

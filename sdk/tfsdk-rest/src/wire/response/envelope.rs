@@ -33,43 +33,52 @@ pub(crate) fn undocumented_envelope<'a>(
     if let Some(found) = envelope_named_like_attribute(attributes, json) {
         return Some(found);
     }
-    if present(attributes, json).any(Attribute::is_argument) {
+    // An envelope may have an `id` or a `status` of its own, but a root with an argument is the object itself.
+    if attributes_in(attributes, json).any(Attribute::is_argument) {
         return None;
     }
     let (name, object) = best_member(attributes, json)?;
-    let arguments = present(attributes, object)
+    let argument_count = attributes_in(attributes, object)
         .filter(|attribute| attribute.is_argument())
         .count();
-    let outweighs_root =
-        present(attributes, object).count() > 2 * present(attributes, json).count();
-    // A name such as `data` or `result` needs less evidence.
-    let is_usual_envelope = is_generic(name) && arguments > 1;
-    if arguments == 0 {
+    if argument_count == 0 {
         return None;
     }
+    // The member must have clearly more attributes than the root, or it may be just a nested object.
+    let outweighs_root =
+        attributes_in(attributes, object).count() > 2 * attributes_in(attributes, json).count();
+    // A name such as `data` or `result` needs less evidence.
+    let is_usual_envelope = is_generic(name) && argument_count > 1;
     (outweighs_root || is_usual_envelope).then_some((name, object))
 }
 
-/// The outer `data` of `{"data": {"data": …, "metadata": …}, "lease": …, "warnings": …}`: the root's only attribute, which
-/// has that attribute again, and further ones.
+/// Finds an envelope that has the name of an attribute. With the attributes `data` and `metadata`, that is the outer
+/// `data` of this response:
+///
+/// ```text
+/// {"data": {"data": …, "metadata": …}, "lease": …, "warnings": …}
+/// ```
+///
+/// The root must have no other attribute, and at least two further properties. The envelope must have the same
+/// attribute again, and a further one.
 fn envelope_named_like_attribute<'a>(
     attributes: &[Attribute],
     json: &'a Json,
 ) -> Option<(&'a str, &'a Json)> {
-    let [only] = Vec::from_iter(present(attributes, json))[..] else {
+    let [only] = Vec::from_iter(attributes_in(attributes, json))[..] else {
         return None;
     };
     let members = json.as_object()?;
     let (name, inner) =
         (members.iter()).find(|(name, _)| pointer::of(name) == pointer::of_attribute(only))?;
-    let has_it_again = projection::read(only, inner).is_some();
-    let has_further_attributes = present(attributes, inner).count() > 1;
-    (members.len() > 2 && has_it_again && has_further_attributes).then_some((name, inner))
+    let repeats_attribute = projection::read(only, inner).is_some();
+    let has_further_attributes = attributes_in(attributes, inner).count() > 1;
+    (members.len() > 2 && repeats_attribute && has_further_attributes).then_some((name, inner))
 }
 
 /// The undeclared member of `json` that has more of the attributes than any other.
 fn best_member<'a>(attributes: &[Attribute], json: &'a Json) -> Option<(&'a str, &'a Json)> {
-    let count = |member: &Json| present(attributes, member).count();
+    let count = |member: &Json| attributes_in(attributes, member).count();
     let mut members = Vec::from_iter(
         (json.as_object()?.iter()).filter(|(name, _)| !is_declared(attributes, name)),
     );
@@ -88,6 +97,10 @@ fn is_declared(attributes: &[Attribute], name: &str) -> bool {
         .any(|attribute| pointer::of_attribute(attribute).split('/').nth(1) == Some(&token))
 }
 
-fn present<'a>(attributes: &'a [Attribute], json: &'a Json) -> impl Iterator<Item = &'a Attribute> {
+/// The attributes that `json` has.
+fn attributes_in<'a>(
+    attributes: &'a [Attribute],
+    json: &'a Json,
+) -> impl Iterator<Item = &'a Attribute> {
     (attributes.iter()).filter(|attribute| projection::read(attribute, json).is_some())
 }

@@ -6,6 +6,9 @@
 //! gone: status 400, body {"code": "NO_SUCH"}            400 with {"code": "NO_SUCH", "text": "…"}
 //! unwraps: /items/0                                     200 with {"items": []}
 //! ```
+//!
+//! `unwraps` is the pointer to the object in the response. A step such as `0`, `*` or `{name}` *selects* the object
+//! from a list or map, which may lack it. An entry of `gone` has a status, and may have a pattern for the body.
 
 use super::empty_collection::selects;
 use super::pattern::{body_matches, contains_or_omits};
@@ -15,26 +18,31 @@ use crate::value::pointer;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder;
 
-/// Whether `response` is one of the `known` responses for a missing object, or 404 or 410 if there are none.
-pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
-    if known.is_empty() {
+/// Whether `response` is one of the `gone_entries` responses for a missing object, or 404 or 410 if there are none.
+pub(crate) fn says_gone(gone_entries: &[Gone], response: &Response) -> bool {
+    if gone_entries.is_empty() {
         return response.is_gone();
     }
+    // An entry may list 403, which some APIs also return for a rate limit.
     if response.is_rate_limited() {
         return false;
     }
-    let mut with_status = known.iter().filter(|gone| gone.status == response.status);
+    let mut with_status = gone_entries
+        .iter()
+        .filter(|gone| gone.status == response.status);
     with_status.any(|gone| gone.body.is_empty() || body_matches(gone.body, response))
 }
 
-/// Whether `response` is empty where `known` expects null. That holds for a `GET` only: a write may return nothing.
-pub(crate) fn is_empty_for_null(known: &[Gone], response: &Response) -> bool {
+/// Whether `response` has no body where an entry expects the body `null`. A body that was cut off in transit does not
+/// count. Callers ask this only for a `GET`, since a successful write may return nothing.
+pub(crate) fn is_empty_for_null(gone_entries: &[Gone], response: &Response) -> bool {
     let expects_null = |gone: &Gone| gone.status == response.status && gone.body == "null";
-    response.body.is_empty() && response.cut_off.is_none() && known.iter().any(expects_null)
+    response.body.is_empty() && response.cut_off.is_none() && gone_entries.iter().any(expects_null)
 }
 
-/// Whether the `response` to a read matches `pattern`, the `body` of an entry of `gone`. A successful one may omit what
-/// the pattern has as null.
+/// Whether the `response` to a read matches `pattern`, the `body` of an entry of `gone`. An empty pattern matches any
+/// body. A successful response may omit what the pattern has as null: `{}` matches `{"data": null}`, and no body
+/// matches `null`.
 pub(crate) fn read_has(pattern: &str, response: &Response) -> bool {
     if pattern.is_empty() || body_matches(pattern, response) {
         return true;
@@ -54,8 +62,9 @@ pub(crate) fn may_lack_object(read: &Operation) -> bool {
         || read.gone.iter().any(|gone| gone.status / 100 == 2)
 }
 
-/// Whether this successful response means that there is no object: its list or map lacks the object or is omitted, or
-/// it omits a property that `gone` expects to be null. Not for writes, whose responses may lack anything.
+/// Whether this successful response to a read means that there is no object. Either the list or map from which
+/// `unwraps` selects it lacks the object, or the response matches an entry of `gone` except that it omits a null
+/// property. This does not apply to writes, whose responses may lack anything.
 pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
     if reports_error(json) {
         return false;
@@ -73,6 +82,7 @@ pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
 /// Whether a successful response has null or an empty list in place of the object, or of its envelope.
 pub(crate) fn has_nothing(read: &Operation, json: &Json) -> bool {
     let pointer = pointer::of(read.unwraps);
+    // For `/data/box`, the values at `""`, `/data` and `/data/box` are checked.
     let prefixes = pointer.match_indices('/').map(|(end, _)| &pointer[..end]);
     let mut on_the_way = (prefixes.chain([&*pointer])).filter_map(|prefix| json.pointer(prefix));
     let is_nothing =
@@ -158,7 +168,7 @@ mod tests {
             gone_with(200, "{}"),
         ];
         let error = r#"{"error": {"code": "NO_SUCH", "text": "x"}}"#;
-        for (known, status, body, expected) in [
+        for (gone_entries, status, body, expected) in [
             (&[][..], 404, "", true),
             (&[], 410, "", true),
             (&[], 400, error, false),
@@ -171,7 +181,7 @@ mod tests {
             (NAMED, 200, r#"{"id": 1}"#, false),
             (NAMED, 200, "", false),
         ] {
-            let found = says_gone(known, &responding(status, body));
+            let found = says_gone(gone_entries, &responding(status, body));
             assert_eq!(found, expected, "{status} {body}");
         }
     }

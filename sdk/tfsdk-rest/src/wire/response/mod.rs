@@ -12,7 +12,9 @@
 //! | How long must the next request wait? | `rate_limit` |
 //!
 //! A *folded* name is in lower case without separators: `requestid` for `request_id` and `requestId`. The `unwraps` of an
-//! operation is the pointer to the object or list in its response, such as `/data`.
+//! operation is the pointer to the object or list in its response, such as `/data`. An *envelope* is the JSON around that.
+//! An *expression* is a jq program in the mapping that converts a response. A *notice* is a body that only reports a
+//! *condition* of the server, such as `{"status": "maintenance"}`.
 
 mod body;
 mod deletion;

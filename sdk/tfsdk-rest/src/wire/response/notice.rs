@@ -16,24 +16,25 @@ use tfsdk_conventions::{envelope, fold, is_listed, status};
 const CONDITIONS: &str = "status statuscode state code message msg detail reason notice warning \
     maintenance error errors ok success";
 
-/// Those that may accompany a condition.
+/// The folded names of the properties that a notice may have beside its condition.
 const CIRCUMSTANCES: &str = "title type details retryafter until time timestamp requestid traceid";
 
 /// Whether `json` only reports a condition, which is not success.
 pub(crate) fn is_notice(json: &Json) -> bool {
-    let mut has_condition = false;
+    let mut reports_condition = false;
     for (name, value) in json.as_object().into_iter().flatten() {
         let name = fold(name);
         let is_scalar = value.scalar_text().is_some() || matches!(value, Json::Bool(_));
         let describes_error = name.starts_with("error") && reports_error(json);
         if describes_error || (is_scalar && names_condition(&name)) {
             // `"maintenance": false` reports nothing, but `"ok": false` does.
-            has_condition |= *value != Json::Bool(false) || reports_error(json);
+            reports_condition |= *value != Json::Bool(false) || reports_error(json);
         } else if !value.is_null() && !is_listed(&name, CIRCUMSTANCES) {
+            // Any other property is data.
             return false;
         }
     }
-    has_condition && !says_all_is_well(json)
+    reports_condition && !says_all_is_well(json)
 }
 
 /// Whether `json` reports a condition other than success, whatever else it has. It then needs evidence to count as more
@@ -56,6 +57,7 @@ pub(super) fn names_condition(folded_name: &str) -> bool {
     is_listed(folded_name, CONDITIONS)
 }
 
+/// Whether `json` reports success, as `{"status": "OK"}` and `{"success": true}` do, and no error.
 pub(super) fn says_all_is_well(json: &Json) -> bool {
     let mut members = json.as_object().into_iter().flatten();
     let has_good_news = members.any(|(name, value)| {
@@ -65,7 +67,8 @@ pub(super) fn says_all_is_well(json: &Json) -> bool {
     (has_good_news || reports_success(json)) && !reports_error(json)
 }
 
-/// `"status": "OK"`, `"code": 0` or `"message": "No records found."`
+/// Whether one property reports success or an empty result: `"status": "OK"`, `"code": 0` or `"message": "No records
+/// found."`
 pub(super) fn is_good_news(name: &str, value: &Json) -> bool {
     let Some(text) = value.scalar_text() else {
         return false;

@@ -8,6 +8,9 @@
 //! {"name": "Pie", "type": "food"}     a misfit: it is another variant, which a list skips
 //! {"status": "maintenance"}           an error body, not an object without values
 //! ```
+//!
+//! A *misfit* is a value that does not fit its attribute's type. A *constant* is an attribute with a fixed value that
+//! is not in Terraform's schema, such as the discriminator of the one variant that a resource manages.
 
 use super::{Response, has_condition, is_deleted, is_notice, parse_quietly, reports_error};
 use crate::declaration::{Attribute, Presence, SoftDelete};
@@ -29,6 +32,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
     let mut misfits = Vec::new();
     let root = AttributePath::root();
     let value = decode::object(attributes, json, &root, base, &mut misfits);
+    // If the object is a `oneOf`, a response that matches none of its variants is a misfit too.
     if attributes.iter().any(Attribute::is_form) {
         decode::knows_variant(attributes, json, &root, base, &mut misfits);
     }
@@ -80,14 +84,16 @@ pub(crate) fn is_error_body(
     if expected.is_empty() {
         return !decoded.lacks.is_empty() && reports_error(&json);
     }
-    if (expected.iter()).all(|attribute| decoded.lacks.contains(&attribute.name)) {
+    let lacks_every_attribute =
+        (expected.iter()).all(|attribute| decoded.lacks.contains(&attribute.name));
+    if lacks_every_attribute {
         return reports_error(&json) || has_condition(&json) || is_notice(&json);
     }
     if !is_notice(&json) {
         return false;
     }
-    // Some attributes have values. But the `status` of a notice may be taken for the object's, and expressions fill in
-    // defaults.
+    // The body is a notice, and yet some attributes have values. The notice's `status` may have been decoded as the
+    // object's, or the mapping's expressions may have filled in defaults.
     let are_all_from_expressions =
         (expected.iter()).all(|attribute| projection::read(attribute, &json).is_none());
     lacks_all_arguments(&expected, &decoded.value)
@@ -116,7 +122,7 @@ fn differing_constants<'a>(
     let constants =
         (attributes.iter()).filter(|attribute| !attribute.is_shown() && attribute.returned);
     constants.filter(|constant| {
-        let found = json.pointer(&pointer::of_attribute(constant));
-        found.is_some_and(|found| !found.is_null()) && !variant::has_value(constant, json)
+        let value = json.pointer(&pointer::of_attribute(constant));
+        value.is_some_and(|value| !value.is_null()) && !variant::has_value(constant, json)
     })
 }

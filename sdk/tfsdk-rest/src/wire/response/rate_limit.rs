@@ -34,6 +34,7 @@ pub(crate) fn reset(status: u16, headers: &HeaderMap) -> Option<Duration> {
     if status == 403 {
         return None;
     }
+    // No quota is known to be exhausted, so the 429 is due to one without a count. The shortest wait is tried first.
     let uncounted = quotas.iter().filter(|quota| quota.remaining.is_none());
     uncounted.map(|quota| quota.reset).min()
 }
@@ -44,7 +45,8 @@ pub(crate) fn server_time(headers: &HeaderMap) -> SystemTime {
     date.unwrap_or_else(SystemTime::now)
 }
 
-/// `X-RateLimit-Reset`, `X-Rate-Limit-Reset`, `RateLimit-Reset`, `X-RateLimit-Reset-Requests`, …
+/// The quotas that have a header for their reset, such as `X-RateLimit-Reset` or `X-RateLimit-Reset-Requests`. The
+/// count is in the header with `remaining` in place of `reset`, and without a final `-After`.
 fn separate_headers(headers: &HeaderMap) -> impl Iterator<Item = Quota> {
     let names = headers.keys().map(http::HeaderName::as_str);
     names

@@ -24,7 +24,7 @@ pub(crate) struct Response {
     /// All headers.
     pub headers: HeaderMap,
     pub body: Vec<u8>,
-    /// The body that the server has sent, if an expression has replaced it.
+    /// The body as the server has sent it, if a jq expression of the mapping has replaced `body`.
     pub unconverted: Option<Vec<u8>>,
     /// The `X-Total-Count` header.
     pub total: Option<String>,
@@ -34,9 +34,10 @@ pub(crate) struct Response {
     pub unreadable: Option<Failure>,
     /// Whether an earlier attempt of the same request may have been applied.
     pub doubtful: bool,
-    /// If the pause that the server asked for was too long to wait for a retry, a sentence that says so.
+    /// Set if the client did not retry because the server asked for too long a pause. It is a sentence for the error.
     pub late: Option<String>,
-    /// The pause before a retry that the client leaves to the sender, who first checks whether the write was applied.
+    /// Set if the client has left a retry to its caller, which first checks whether the write was applied. It is the
+    /// pause before that retry.
     pub postponed: Option<Duration>,
     /// Whether the request has failed in each of its retries.
     pub is_exhausted: bool,
@@ -106,8 +107,8 @@ impl Response {
         }
     }
 
-    /// The body in which to look for an error. An expression can bring one to light, but cannot hide one: if only the
-    /// server's own body has an error or a notice, that body counts.
+    /// The body in which to look for an error. That is usually the one after the mapping's expression. But an
+    /// expression must not hide an error, so the server's own body counts if only that has an error or a notice.
     pub(crate) fn report(&self) -> &[u8] {
         let Some(original) = &self.unconverted else {
             return &self.body;
@@ -121,8 +122,9 @@ impl Response {
         &self.body
     }
 
-    /// Marks the `failure` to use this response as transient if the body reports a condition, such as maintenance. An
-    /// error does not count: it may be the API's usual response for a missing object.
+    /// Takes the `failure` that this response has caused, and marks it as transient if the body reports a condition
+    /// such as maintenance. An error in the body does not count: it may be the API's usual response for a missing
+    /// object.
     pub(crate) fn classified(&self, failure: Failure) -> Failure {
         let json = parse_quietly(self.report()).unwrap_or_default();
         if has_condition(&json) && !reports_error(&json) {
@@ -146,6 +148,7 @@ impl Response {
         )
     }
 
+    /// Whether the body is complete. Redaction needs that, since a truncated body may end in a part of a secret.
     fn ending(&self) -> Ending {
         match self.cut_off {
             Some(_) => Ending::Cut,
@@ -156,6 +159,7 @@ impl Response {
     /// Whether a write may have been applied despite this error status.
     pub(crate) fn may_have_happened(&self) -> bool {
         let turned_away = self.status == 503 && self.retry_after.is_some();
+        // 501 means that the server does not implement the request at all.
         self.status >= 500 && self.status != 501 && !turned_away
     }
 }

@@ -12,14 +12,14 @@ use tfsdk::value::json::Json;
 
 const SUCCESS_FLAGS: [&str; 2] = ["ok", "success"];
 
-/// All that a report has. An object with a status has more members.
+/// The only properties that a report of the result may have. An object with a `status` of its own has others too.
 const REPORT_MEMBERS: [&str; 5] = ["code", "status", "msg", "message", "timestamp"];
 
 pub(crate) fn reports_error(json: &Json) -> bool {
     is_failed_report(json) || has_errors(json) || has_success_flag(json, false)
 }
 
-/// Such a body may list errors too.
+/// Whether `json` has `"ok": true` or `"success": true`. It may list errors all the same.
 pub(crate) fn reports_success(json: &Json) -> bool {
     has_success_flag(json, true)
 }
@@ -31,6 +31,7 @@ fn is_failed_report(json: &Json) -> bool {
     }
     let text_of = |name| json.get(name).and_then(Json::scalar_text);
     let code = text_of("code").and_then(|code| code.parse::<i64>().ok());
+    // APIs use 0 or an HTTP status for success, and a negative or a higher code for errors.
     let has_error_code = code.is_some_and(|code| !(0..400).contains(&code));
     has_error_code || matches!(text_of("status").as_deref(), Some("error" | "fail"))
 }

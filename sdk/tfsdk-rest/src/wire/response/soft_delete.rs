@@ -16,15 +16,15 @@ use tfsdk_conventions::status::marks_deletion;
 
 /// Whether the object has the declared `sign`: one of its values, or any value if it lists none.
 pub(crate) fn is_deleted(sign: &SoftDelete, object: &Json) -> bool {
-    let Some(found) = object.pointer(&pointer::of(sign.field)) else {
+    let Some(value) = object.pointer(&pointer::of(sign.field)) else {
         return false;
     };
     if sign.values.is_empty() {
-        return !is_unset(found);
+        return !is_unset(value);
     }
-    let text = match found {
+    let text = match value {
         Json::String(text) => text.clone(),
-        Json::Bool(_) | Json::Number(_) => found.to_string(),
+        Json::Bool(_) | Json::Number(_) => value.to_string(),
         _ => return false,
     };
     sign.values.contains(&text.as_str())
@@ -44,8 +44,8 @@ pub(crate) fn deletion_mark(object: &Json) -> Option<(String, Option<String>)> {
     })
 }
 
-/// A flag such as `archived`, or a time such as `deleted_at`. A living object may have `deleted_items`, or an `expired_at`
-/// in the future.
+/// Whether the name is that of a flag such as `archived`, or of a time such as `deleted_at`. Other names do not count,
+/// since an object that exists may have `deleted_items`, or an `expired_at` in the future.
 fn names_deletion(folded_name: &str) -> bool {
     let is_flag = folded_name.ends_with("ed");
     let is_time = (["at", "on", "time", "date"].iter()).any(|ending| folded_name.ends_with(ending));

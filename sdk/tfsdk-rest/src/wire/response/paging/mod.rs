@@ -18,7 +18,7 @@ use names::{
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{PropertyPath, fold, folds_to};
 
-/// How deep objects such as `meta` may be nested.
+/// How deep the *holders*, objects such as `meta` that contain the pagination properties, may be nested.
 const DEPTH: usize = 3;
 
 /// The pagination metadata of one response, whether the document describes it or not.
@@ -40,19 +40,21 @@ pub(super) struct Metadata {
 
 impl Metadata {
     pub(super) fn of(paging: Option<&Paging>, response: &Response, json: &Json) -> Self {
-        let declared =
-            |pointer: Option<&str>| json.pointer(pointer.filter(|pointer| !pointer.is_empty())?);
-        let declared_flag = declared(paging.map(|paging| paging.more)).and_then(is_true);
-        let declared_total = declared(paging.map(|paging| paging.total)).and_then(number);
+        let declared = |pointer: Option<&str>| match pointer {
+            None | Some("") => None,
+            Some(pointer) => json.pointer(pointer),
+        };
+        let declared_flag = declared(paging.map(|paging| paging.more)).and_then(parse_flag);
+        let declared_total = declared(paging.map(|paging| paging.total)).and_then(parse_count);
         let total_header = (response.total.as_deref()).and_then(|text| text.trim().parse().ok());
-        let count_in_body = |names| value_of(json, names, number);
+        let count_in_body = |names| value_of(json, names, parse_count);
         let count_in_headers = |names: &[&str]| {
             names
                 .iter()
                 .find_map(|name| response.header(name)?.parse().ok())
         };
         Self {
-            more: declared_flag.or_else(|| value_of(json, MORE, is_true)),
+            more: declared_flag.or_else(|| value_of(json, MORE, parse_flag)),
             has_next: next_link(response).is_some()
                 || path_of(json, POINTERS, points_to_page).is_some(),
             total: declared_total.or(total_header),
@@ -75,7 +77,8 @@ pub(super) fn is_metadata(paging: Option<&Paging>, name: &str) -> bool {
         || usual.iter().any(|usual| folds_to(usual, &folded))
 }
 
-/// Describes a sign that the list has more than the `read` elements; `None` if the response has none.
+/// For a list without declared pagination: describes, for a message, a sign that it has more elements than the number
+/// that were `read`. `None` if the response has no such sign.
 pub(crate) fn sign_of_more(response: &Response, json: &Json, read: usize) -> Option<String> {
     if next_link(response).is_some() {
         return Some("a Link header for the next page".to_owned());
@@ -87,8 +90,8 @@ pub(crate) fn sign_of_more(response: &Response, json: &Json, read: usize) -> Opt
         );
     }
     path_of(json, POINTERS, points_to_page)
-        .or_else(|| path_of(json, MORE, |flag| is_true(flag) == Some(true)))
-        .or_else(|| path_of(json, TOTALS, |total| number(total) > Some(read as u64)))
+        .or_else(|| path_of(json, MORE, |flag| parse_flag(flag) == Some(true)))
+        .or_else(|| path_of(json, TOTALS, |total| parse_count(total) > Some(read as u64)))
         .map(|path| format!("`{path}`"))
 }
 
@@ -126,10 +129,11 @@ fn find<'a>(
     })
 }
 
+/// Whether the value of a property such as `next` is a cursor, a page number, a true flag or a link object.
 fn points_to_page(json: &Json) -> bool {
     match json {
         Json::String(text) => !text.is_empty(),
-        Json::Number(_) => number(json) > Some(0),
+        Json::Number(_) => parse_count(json) > Some(0),
         Json::Bool(value) => *value,
         Json::Object(_) => json.get("href").is_some_and(|href| !href.is_null()),
         _ => false,
@@ -152,7 +156,7 @@ pub(super) fn address_in(json: &Json) -> Option<String> {
 }
 
 /// Parses a boolean, or the string `true` or `false`.
-pub(super) fn is_true(json: &Json) -> Option<bool> {
+pub(super) fn parse_flag(json: &Json) -> Option<bool> {
     match json {
         Json::Bool(value) => Some(*value),
         Json::String(text) => text.parse().ok(),
@@ -160,7 +164,6 @@ pub(super) fn is_true(json: &Json) -> Option<bool> {
     }
 }
 
-/// Parses a count.
-pub(super) fn number(json: &Json) -> Option<u64> {
+pub(super) fn parse_count(json: &Json) -> Option<u64> {
     json.scalar_text()?.parse().ok()
 }

@@ -1,5 +1,6 @@
-//! Pagination of a list that has an expression. The server counts the items that it has sent, whichever of them the
-//! expression keeps.
+//! Paginates a list whose pages a jq expression of the mapping converts. The expression may filter or reshape the
+//! items, but the server's offsets and totals count the items that it has sent. So the walk goes by those, and the
+//! caller gets the converted ones.
 //!
 //! ```text
 //! received    [a, b, c]    the next offset is 3
@@ -15,9 +16,9 @@ use tfsdk::value::json::Json;
 pub(crate) struct Page {
     /// What is around the items, such as a cursor or a total.
     pub envelope: Json,
-    /// The envelope with what the expression has dropped, perhaps because it is wrong.
+    /// The envelope as it was before the expression, which may have dropped properties such as a wrong total.
     pub unconverted_envelope: Option<Json>,
-    /// The elements or their groups, after the expression.
+    /// The elements after the expression, or the groups that contain them.
     pub items: Vec<Json>,
     /// The items that the server has sent, if the list has an expression.
     pub received: Option<Vec<Json>>,
@@ -35,7 +36,7 @@ impl Page {
 }
 
 impl Walk {
-    /// Like [`Self::after`], for a page that may have passed an expression.
+    /// Records `page`, removes the items from it that earlier pages had, and returns where the next page is.
     pub(crate) fn after_page(
         &mut self,
         response: &Response,
@@ -56,6 +57,7 @@ impl Walk {
             None => &page.envelope,
         };
         let next = self.after(response, envelope, received)?;
+        // A missing cursor is no error if the next request would only have confirmed the end of the list.
         if !has_cursor && !self.is_probing() {
             let problem = "has no object with a cursor left after the mapping's expression";
             return Err(Stuck(problem.to_owned()));
@@ -81,8 +83,9 @@ impl Walk {
         self.seen_converted.retain_new(items);
     }
 
-    /// For pagination by the last item. If only the expression finds that item's cursor, puts the converted item at the
-    /// end of `received`, where the walk looks for it. Returns false if a cursor is needed and neither has one.
+    /// Applies if the cursor is a property of the last item, as in `?after=box-200`. The expression may compute that
+    /// property. The converted item then replaces the last of `received`, where the walk looks for the cursor. Returns
+    /// false if the last item has no cursor either way.
     fn put_cursor_last(&self, received: &mut [Json], items: &[Json]) -> bool {
         let Some(Pages::Last { property, .. }) = self.style() else {
             return true;

@@ -9,7 +9,9 @@
 //! a repetition   none                  yes: the server clamps the position to its last page
 //! ```
 //!
-//! An `Option<bool>` is `None` where the metadata does not say.
+//! A list is *positional* if the client computes the next page from a number, an offset or the last id. `metadata` is that
+//! of the latest page, and `unconverted_metadata` has what the mapping's expression has dropped from it. `read` counts the
+//! distinct elements so far. An `Option<bool>` is `None` where the metadata does not say.
 
 use super::Walk;
 use crate::declaration::Pages;
@@ -27,6 +29,7 @@ impl Walk {
         if let Some(has_more) = self.has_more() {
             return !has_more;
         }
+        // A short page proves nothing, because the server may cap the page size.
         if !is_repeated {
             return false;
         }
@@ -49,6 +52,8 @@ impl Walk {
         {
             return !has_more;
         }
+        // The metadata is silent, so a page that is shorter than a full one is probably the last. The first page shows
+        // how long the server makes a full one.
         let full_length = match self.requested_length() {
             Some(requested) if self.pages == 1 => requested,
             _ => self.first_length,
@@ -69,7 +74,8 @@ impl Walk {
         self.is_positional() && is_one_short_page && !points_to_more
     }
 
-    /// The metadata, in words, which shows that a list that has ended is incomplete.
+    /// For a list that has ended: describes the metadata which shows that objects are missing, for an error message.
+    /// `None` if the list seems complete.
     pub(crate) fn claims_more(&self) -> Option<String> {
         let declared_flag = self.paging.map_or("", |paging| paging.more);
         let declared_total = self.paging.map_or("", |paging| paging.total);
@@ -119,9 +125,11 @@ impl Walk {
         any_true([self.has_more_by(self.metadata), by_link])
     }
 
+    /// Whether more elements follow, according to the flag, the page count and the totals in `metadata`.
     fn has_more_by(&self, metadata: Metadata) -> Option<bool> {
         // A total that equals the first page's length may just count that page.
         let may_count_page = self.pages <= 1 && self.is_one_full_page();
+        // An undeclared total is doubted for as long as all elements came from one page, full or not.
         let likely_may_count_page = self.read <= self.latest_length;
         any_true([
             metadata.more,
@@ -131,7 +139,8 @@ impl Walk {
         ])
     }
 
-    /// A total below the elements that were read is wrong, and says nothing.
+    /// Whether `total` shows more elements. A total below the number that were read is wrong, and shows nothing.
+    /// Neither does an equal one if it `may_count_page`, and not the whole list.
     fn has_more_by_total(&self, total: Option<u64>, may_count_page: bool) -> Option<bool> {
         let total = total?;
         if total > self.read {
@@ -163,5 +172,6 @@ impl Walk {
 
 /// Any sign of more wins over a sign of the end.
 fn any_true(signs: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
+    // `true` is greater than `false`.
     signs.into_iter().flatten().max()
 }

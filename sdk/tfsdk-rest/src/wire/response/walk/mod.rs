@@ -57,6 +57,7 @@ pub(crate) struct Walk {
     followed: HashSet<u64>,
     last_followed: Option<u64>,
 
+    /// The number of pages so far.
     pages: u64,
     /// Pages since the last one that had an element.
     empty_pages: u64,
@@ -64,17 +65,20 @@ pub(crate) struct Walk {
     read: u64,
     /// The number of elements, with repetitions.
     received: u64,
+    /// The number of elements on the first page.
     first_length: u64,
+    /// The number of elements on the latest page, with repetitions.
     latest_length: u64,
 
     /// The metadata of the latest page.
     metadata: Metadata,
-    /// The same with what an expression has dropped, such as a total that counts only the page. It never ends a list,
-    /// but may show that objects are missing.
+    /// The metadata before the mapping's expression, which may have dropped a wrong total on purpose. So this never
+    /// ends a list with new elements, but may show that objects are missing.
     unconverted_metadata: Metadata,
     /// Whether any page has pointed to a next one.
     had_next: bool,
-    /// The smallest total of any page: objects that are created meanwhile are not missing.
+    /// The smallest total that any page has reported. A total that grows during the walk must not make the list
+    /// incomplete.
     expected_total: Option<u64>,
     /// The latest number of pages that the server reported.
     expected_pages: Option<u64>,
@@ -135,7 +139,7 @@ impl Walk {
         self.count_page(elements.len() as u64);
         self.record_metadata(Metadata::of(self.paging, response, json));
         let next = self.next(response, json, elements);
-        // A list that certainly has one page needs no digests.
+        // Digests are needed only if another page may be read. Even a single numbered page may have a page 0 before it.
         if self.pages > 1 || next != Next::End || self.is_numbered() {
             self.seen.retain_new(elements);
         }
@@ -179,7 +183,8 @@ impl Walk {
         self.expected_pages = pages.or(self.expected_pages);
     }
 
-    /// Where the server itself marks the last page, by giving no cursor or link, an undeclared total does not count.
+    /// The total that the list must reach. With a cursor or a link, the server itself marks the last page, so a total
+    /// that is only guessed from a property's name does not count.
     fn trusted_total(&self, metadata: &Metadata) -> Option<u64> {
         if self.paging.is_some() && !self.is_positional() {
             return metadata.total;

@@ -63,6 +63,7 @@ impl Walk {
         match style {
             Pages::Number { parameter, .. } => Next::Query(parameter, position(self.pages)),
             Pages::Offset { parameter, .. } => Next::Query(parameter, position(self.received)),
+            // Some APIs give a cursor or a link on the last page too, so a declared `has_more: false` comes first.
             _ if self.is_declared_last() => Next::End,
             Pages::Cursor { parameter, next } => {
                 let cursor = match next.strip_prefix("header:") {
@@ -85,6 +86,7 @@ impl Walk {
     }
 }
 
+/// Looks for a next URL in the usual places, although the declaration does not mention them.
 fn undeclared_url(response: &Response, json: &Json) -> Next {
     let url = next_link(response).or_else(|| address_in(json));
     url.map_or(Next::End, Next::Perhaps)

@@ -6,6 +6,8 @@
 //! from 0      page 0 is empty, or page 1 repeats it          the server counts from 1
 //! from 1      the default page shares nothing with page 1    it is page 0, and goes in front
 //! ```
+//!
+//! The *default page* is the response to a request without a page number. `start` is the number of the first page.
 
 use super::Walk;
 use tfsdk::value::json::Json;
@@ -33,7 +35,8 @@ impl Walk {
         self.can_be_renumbered() && has_read_only_page_one && !self.has_read_total()
     }
 
-    /// Counts the server's default page as page 0, or clears it if it is page 1 again.
+    /// Takes the `elements` of the default page, which is read after page 1. If it shares an element with page 1, it is
+    /// that page again, and is cleared. Otherwise it counts as page 0.
     pub(super) fn prepend(&mut self, elements: &mut Vec<Json>) {
         if self.seen.overlaps(elements) {
             elements.clear();
@@ -70,6 +73,7 @@ impl Walk {
         self.is_numbered() && self.start <= 1 && !self.is_renumbered
     }
 
+    /// Whether the server's total shows that no element is missing, so that the numbering does not matter.
     fn has_read_total(&self) -> bool {
         self.metadata.total == Some(self.read)
     }

@@ -13,8 +13,9 @@ use tfsdk::value::json::Json;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Seen {
+    /// A digest of each whole element.
     elements: HashSet<u64>,
-    /// The ids of each page, which stay the same when a counter or timestamp moves.
+    /// For each page, a digest of its ids. It stays the same when a counter or a timestamp in an element changes.
     pages: HashSet<u64>,
 }
 
@@ -33,10 +34,12 @@ impl Seen {
         if repeats_ids || digests.iter().all(|digest| self.elements.contains(digest)) {
             page.clear();
         }
-        let elements = std::mem::take(page).into_iter().zip(&digests);
-        let new = elements
-            .filter(|(element, digest)| !self.elements.contains(digest) || id(element).is_none());
-        page.extend(new.map(|(element, _)| element));
+        for (element, digest) in std::mem::take(page).into_iter().zip(&digests) {
+            let is_repetition = self.elements.contains(digest) && id(&element).is_some();
+            if !is_repetition {
+                page.push(element);
+            }
+        }
         self.elements.extend(digests);
     }
 }

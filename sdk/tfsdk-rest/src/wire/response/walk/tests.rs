@@ -4,7 +4,7 @@ use super::*;
 use crate::declaration::{
     after_last, cursor, link_header, next_url, offset, offset_from, one_page, page_number,
 };
-use crate::wire::response::paging::{is_true, next_link, number};
+use crate::wire::response::paging::{next_link, parse_count, parse_flag};
 
 /// Where `paging` leads after each of these answers; a list is at `items`.
 fn way(paging: Option<&'static Paging>, answers: &[&str]) -> Vec<String> {
@@ -218,14 +218,14 @@ fn counts_of_all_kinds_are_read() {
         ("-1", None),
         ("null", None),
     ] {
-        assert_eq!(number(&Json::parse(json).unwrap()), count, "{json}");
+        assert_eq!(parse_count(&Json::parse(json).unwrap()), count, "{json}");
     }
     for (json, said) in [
         ("true", Some(true)),
         (r#""false""#, Some(false)),
         ("1", None),
     ] {
-        assert_eq!(is_true(&Json::parse(json).unwrap()), said, "{json}");
+        assert_eq!(parse_flag(&Json::parse(json).unwrap()), said, "{json}");
     }
 }
 
