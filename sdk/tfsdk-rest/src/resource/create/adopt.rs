@@ -1,9 +1,12 @@
-//! Implements `on_conflict: adopt`: takes over an existing object by an ordinary update, with the object as its prior state.
+//! Implements `on_conflict: adopt`. Before a create is sent, and again if it is refused with 409, this file looks for
+//! an existing object. It takes that object over by an ordinary update, with the object as the prior state.
 //!
 //! ```text
 //! GET /users/ann -> {"name": "ann", "role": "guest"}
 //! PATCH /users/ann {"role": "admin"}                    in place of the create, with a warning
 //! ```
+//!
+//! The adoption fails if the object differs from the plan in a value that no update can change.
 
 use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::Resource;
@@ -40,6 +43,9 @@ pub(super) async fn adopt_existing(
         return Ok(Adoption::NotFound);
     };
     check_types(exchange, &found)?;
+
+    // The plan showed a create, so the user has not agreed to the removal of anything that the object has. The prior
+    // state therefore omits the elements and values that the configuration lacks, and the update leaves them alone.
     shared_collections::remove_foreign(declaration, &[request.plan], &mut found.value);
     let mut prior = as_state(declaration, request.plan, &found);
     let memory = hide_unconfigured(declaration.attributes, request.plan, &mut prior);
@@ -48,12 +54,7 @@ pub(super) async fn adopt_existing(
     check_updatable(declaration, request.plan, &prior, &shown_ids)?;
     adoption::forget_elements(declaration, request.plan, &mut prior);
 
-    let mut plan = request.plan.clone();
-    for name in wire::identity(declaration) {
-        if let Some(value) = look_up(&prior, name).filter(|value| !value.is_null()) {
-            put(&mut plan, name, value.clone());
-        }
-    }
+    let plan = with_ids_of(declaration, request.plan, &prior);
     let update = UpdateRequest {
         context: request.context,
         config: request.config,
@@ -87,6 +88,17 @@ pub(super) async fn adopt_existing(
     Ok(Adoption::Done)
 }
 
+/// `plan` with the ids of the `existing` object. The plan of a create lacks the ids that the API assigns.
+fn with_ids_of(declaration: &'static Resource, plan: &Value, existing: &Value) -> Value {
+    let mut plan = plan.clone();
+    for name in wire::identity(declaration) {
+        if let Some(id) = look_up(existing, name).filter(|id| !id.is_null()) {
+            put(&mut plan, name, id.clone());
+        }
+    }
+    plan
+}
+
 /// Reads the object with the planned id, or else searches for it with `find`.
 pub(super) async fn existing(
     declaration: &'static Resource,
@@ -114,6 +126,7 @@ pub(super) fn as_state(declaration: &'static Resource, plan: &Value, decoded: &D
             put_into(attributes, &mut only_ids, name, value.clone());
         }
     }
+    // This is the state that a refresh would store if the prior state had only the ids, as after an import.
     compare(attributes, &only_ids, &found, Against::State).value
 }
 
@@ -134,20 +147,23 @@ fn check_updatable(
             && !identity.contains(&attribute.name)
             && changed(attribute, planned, stored)
     });
-    // Such as a size that an update can raise, but not lower.
-    let conditional = declaration
-        .binding
-        .replaced_when
-        .iter()
-        .filter_map(|(name, change)| {
-            let attribute = declared(declaration.attributes, name).filter(|one| one.returned)?;
-            let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
-            let stored = look_up(prior, name).unwrap_or(&Value::Null);
-            may_be_change(*change, attribute, stored, planned).then_some(*name)
-        });
+    // Some attributes force a replacement only for certain changes, such as a size that an update can raise but not
+    // lower.
+    let conditionally_replacing =
+        declaration
+            .binding
+            .replaced_when
+            .iter()
+            .filter_map(|(name, change)| {
+                let attribute = declared(declaration.attributes, name)
+                    .filter(|attribute| attribute.returned)?;
+                let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
+                let stored = look_up(prior, name).unwrap_or(&Value::Null);
+                may_be_change(*change, attribute, stored, planned).then_some(*name)
+            });
     let mut names: Vec<_> = create_only
         .map(|attribute| attribute.name)
-        .chain(conditional)
+        .chain(conditionally_replacing)
         .chain(adoption::lists_in_conflict(declaration, plan, prior))
         .map(|name| format!("`{name}`"))
         .collect();

@@ -1,4 +1,5 @@
-//! Decodes the new object from the body of the create's response. The operation's `unwraps` says where it is.
+//! Decodes the new object from the body of the create's response. The operation's `unwraps` is the JSON pointer of the
+//! object in that body, such as `/data`. The values around the object are its *envelope*.
 //!
 //! | Body | Result |
 //! | --- | --- |
@@ -21,14 +22,15 @@ use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// `None` if the body is empty or is declared to contain only the id.
+/// Decodes the new object. `None` if the body is empty, or if the mapping's `id` key says that it has only the id.
 pub(super) fn object_in_response(
     creation: &Creation<'_>,
     exchange: &Exchange<'_>,
 ) -> Result<Option<Decoded>, Failure> {
     let (create, accepted) = (creation.operation, &creation.accepted);
     let attributes = creation.declaration.attributes;
-    if matches!(create.told, Some(Told::Answer(_))) {
+    let has_only_id = matches!(create.told, Some(Told::Answer(_)));
+    if has_only_id {
         return Ok(None);
     }
     let Some(json) = exchange.json(create, accepted, attributes)? else {
@@ -39,7 +41,8 @@ pub(super) fn object_in_response(
         return planned_element(creation, exchange, elements).map(Some);
     }
     let mut object = exchange.object_in(create, accepted, &json)?;
-    // This response may omit any property, so an omitted one does not imply its zero value.
+    // In a read, an omitted property may stand for a value such as `false`. The response to a create may omit any
+    // property, so the omission means nothing here.
     for name in &object.lacks {
         if declared(attributes, name).is_some_and(wire_form::has_omitted_value) {
             put(&mut object.value, name, Value::Null);
@@ -101,7 +104,8 @@ fn agrees_with_plan(declaration: &'static Resource, plan: &Value, object: &Value
     })
 }
 
-/// The object in a response on which a hook or an expression has failed, without the values that it converts.
+/// Decodes the response again after a hook or a jq expression has failed on it. The result omits the values that cannot
+/// be converted, but may still have the id.
 pub(super) fn convertible_part(creation: &Creation<'_>) -> Option<Decoded> {
     let mut part = object_in_response(creation, &creation.exchange.lenient()).ok()??;
     // Any attribute may lack a nested value, so the object must be read back.
@@ -110,7 +114,8 @@ pub(super) fn convertible_part(creation: &Creation<'_>) -> Option<Decoded> {
     Some(part)
 }
 
-/// Whether `returned` describes an asynchronous task, whose `id` would address an unrelated object.
+/// Whether `returned` is the asynchronous task and not the new object. The task's `id` would address an unrelated
+/// object.
 pub(super) fn describes_task(
     creation: &Creation<'_>,
     evidence: &Evidence,
@@ -120,14 +125,18 @@ pub(super) fn describes_task(
     let (attributes, plan) = (creation.declaration.attributes, creation.plan);
     let id = evidence.current_id(returned);
     let is_planned_id = !creation.is_assigned(evidence.name) && evidence.current_id(plan) == id;
+    if is_planned_id {
+        return false;
+    }
+    // For the id 900, `/tasks/900` is such a URL. `/drinks/900` is not, because it is the path of the object.
     let is_task_with_id =
         |url: &str| evidence.id_in(url).is_none() && location::last_segment(url) == id;
-    !is_planned_id
-        && underway
-            .operations
-            .iter()
-            .any(|(_, url)| is_task_with_id(url))
-        && Likeness::of(attributes, evidence.name, plan, returned).same == 0
+    let mut polled_urls = underway.operations.iter().map(|(_, url)| url);
+    if !polled_urls.any(|url| is_task_with_id(url)) {
+        return false;
+    }
+    // A task has none of the planned values.
+    Likeness::of(attributes, evidence.name, plan, returned).same == 0
 }
 
 /// Adds to `object` the values that only the create returns, such as a secret key. Also searches the envelope.
@@ -142,7 +151,9 @@ pub(super) fn add_returned_once(creation: &Creation<'_>, object: &mut Value) {
             && member(object, attribute.name).is_null()
     };
     let missing = Vec::from_iter(attributes.iter().filter(is_missing));
-    if missing.is_empty() || declaration.binding.element.is_some() {
+    // For an element of a parent's list, the response describes the parent.
+    let is_element = declaration.binding.element.is_some();
+    if missing.is_empty() || is_element {
         return;
     }
     let Ok(Some(json)) = creation
@@ -167,7 +178,8 @@ pub(super) fn add_returned_once(creation: &Creation<'_>, object: &mut Value) {
 fn object_and_envelopes<'j>(json: &'j Json, object_at: &str) -> Vec<&'j Json> {
     let has_several =
         |list: &str| matches!(json.pointer(list), Some(Json::Array(all)) if all.len() > 1);
-    // Of several elements, the first may be another object.
+    // A pointer such as `/items/0` is skipped if the list has several elements, because the first may be another
+    // object.
     let is_ambiguous = |at: &str| {
         at.match_indices("/0")
             .any(|(end, _)| has_several(&at[..end]))

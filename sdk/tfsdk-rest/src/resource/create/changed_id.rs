@@ -27,22 +27,22 @@ pub(super) struct ChangedId {
     returned: Value,
 }
 
+/// The configured ids, of the object or of its parents, for which the create's response has another value.
 pub(super) fn changed_ids(creation: &Creation<'_>, object: &NewObject) -> Vec<ChangedId> {
     let Some(returned) = &object.returned else {
         return Vec::new();
     };
     let differing = identity::differing_ids(creation.declaration, creation.plan, &returned.value);
-    let mut changed =
-        Vec::from_iter(
-            differing
-                .into_iter()
-                .map(|(name, planned, returned)| ChangedId {
-                    name,
-                    planned,
-                    returned,
-                }),
-        );
-    // The `type` of an operation is not the `{type}` of a parent.
+    let mut changed = Vec::new();
+    for (name, planned, returned) in differing {
+        changed.push(ChangedId {
+            name,
+            planned,
+            returned,
+        });
+    }
+    // The response to an asynchronous create may describe the task. A task's `type` says nothing about a parent
+    // `{type}` in the path, so only the object's own id is compared.
     if object.underway.has_operations() {
         changed.retain(|id| identity::own_id(creation.declaration) == Some(id.name));
     }
@@ -57,7 +57,7 @@ pub(super) fn with_returned_ids(state: &Value, changed: &[ChangedId]) -> Value {
     state
 }
 
-/// Fails unless `planned_state` finds the object that has the returned ids.
+/// Saves the state with the returned ids. Then fails, unless a read by the planned ids finds that same object.
 pub(super) async fn check_planned_ids(
     creation: &Creation<'_>,
     changed: &[ChangedId],
@@ -65,6 +65,7 @@ pub(super) async fn check_planned_ids(
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
     let (declaration, exchange) = (creation.declaration, creation.exchange);
+    // Without a read, nothing can be checked, and no refresh can lose the object.
     if declaration.binding.read.is_none() {
         return Ok(());
     }
@@ -91,6 +92,7 @@ pub(super) async fn check_planned_ids(
             object by that ID yet either"
         }
     };
+    // An id such as `7` for `tea` is no other spelling, so the error suggests that the mapping make it computed.
     let assigned = changed.iter().find(|id| {
         identity::own_id(declaration) == Some(id.name)
             && observations::is_unrelated(&id.planned, &id.returned)
@@ -107,7 +109,7 @@ pub(super) async fn check_planned_ids(
     .describing_state())
 }
 
-/// Such as `slug` = "green-tea".
+/// Prints the planned or the returned `value` of each id, such as `slug` = "green-tea".
 fn describe(
     creation: &Creation<'_>,
     changed: &[ChangedId],
@@ -117,7 +119,8 @@ fn describe(
     Vec::from_iter(changed.iter().map(shown)).join(" and ")
 }
 
-/// The error for an object that another value of the response has `found`, and the id in `planned_state` has not.
+/// The error for a configured id (in `planned_state`) that does not read the new object, although another value of the
+/// response (`found`) does.
 pub(super) fn found_by_other_id(
     creation: &Creation<'_>,
     evidence: &Evidence,

@@ -28,7 +28,8 @@ use crate::wire::request::{Content, View};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
-/// Returns the values that the server kept against the plan, even after a second write.
+/// Runs the steps above. Returns the values that the server has kept against the plan even after a second write, which
+/// `origin` needs for its warning.
 pub(super) async fn complete_created(
     creation: &Creation<'_>,
     mut object: NewObject,
@@ -37,6 +38,7 @@ pub(super) async fn complete_created(
     let (resource, exchange) = (creation.resource, creation.exchange);
     let decision = creation.decision;
     let content = creation.content();
+    // The response to an asynchronous create describes the task, whose properties may have other types.
     if let Some(returned) = &object.returned
         && !object.underway.has_operations()
     {
@@ -44,6 +46,7 @@ pub(super) async fn complete_created(
     }
 
     let Some(waited) = await_created(creation, &object, response).await? else {
+        // Terraform was interrupted, so the remaining steps are not sent.
         interrupted::learn_from_last_response(resource, content, &object.state, object.last_seen());
         interrupted::fail_if_create_incomplete(resource, creation.config, object.state, response)?;
         return Ok(Vec::new());
@@ -60,16 +63,17 @@ pub(super) async fn complete_created(
     let has_written_again = sent_follow_ups || sent_members;
 
     let mut enforced = Vec::new();
-    match read_back(
+    let stored = read_back(
         creation,
         &mut object,
         has_written_again,
         &mut response.diagnostics,
     )
-    .await
-    {
+    .await;
+    match stored {
         Ok(Some(stored)) => enforced = save_state(creation, &object, stored, response).await?,
         Ok(None) => {}
+        // Ctrl-C has ended the read. All writes have succeeded, so a warning is enough.
         Err(_) if exchange.is_cut_short() => {
             interrupted::learn_from_last_response(
                 resource,
@@ -112,8 +116,10 @@ async fn await_created(
     Ok(None)
 }
 
-/// After a failed operation, an object with the configured id is this create's only if the id was free before.
+/// Whether the object with the configured id may be somebody else's. An asynchronous `PUT /users/ann` may have failed
+/// because `ann` exists. That is ruled out only if `ann` was absent before, and the task reports no conflict.
 fn may_belong_to_others(creation: &Creation<'_>, error: &WaitFailure) -> bool {
+    // The second field would have the object if its own status, and not a task, had reported the failure.
     let has_operation_failed = matches!(error, WaitFailure::Failed(_, None));
     let was_id_free = creation.before == Before::Vacant && !error.is_conflict();
     has_operation_failed
@@ -121,7 +127,7 @@ fn may_belong_to_others(creation: &Creation<'_>, error: &WaitFailure) -> bool {
         && !was_id_free
 }
 
-/// Returns whether there were any follow-ups.
+/// Sends the arguments that the create does not take. Returns whether any request was needed.
 async fn send_follow_ups(
     creation: &Creation<'_>,
     object: &mut NewObject,
@@ -134,16 +140,22 @@ async fn send_follow_ups(
     }
     Box::pin(preserve_server_values(creation, object, &due)).await;
     let state = &mut object.state;
-    let created = (creation.decision, &state.clone());
+    let arguments = state.clone();
     let sent = Box::pin(follow_ups::send_follow_ups(
-        resource, exchange, created, &due, state,
+        resource,
+        exchange,
+        (creation.decision, &arguments),
+        &due,
+        state,
     ))
     .await;
+    // The state is saved after a failure too, because earlier follow-ups may have succeeded.
     response.created(state.clone());
     sent.map(|()| true)
 }
 
-/// A follow-up such as a `PUT` could erase the values that the server has chosen. Records them, so that it sends them back.
+/// Records the values that the server has chosen for unconfigured arguments, such as a default `color`, so that a
+/// follow-up sends them back. A `PUT` without them could erase them.
 async fn preserve_server_values(creation: &Creation<'_>, object: &NewObject, due: &[FollowUp]) {
     let (resource, declaration) = (creation.resource, creation.declaration);
     let exchange = creation.exchange;
@@ -166,7 +178,7 @@ async fn preserve_server_values(creation: &Creation<'_>, object: &NewObject, due
         &object.state,
         &decision,
     );
-    // Reads may not find a new object yet. The response to its create then has to do.
+    // If reads do not find the new object yet, the last response that had it is used.
     let read = read_first::read_new_object(write).await;
     let Some(current) = read.or_else(|| Some(object.last_seen()?.value.clone())) else {
         return;
@@ -182,7 +194,7 @@ async fn add_members(
     response: &mut CreateResponse,
 ) -> Result<bool, Failure> {
     let (exchange, content) = (creation.exchange, creation.content());
-    let mut applied =
+    let mut pending =
         members::changed_collections(creation.declaration, content.plan, &Value::Null);
     let written = members::write_members(
         creation.resource,
@@ -190,11 +202,12 @@ async fn add_members(
         content,
         creation.decision,
         state,
-        &mut applied,
+        &mut pending,
     );
     let written = Box::pin(written).await;
-    if applied.is_due() {
-        applied.keep_in(state);
+    // After a failure, the state gets only the elements that were added.
+    if pending.is_due() {
+        pending.keep_in(state);
         response.created(state.clone());
     }
     written

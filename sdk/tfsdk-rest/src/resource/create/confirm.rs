@@ -1,11 +1,14 @@
-//! Checks the id of a new object by reading the object, where the response has several candidates or the id is otherwise
-//! in doubt. A read *matches* if it returns the configured values.
+//! Checks the id of a new object by reading the object. This runs when the create's response has given an id, and that
+//! id is in doubt: for example, the response has other values that may be the id (*candidates*, collected in the
+//! `evidence`). A read *matches* if it returns the configured values.
 //!
 //! ```text
 //! POST /drinks {"name": "Tea"} -> {"id": 7, "uuid": "a1"}
 //! GET /drinks/7                -> 404
 //! GET /drinks/a1               -> {"name": "Tea"}           so the state gets id = "a1"
 //! ```
+//!
+//! If no candidate reads the object, `other_type` searches the list for it.
 
 use super::creation::{Creation, NewObject};
 use super::{changed_id, conflict, id_errors, other_type};
@@ -32,6 +35,7 @@ pub(super) async fn confirm_id(
     if object.underway.has_operations() || is_id_certain(creation, evidence, &object.state) {
         return Ok(());
     }
+    // For example, the path is `/drinks/{drink_id}`, and `id` is the only candidate in the response.
     let is_obvious =
         evidence.is_named_alike() && evidence.other_candidates(&object.state).next().is_none();
     if is_obvious && !other_type::may_be_of_other_type(creation, evidence, object) {
@@ -56,7 +60,7 @@ pub(super) async fn confirm_id(
         has_other_link: other_link.is_some(),
     };
     let mut retries = consistency::read_retries(declaration, exchange);
-    let wrong_id = loop {
+    let wrong_id_error = loop {
         let read = match check.read(&object.state).await {
             Reading::ByCurrentId(read) => read,
             Reading::ByBetterId(found) => {
@@ -65,16 +69,18 @@ pub(super) async fn confirm_id(
         };
         match read {
             Ok(Some(read)) if check.is_other_object(&read) => {
-                response.created(state_from_link.unwrap_or_default());
+                // The state must not keep this id, or a destroy would delete the other object.
+                response.created(state_from_link.unwrap_or(Value::Null));
                 break id_errors::wrong_object(creation, &object.state);
             }
             Ok(Some(read)) => {
                 object.read = Some(read);
                 return Ok(());
             }
-            // The declared wait polls for longer.
+            // The read has failed or found nothing. A declared wait will read the object for longer.
             _ if creation.polls_object() => return Ok(()),
             _ if check.keeps_id_after_interrupt() => return Ok(()),
+            // An obvious id is unlikely to be the cause, so this error gets no advice about ids.
             Err(failure) if is_obvious => return Err(failure),
             Err(failure) => return Err(id_errors::unreadable(creation, failure)),
             Ok(None) => {
@@ -90,7 +96,7 @@ pub(super) async fn confirm_id(
             }
         }
     };
-    other_type::identify_by_values(creation, evidence, object, response, wrong_id).await
+    other_type::identify_by_values(creation, evidence, object, response, wrong_id_error).await
 }
 
 /// Whether the mapping says where the id is, or the id comes from a link to the object.
@@ -102,16 +108,20 @@ fn is_id_certain(creation: &Creation<'_>, evidence: &Evidence, state: &Value) ->
     is_mapped || is_from_link
 }
 
+/// Compares the objects that the current id and the other candidates read.
 struct IdCheck<'a> {
     creation: &'a Creation<'a>,
     evidence: &'a Evidence,
+    /// The configured values, as the create's response spells them.
     expected: Value,
     /// Whether the response has a link to the object, with another id than the current one.
     has_other_link: bool,
 }
 
 enum Reading<'a> {
+    /// No other candidate is better. Has the result of the read by the current id, which is `Ok(None)` after a 404.
     ByCurrentId(Result<Option<Decoded>, Failure>),
+    /// Another candidate reads the new object, and the current id does not.
     ByBetterId(Confirmed<'a>),
 }
 
@@ -123,29 +133,30 @@ impl<'a> IdCheck<'a> {
         if matches!(&read, Ok(Some(found)) if self.is_match(found)) {
             return Reading::ByCurrentId(read);
         }
-        let other = candidates::first_confirmed(
+        let alternative = candidates::first_confirmed(
             declaration,
             exchange,
             self.evidence,
             state,
             &self.expected,
         );
-        let Some(other) = other.await else {
+        let Some(alternative) = alternative.await else {
             return Reading::ByCurrentId(read);
         };
-        // Both ids may be valid, and the first read too early.
+        // Both ids may be valid, and the first read may have come before the object was visible. So it is repeated.
         if !matches!(read, Ok(Some(_))) {
             read = read::fetch_main(declaration, exchange, state).await;
         }
         let keeps_current_id = match &read {
-            Ok(Some(found)) => self.is_same_object(found, &other.read),
+            Ok(Some(found)) => self.is_same_object(found, &alternative.read),
             Ok(None) => false,
+            // An outage says nothing against the id.
             Err(failure) => failure.is_transient(),
         };
         if keeps_current_id {
             Reading::ByCurrentId(read)
         } else {
-            Reading::ByBetterId(other)
+            Reading::ByBetterId(alternative)
         }
     }
 
@@ -158,7 +169,8 @@ impl<'a> IdCheck<'a> {
         )
     }
 
-    /// No value may differ. Against a link, at least one must also be equal.
+    /// Whether no value of `read` differs from the expected one. If a link suggests another id, that is too little
+    /// evidence, and at least one value must also be equal.
     fn is_match(&self, read: &Decoded) -> bool {
         let likeness = self.likeness(&self.expected, read);
         if self.has_other_link {
@@ -181,7 +193,8 @@ impl<'a> IdCheck<'a> {
             && self.likeness(self.creation.config, read).is_another()
     }
 
-    /// After Ctrl-C, an id that no link contradicts is kept. Tainting is no safer: the next apply would delete by it.
+    /// Whether Ctrl-C has ended the check, and no link contradicts the id. An error would be no safer than keeping the
+    /// id: it taints the resource, and the next apply would delete the object with that id.
     fn keeps_id_after_interrupt(&self) -> bool {
         self.creation.exchange.is_cut_short() && !self.has_other_link
     }

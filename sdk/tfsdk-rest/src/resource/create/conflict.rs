@@ -7,6 +7,10 @@
 //! | `Refuse` | any | Error | Error |
 //! | `AsAnswered`, the default | configured | Error | The create is sent, except for an upsert during an outage |
 //! | `AsAnswered` | assigned | The create must return another object | The create is sent, unless several match |
+//!
+//! `Refuse` is `on_conflict: error` in the mapping. An id is *assigned* if the API chooses it, and the check then needs
+//! the mapping's `find`. By default, settings that always exist are not checked. The result is a [`Before`], with which
+//! later steps tell the new object from an older one.
 
 use super::adopt::{self, Adoption, as_state, existing};
 use super::creation::Creation;
@@ -30,7 +34,8 @@ pub(super) enum Before {
     Unknown,
     /// No such object existed.
     Vacant,
-    /// This object had the same name. The API assigns ids, so it may allow a second one.
+    /// This object had the same name, or the same id in lower case. The API may allow a second object, so the create is
+    /// sent, but must not return this one.
     Namesake(Value),
     /// An object was adopted, and nothing is left to create.
     Adopted,
@@ -39,7 +44,7 @@ pub(super) enum Before {
 impl Before {
     pub(super) fn namesake(&self) -> Option<&Value> {
         match self {
-            Self::Namesake(other) => Some(other),
+            Self::Namesake(namesake) => Some(namesake),
             _ => None,
         }
     }
@@ -79,6 +84,8 @@ pub(super) async fn check_for_existing(
     }
 }
 
+/// For an id that the API assigns, searches the list for the configured values. A failed search stops the create only
+/// if several objects match.
 async fn look_for_namesake(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -91,6 +98,7 @@ async fn look_for_namesake(
     }
 }
 
+/// Reads the object with the configured id, and decides whether a failure of that read stops the create.
 async fn check_configured_id(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -104,6 +112,7 @@ async fn check_configured_id(
     if failure.is_ambiguous {
         return Err(failure.and(NOT_CREATED));
     }
+    // An upsert such as `PUT /users/ann` would replace an object that the outage hides.
     let may_overwrite = occupant::is_created_in_place(declaration);
     if may_overwrite && is_outage(declaration, exchange, plan, &failure).await {
         return Err(failure.and(
@@ -111,8 +120,9 @@ async fn check_configured_id(
              request would overwrite an existing object.",
         ));
     }
+    // Some APIs return 403 in place of 404.
     if Box::pin(absence::means_gone(resource, exchange, &failure, plan)).await {
-        return refuse_if_found(declaration, exchange, plan, None).await;
+        return Ok(vacant_or_namesake(declaration, exchange, plan).await);
     }
     // APIs refuse to read a missing object with 400, 403 and even 500.
     Ok(Before::Unknown)
@@ -131,8 +141,17 @@ async fn refuse_if_found(
             identity::shown_ids(declaration, exchange, &as_state(declaration, plan, &found))
         )));
     }
+    Ok(vacant_or_namesake(declaration, exchange, plan).await)
+}
+
+/// The result for a planned id that no object has.
+async fn vacant_or_namesake(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+) -> Before {
     let namesake = lower_case_namesake(declaration, exchange, plan).await;
-    Ok(namesake.map_or(Before::Vacant, Before::Namesake))
+    namesake.map_or(Before::Vacant, Before::Namesake)
 }
 
 /// The object `ann` for the planned id `Ann`, which a server that ignores case would overwrite.
@@ -141,6 +160,7 @@ async fn lower_case_namesake(
     exchange: &Exchange<'_>,
     plan: &Value,
 ) -> Option<Value> {
+    // The create has the id in its path, as the read does, so the read of `Ann` has found whatever it would overwrite.
     if occupant::is_created_in_place(declaration) {
         return None;
     }
@@ -152,12 +172,12 @@ async fn lower_case_namesake(
     {
         return None;
     }
-    let mut other = plan.clone();
-    put(&mut other, name, lower_case);
-    let found = occupant::occupant(declaration, exchange, &other)
+    let mut lower_case_plan = plan.clone();
+    put(&mut lower_case_plan, name, lower_case);
+    let found = occupant::occupant(declaration, exchange, &lower_case_plan)
         .await
         .ok()??;
-    Some(as_state(declaration, &other, &found))
+    Some(as_state(declaration, &lower_case_plan, &found))
 }
 
 /// Whether the read's `failure` is an outage, and not the API's usual 500 for a missing object. Reads once more.
@@ -175,7 +195,10 @@ pub(super) async fn is_outage(
         return false;
     };
     match exchange.response(&request).await {
-        Ok(response) => !matches!(response.status, 404 | 500 | 501),
+        Ok(response) => {
+            let may_mean_absent = matches!(response.status, 404 | 500 | 501);
+            !may_mean_absent
+        }
         Err(_) => true,
     }
 }

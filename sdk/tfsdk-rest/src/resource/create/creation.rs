@@ -25,9 +25,12 @@ pub(super) struct Creation<'a> {
     pub config: &'a Value,
     pub plan: &'a Value,
     pub operation: &'static Operation,
+    /// Which attributes the request has set.
     pub decision: &'a Decision,
+    /// What the check for an existing object has found.
     pub before: Before,
     pub sent_at: Instant,
+    /// The successful response.
     pub accepted: Accepted,
 }
 
@@ -53,6 +56,7 @@ impl Creation<'_> {
         planned_at(self.plan, name).is_unknown()
     }
 
+    /// The ids for a message, such as " (`id` = 7)".
     pub(super) fn shown_ids(&self, state: &Value) -> String {
         identity::shown_ids(self.declaration, self.exchange, state)
     }
@@ -63,7 +67,8 @@ impl Creation<'_> {
         waits.any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation())
     }
 
-    /// The values that a read of `object` should return: the configured ones, as the create's response spells them.
+    /// The values that a read of `object` should return: the configured ones, as the create's response spells them. If
+    /// the configuration has `"Tea"` and the response has `"tea"`, a read should return `"tea"`.
     pub(super) fn expected(&self, object: &NewObject) -> Value {
         let mut expected = self.config.clone();
         let Some(returned) = &object.returned else {
@@ -93,7 +98,7 @@ impl Creation<'_> {
         rate_limit::server_time(&self.accepted.response.headers)
     }
 
-    /// How old an object that this request has created can seem.
+    /// The greatest age that an object can seem to have, by its creation time, if this request has created it.
     pub(super) fn greatest_age(&self) -> Duration {
         self.sent_at.elapsed() + CLOCK_MARGIN
     }

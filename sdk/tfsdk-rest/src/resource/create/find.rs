@@ -15,10 +15,10 @@ use crate::resource::{identity, lookup, read};
 use crate::value::look_up;
 use tfsdk::Value;
 
-/// A search of `list` for the value of the attribute `id`.
+/// A search of `list` for the value of `id_attribute`.
 #[derive(Clone, Copy)]
 pub(super) struct IdSearch {
-    id: &'static str,
+    id_attribute: &'static str,
     list: &'static Operation,
 }
 
@@ -30,7 +30,7 @@ pub(super) fn id_search(creation: &Creation<'_>) -> Option<IdSearch> {
         return None;
     }
     Some(IdSearch {
-        id,
+        id_attribute: id,
         list: binding.find?,
     })
 }
@@ -48,20 +48,27 @@ pub(super) async fn confirm_or_find(creation: &Creation<'_>, object: &mut NewObj
         let is_absent = matches!(read, Ok(None));
         let read = read.ok().flatten();
         if let Some(found) = &read
-            && Likeness::of(declaration.attributes, search.id, &expected, &found.value).is_similar()
+            && Likeness::of(
+                declaration.attributes,
+                search.id_attribute,
+                &expected,
+                &found.value,
+            )
+            .is_similar()
         {
             object.read = read;
             return true;
         }
         if let Some(listed_id) = listed_id(creation, search).await {
-            if Some(&listed_id) == look_up(&object.state, search.id) {
+            if Some(&listed_id) == look_up(&object.state, search.id_attribute) {
                 object.read = read;
             } else {
-                object.replace_id(declaration, search.id, listed_id);
+                object.replace_id(declaration, search.id_attribute, listed_id);
             }
             return true;
         }
-        // Reads may lag behind the create. A declared wait allows for that itself.
+        // Reads may lag behind the create, so a 404 is retried. That is not needed if a declared wait will poll the
+        // object.
         let may_appear = is_absent && !creation.polls_object();
         if !may_appear || !retries.pause().await {
             return false;
@@ -71,20 +78,22 @@ pub(super) async fn confirm_or_find(creation: &Creation<'_>, object: &mut NewObj
 
 /// The id of the one listed object that has the planned values and did not exist before the create.
 async fn listed_id(creation: &Creation<'_>, search: IdSearch) -> Option<Value> {
-    let (exchange, except) = (creation.exchange.confirming(), creation.before.namesake());
+    // After Ctrl-C, this exchange still has a grace period for its requests.
+    let exchange = creation.exchange.confirming();
+    let namesake = creation.before.namesake();
     let found = lookup::find::search(
         creation.declaration,
         &exchange,
         search.list,
         creation.plan,
-        except,
+        namesake,
     )
     .await;
     let found = found.ok()?.found()?;
     if creation.is_older(&found.value) {
         return None;
     }
-    look_up(&found.value, search.id)
+    look_up(&found.value, search.id_attribute)
         .filter(|id| !id.is_null())
         .cloned()
 }

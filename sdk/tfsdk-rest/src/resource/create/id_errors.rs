@@ -77,7 +77,8 @@ pub(super) fn search_failed(creation: &Creation<'_>, why: &Failure) -> Failure {
 
 /// The read by the id in `state` finds nothing.
 pub(super) fn not_found(creation: &Creation<'_>, state: &Value) -> Failure {
-    // The provider has waited already, so a wrong id or read is likelier, unless the API is known to lag.
+    // The reads were retried already, so a wrong id is likelier than a lag. More time is suggested only if the mapping
+    // declares a short lag, or if a 202 says that the API works asynchronously.
     let may_lag = match creation.declaration.binding.consistency {
         Some(consistency) => consistency.read_retry.as_secs() < LONG_READ_RETRY,
         None => creation.accepted.response.status == 202,
@@ -129,7 +130,8 @@ pub(super) fn with_id_advice(
         .suggest(creation.declaration.type_name, observation)
 }
 
-/// A configured string by which a person can find the object, in parentheses after a space, or else nothing.
+/// A configured string by which a person can find the object, such as " (`name` = "Tea")". Names and titles are
+/// preferred. Empty if the plan has no string that may be shown.
 fn label(creation: &Creation<'_>) -> String {
     let attributes = creation.declaration.attributes;
     let titles_first = TITLES

@@ -1,11 +1,15 @@
-//! Determines the id of a new object. If the plan or the declared place in the response has one, it is verified. Otherwise
-//! it is discovered, from the first of these sources that has it:
+//! Determines the id of a new object, after the API has accepted its create. Usually the plan or the declared place in
+//! the response has the id, and `verify_id` checks it. Otherwise `discover_id` takes it from the first of these sources
+//! that has it:
 //!
 //! | Source | Example |
 //! | --- | --- |
 //! | The result of the asynchronous operation | `{"done": true, "result": "/drinks/7"}` |
 //! | Another value of the response, if it reads the object | `{"data": {"drink_id": 7}}` |
 //! | The `find` operation | `GET /drinks` returns `[{"id": 7, "name": "Tea"}]` |
+//!
+//! The `evidence` has the values of the response that may be the id. It is `None` if the request's path has determined
+//! the id, or if the resource has no read with which to try them.
 
 use super::conflict::{self, Before};
 use super::creation::{Creation, NewObject};
@@ -15,7 +19,7 @@ use crate::convergence::{Against, compare};
 use crate::declaration::Step;
 use crate::failure::Failure;
 use crate::resource::identity;
-use crate::resource::identity::evidence::{Evidence, Source};
+use crate::resource::identity::evidence::{Evidence, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
 use crate::resource::waiting::{self, consistency};
 use crate::value::{fill, nothing};
@@ -31,6 +35,7 @@ pub(super) async fn identify_created(
     let declaration = creation.declaration;
     let evidence = response::id_candidates(creation);
     let (mut object, unusable) = decode_created(creation, evidence.as_ref());
+    // A hook or an expression has failed on some values, and the rest of the object was decoded.
     if let Some(failure) = &unusable.body
         && object.returned.is_some()
     {
@@ -64,7 +69,8 @@ fn decode_created(creation: &Creation<'_>, evidence: Option<&Evidence>) -> (NewO
     let underway = waiting::underway(declaration, Step::Create, exchange, accepted, plan);
     let mut unusable = Unusable::default();
 
-    // The response for an element of a list is its parent.
+    // Two responses do not have the new object: that for an element of a parent's list has the parent, and that for an
+    // asynchronous create with a declared result has the task.
     let is_element = declaration.binding.element.is_some();
     let mut returned = None;
     if !is_element && !waiting::is_identified_by_operation(declaration, &underway) {
@@ -123,8 +129,9 @@ async fn verify_id(
         )?;
         return changed_id::check_planned_ids(creation, &changed, &object.state, response).await;
     }
-    if !object.underway.has_operations() && Box::pin(find::confirm_or_find(creation, object)).await
-    {
+    // An object that is still being created is searched for after its wait, in `complete`.
+    let is_readable = !object.underway.has_operations();
+    if is_readable && Box::pin(find::confirm_or_find(creation, object)).await {
         return Ok(());
     }
     match evidence {
@@ -159,9 +166,9 @@ async fn discover_id(
         && creation.operation.told.is_none()
     {
         for operation in &finished_operations {
-            evidence.add_body(operation, "", Source::Hint);
+            evidence.add_body(operation, WHOLE_BODY, Source::Hint);
         }
-        // Try the configured name as the id only if the API returns no id at all.
+        // The configured name is tried as the id only if the API returns no id at all, and `find` cannot supply one.
         if find.is_none() && !evidence.attribute.returned {
             evidence.add_names(plan);
         }
@@ -199,8 +206,9 @@ async fn take_candidate(creation: &Creation<'_>, evidence: &Evidence, object: &m
     let has_strong_candidate = evidence
         .candidates
         .iter()
-        .any(|one| one.source <= Source::Id);
+        .any(|candidate| matches!(candidate.source, Source::Link | Source::Id));
     let is_worth_retries = has_strong_candidate || declaration.binding.find.is_none();
+    // This exchange omits the values on which a hook or an expression fails, so that such a failure cannot hide the id.
     let lenient = creation.exchange.lenient();
     loop {
         let found =
@@ -208,7 +216,8 @@ async fn take_candidate(creation: &Creation<'_>, evidence: &Evidence, object: &m
                 .await;
         if let Some(found) = found {
             object.state = found.state;
-            // A lenient read omits the values that it cannot convert. A later read has to report those.
+            // If the resource has hooks or expressions, the read is not reused, so that a later one reports their
+            // failures.
             if lenient.transforms.is_none() {
                 object.read = Some(found.read);
             }

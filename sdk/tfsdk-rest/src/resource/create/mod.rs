@@ -13,6 +13,7 @@
 //! - An *orphan* is an object that a create has made, but that is not in the state.
 //! - A *singleton* always exists, such as `/settings`. Its create is only the first write.
 //! - A *candidate* is a value of the response that may be the id (see `identity::evidence`).
+//! - An id is *assigned* if the API chooses it, and *configured* if the user does.
 //! - `find` is the mapping's operation that searches a list for the configured values.
 //!
 //! | Question | Module |
@@ -115,14 +116,7 @@ pub(super) async fn create_object(
     };
     let write = Write::new(resource, &exchange, create, request.plan, decision);
     unread_secrets::warn_of_unread_secrets(write, &mut response.diagnostics);
-    let adaptations = exchange.take_adaptations();
-    exchange.ledger().add(Entry {
-        operation: create,
-        decision: decision.clone(),
-        outcome: Outcome::Accepted,
-        adaptations,
-        has_more: false,
-    });
+    record_accepted(write);
 
     let creation = Creation {
         resource,
@@ -139,6 +133,18 @@ pub(super) async fn create_object(
     identify_and_complete(&creation, response).await
 }
 
+/// Adds the create to the ledger, the list of the writes that this RPC has applied.
+fn record_accepted(create: Write<'_>) {
+    let adaptations = create.exchange.take_adaptations();
+    create.exchange.ledger().add(Entry {
+        operation: create.operation,
+        decision: create.decision.clone(),
+        outcome: Outcome::Accepted,
+        adaptations,
+        has_more: false,
+    });
+}
+
 /// The steps after the API has accepted the create.
 async fn identify_and_complete(
     creation: &Creation<'_>,
@@ -149,6 +155,7 @@ async fn identify_and_complete(
     response.created(object.state.clone());
     let first_state = object.state.clone();
     let completed = complete::complete_created(creation, object, response).await;
+    // A successful completion has warned of erased values itself.
     if completed.is_err() {
         Box::pin(erased::warn_of_erased(
             creation.resource,
@@ -159,6 +166,7 @@ async fn identify_and_complete(
         ))
         .await;
     }
+    // This warning comes last, because the completion may show that the server itself has chosen the differing values.
     if let Some(origin_warning) = origin_warning {
         let enforced = completed.as_deref().unwrap_or_default();
         origin_warning.report(enforced, &mut response.diagnostics);

@@ -12,7 +12,7 @@ use super::creation::Creation;
 use super::response;
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::failure::{Lookup, Observation, Trait};
-use crate::resource::identity::evidence::{self, Candidate, Evidence, Source};
+use crate::resource::identity::evidence::{self, Candidate, Evidence, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
 use crate::value::{at, member, pointer};
 use crate::wire::request::argument;
@@ -40,13 +40,13 @@ pub(super) fn lookup_by_name(creation: &Creation<'_>) -> Option<Lookup> {
         let is_configured = member(creation.config, attribute.name).as_str().is_some();
         is_configured && attribute.returned && !attribute.sensitive && !attribute.write_only
     };
-    let names = id::UNIQUE.iter().chain(id::DISPLAYED);
-    let attribute = names
+    let name_like = id::UNIQUE.iter().chain(id::DISPLAYED);
+    let attribute = name_like
         .flat_map(|name| {
             declaration
                 .attributes
                 .iter()
-                .filter(|one| one.name == *name)
+                .filter(|attribute| attribute.name == *name)
         })
         .find(is_searchable)?;
     Some(Lookup {
@@ -56,21 +56,23 @@ pub(super) fn lookup_by_name(creation: &Creation<'_>) -> Option<Lookup> {
     })
 }
 
-/// Suggests an envelope if the only argument is an unreturned object whose members are attributes too.
+/// Suggests an envelope if the only configured argument is an object such as `drink = { name = … }`, no read returns
+/// `drink`, and the resource also has a top-level `name`.
 fn request_envelope(creation: &Creation<'_>) -> Option<Observation> {
     let attributes = creation.declaration.attributes;
     let is_configured = |attribute: &&Attribute| !member(creation.config, attribute.name).is_null();
-    let [only] = Vec::from_iter(attributes.iter().filter(is_configured))[..] else {
+    let [argument] = Vec::from_iter(attributes.iter().filter(is_configured))[..] else {
         return None;
     };
-    let Kind::Object(members) = only.kind else {
+    let Kind::Object(members) = argument.kind else {
         return None;
     };
-    let is_also_top_level = |inner: &Attribute| attributes.iter().any(|one| one.name == inner.name);
-    let is_envelope = !only.returned
+    let is_also_top_level =
+        |inner: &Attribute| attributes.iter().any(|outer| outer.name == inner.name);
+    let is_envelope = !argument.returned
         && creation.operation.wraps.is_empty()
         && members.iter().any(is_also_top_level);
-    is_envelope.then(|| Observation::RequestEnvelope(pointer::in_request(only)))
+    is_envelope.then(|| Observation::RequestEnvelope(pointer::in_request(argument)))
 }
 
 /// Tries the other properties of a small response as the id, and suggests one that reads an object with the planned
@@ -85,7 +87,7 @@ pub(super) async fn id_elsewhere(creation: &Creation<'_>, state: &Value) -> Opti
         candidates::first_confirmed(declaration, exchange, &guesses, state, creation.config)
             .await?;
     let path = found.candidate.selector.clone();
-    let place = evidence::place(declaration, creation.operation, "", path);
+    let place = evidence::place(declaration, creation.operation, WHOLE_BODY, path);
     Some(Observation::ReadByOtherId(place))
 }
 
@@ -100,10 +102,11 @@ fn untried_properties(creation: &Creation<'_>) -> Option<Evidence> {
         };
         let place = format!("/{}", pointer::escape(name));
         let mut attributes = creation.declaration.attributes.iter();
-        let is_untried = !attributes.any(|one| pointer::of_attribute(one) == place)
-            && !tried.iter().any(|one| one.text == text);
+        let is_untried = !attributes.any(|attribute| pointer::of_attribute(attribute) == place)
+            && !tried.iter().any(|candidate| candidate.text == text);
         let may_be_id =
             value.as_bool().is_none() && !text.contains(' ') && !secret::is_conceivable(name);
+        // A suggestion is of no use if the message would have to mask or shorten the property's name.
         let is_printable = creation.exchange.shown_text(&place).as_str() == place;
         if is_untried && may_be_id && is_printable {
             guesses.add(text, Source::Hint, place);
@@ -120,7 +123,9 @@ pub(super) fn proven_id(
 ) -> Option<Observation> {
     let create = creation.operation;
     let declared_place = pointer::of(create.unwraps) + &pointer::of_attribute(evidence.attribute);
-    if found.selector == declared_place && evidence.attribute.presence != Presence::Computed {
+    let is_argument = evidence.attribute.presence != Presence::Computed;
+    // The mapping has the right property, and the API has stored another value there than the configured one.
+    if found.selector == declared_place && is_argument {
         let planned = at(creation.plan, evidence.name);
         return is_unrelated(planned, &Value::string(found.text.as_str()))
             .then(|| Observation::Attribute(evidence.name.to_owned(), Trait::AssignedId));
@@ -137,7 +142,7 @@ pub(super) fn is_unrelated(planned: &Value, assigned: &Value) -> bool {
     !has_part(&planned, &assigned) && !has_part(&assigned, &planned)
 }
 
-/// One or two characters occur in any id by chance, so they count only at its start.
+/// Whether `whole` contains `part`. One or two characters occur in any id by chance, so they count only at its start.
 fn has_part(whole: &str, part: &str) -> bool {
     if part.len() > 2 {
         whole.contains(part)

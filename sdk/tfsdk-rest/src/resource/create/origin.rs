@@ -7,6 +7,8 @@
 //! | `size` 5, no creation time | Warning: it may have been found by its name |
 //! | `size` 1, created last year | Warning |
 //! | `size` 5, created last year | Error, and the object is not saved |
+//!
+//! The check is skipped if a read before the create has shown that no such object existed.
 
 use super::conflict::{self, Before};
 use super::creation::{Creation, NewObject};
@@ -25,11 +27,13 @@ use std::borrow::Cow;
 use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
-/// A wrong clock, an API that returns 200 for everything, or a replaced value explains one sign.
-const SIGNS_OF_PROOF: usize = 2;
+/// How many of the three hints in `has_certainly_existed` prove that an object is not new. One alone may come from a wrong
+/// clock, from an API that returns 200 for everything, or from a value that the server has replaced.
+const HINTS_FOR_PROOF: usize = 2;
 
 /// The signs that a created object is not new.
 struct Signs {
+    /// Whether its creation time is before the request.
     is_older: bool,
     /// The arguments with another value than the configured one.
     differing: Vec<&'static Attribute>,
@@ -41,8 +45,8 @@ struct Signs {
 pub(super) struct OriginWarning {
     summary: String,
     detail: String,
-    /// The differing values that caused the warning; `None` if the object is also too old.
-    values: Option<Vec<Enforced>>,
+    /// The differing attributes with their stored values, if they are the only sign. `None` if the object is too old.
+    differing_values: Option<Vec<Enforced>>,
 }
 
 /// Returns a warning if the object is too old or has other values. Fails if it certainly existed before.
@@ -54,6 +58,7 @@ pub(super) fn check_origin(
     let declaration = creation.declaration;
     let may_have_existed =
         creation.before != Before::Vacant && conflict::needs_free_id(declaration);
+    // The response to an asynchronous create describes the task, so it has no signs.
     if !may_have_existed || object.underway.has_operations() {
         return Ok(None);
     }
@@ -70,7 +75,7 @@ pub(super) fn check_origin(
     let mut failure = Failure::new(format!(
         "{call} returned an object{ids} that {description}."
     ));
-    // With 201, a server that has refused a value is the likelier cause.
+    // After `201 Created`, other values more likely mean that the server has replaced them, and `find` would not help.
     if signs.is_older || creation.accepted.response.status != 201 {
         let observation = observations::lookup_by_name(creation).map(Observation::MayHaveExisted);
         failure = failure.suggest(declaration.type_name, observation);
@@ -96,15 +101,17 @@ pub(super) fn check_origin(
     Ok(Some(OriginWarning {
         summary: format!("{} may not be new", declaration.type_name),
         detail: failure.to_string(),
-        values: (!signs.is_older).then(|| values.collect()),
+        differing_values: (!signs.is_older).then(|| values.collect()),
     }))
 }
 
 impl OriginWarning {
-    /// Warns, unless an update could not change the differing values either: then the server chose them, not a user.
+    /// Warns, unless each differing value is `enforced`: the server has kept it even after a second write. Such a value
+    /// is the server's choice, and no sign of an earlier owner.
     pub(super) fn report(self, enforced: &[Enforced], diagnostics: &mut Diagnostics) {
-        let is_explained = |all: Vec<Enforced>| all.iter().all(|value| enforced.contains(value));
-        if !self.values.is_some_and(is_explained) {
+        let are_all_enforced =
+            |values: Vec<Enforced>| values.iter().all(|value| enforced.contains(value));
+        if !self.differing_values.is_some_and(are_all_enforced) {
             diagnostics.warning(self.summary, self.detail);
         }
     }
@@ -142,7 +149,9 @@ fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs {
         // A recent creation time proves that the object is new.
         Some(_) => {}
         // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
-        None if Likeness::of(declaration.attributes, "", config, found).same == 0 => {}
+        None if Likeness::of_all(declaration.attributes, config, found).same == 0 => {}
+        // A difference is no sign if the value is only sent after the create, or if the comparison with the plan
+        // accepts it.
         None => signs.differing.extend(differing.filter(|attribute| {
             !is_sent_after_create(declaration, attribute)
                 && !settles_after_create(attribute, config, found)
@@ -151,7 +160,8 @@ fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs {
     signs
 }
 
-/// For an object that seems older than the request, that takes a differing value and two of three signs.
+/// Whether an object that seems older than the request is certainly not new. It must have a differing value, an age
+/// that no time zone explains, and two of the three hints below.
 fn has_certainly_existed(
     creation: &Creation<'_>,
     object: &Value,
@@ -168,15 +178,14 @@ fn has_certainly_existed(
     let has_other_string = differing
         .iter()
         .any(|attribute| matches!(attribute.kind, Kind::String));
-    let signs = [
-        created.is_old(),
-        creation.accepted.response.status != 201,
-        has_other_string,
-    ];
-    signs.into_iter().filter(|sign| *sign).count() >= SIGNS_OF_PROOF
+    let is_older_than_a_day = created.is_old();
+    let is_not_201_created = creation.accepted.response.status != 201;
+    let hints = [is_older_than_a_day, is_not_201_created, has_other_string];
+    hints.into_iter().filter(|hint| *hint).count() >= HINTS_FOR_PROOF
 }
 
-/// `object` if it has a creation time, or else the object in the response, if an undeclared property has one.
+/// A value from which the creation time can be read. That is `object` if one of its attributes has the time. Otherwise
+/// it is the raw object in the response, where a property such as `created_at` may have no attribute.
 fn with_creation_time<'v>(creation: &Creation<'_>, object: &'v Value) -> Option<Cow<'v, Value>> {
     if creation_time(object).is_some() {
         return Some(Cow::Borrowed(object));
@@ -192,9 +201,10 @@ fn with_creation_time<'v>(creation: &Creation<'_>, object: &'v Value) -> Option<
 
 /// Whether a follow-up request sends `attribute`, so that the create may ignore it.
 fn is_sent_after_create(declaration: &'static Resource, attribute: &Attribute) -> bool {
-    let all = declaration.binding.then.iter();
-    let mut due = all.filter(|follow_up| matches!(follow_up.when, When::Create | When::Either));
-    due.any(|follow_up| carries(&follow_up.operation, attribute, Phase::Update))
+    let follow_ups = declaration.binding.then.iter();
+    let mut after_create =
+        follow_ups.filter(|follow_up| matches!(follow_up.when, When::Create | When::Either));
+    after_create.any(|follow_up| carries(&follow_up.operation, attribute, Phase::Update))
 }
 
 /// Whether `found` has another string or number than `config`, which someone must have chosen.
@@ -213,7 +223,7 @@ fn has_other_value(attribute: &'static Attribute, config: &Value, found: &Value)
     let is_rounded =
         matches!(attribute.kind, Kind::Number) && rounded(configured) == rounded(stored);
     let is_unrelated =
-        Likeness::of(std::slice::from_ref(attribute), "", config, found).unrelated > 0;
+        Likeness::of_all(std::slice::from_ref(attribute), config, found).unrelated > 0;
     !is_rounded
         && is_unrelated
         && !equal(

@@ -1,4 +1,5 @@
-//! Looks for the objects that a failed create may have left, and names their import IDs in the error.
+//! Looks for the objects that a create may have made although it failed with a timeout or a 5xx (*orphans*), and names
+//! their import IDs in the error. `create.arguments` is the plan, and `before` is what was found before the create.
 //!
 //! ```text
 //! POST /drinks {"name": "Tea"} -> 504
@@ -27,6 +28,7 @@ use tfsdk::Value;
 /// Adds the import IDs of the orphans of `create` to its `failure`, if there are any.
 pub(super) async fn with_orphans(create: Write<'_>, before: &Before, failure: Failure) -> Failure {
     let (declaration, exchange) = (create.resource.declaration, create.exchange);
+    // A singleton such as `/settings` always exists, so it cannot be orphaned.
     if !occupant::is_keyed(declaration) || exchange.context.is_cancelled() {
         return failure;
     }
@@ -80,8 +82,11 @@ pub(super) async fn find_orphans(create: Write<'_>, before: &Before) -> Vec<Valu
     found
 }
 
+/// Whether this create may have made `object`. It has not if the object is older than a day, existed before the create,
+/// or belongs to another resource of this run.
 fn may_be_orphan(create: Write<'_>, before: &Before, object: &Value) -> bool {
     let (declaration, plan) = (create.resource.declaration, create.arguments);
+    // A creation time that the plan sets proves nothing.
     let is_old =
         creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old);
     if is_old
@@ -94,6 +99,7 @@ fn may_be_orphan(create: Write<'_>, before: &Before, object: &Value) -> bool {
     took_free_id || has_sent_values(declaration, plan, object)
 }
 
+/// Whether `object` agrees with every planned value that the create's request had.
 fn has_sent_values(declaration: &'static Resource, plan: &Value, object: &Value) -> bool {
     let create = declaration.binding.create.as_ref();
     let is_sent = |attribute: &&Attribute| {
@@ -106,6 +112,7 @@ fn has_sent_values(declaration: &'static Resource, plan: &Value, object: &Value)
     sent.all(|attribute| agrees_in(attribute, plan, object))
 }
 
+/// Compares one attribute. A value that reads omit or mask cannot contradict the plan.
 fn agrees_in(attribute: &Attribute, plan: &Value, object: &Value) -> bool {
     let [planned, found] = [plan, object].map(|parent| member(parent, attribute.name));
     !attribute.returned || may_be_secret(attribute) || agrees(&attribute.kind, planned, found)
@@ -124,6 +131,7 @@ fn agrees(kind: &Kind, planned: &Value, found: &Value) -> bool {
         }),
         Kind::Map(kind) => planned.as_map().into_iter().flatten().all(|(key, wanted)| {
             let entry = member(found, key);
+            // Unlike an attribute, a planned key of a map must be present.
             entry.is_null() == wanted.is_null() && agrees(kind, wanted, entry)
         }),
         _ => is_proven_equal(kind, planned, found) || is_respelled(planned, found),

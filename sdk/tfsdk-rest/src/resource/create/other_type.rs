@@ -5,6 +5,9 @@
 //! GET /pages/31                -> 404, or another page
 //! GET /pages                   -> [{"id": 7, "title": "Tea"}]   so the state gets id = 7, with a warning
 //! ```
+//!
+//! `confirm` calls this file twice: to decide whether an id needs a read, and to search the list if that read shows a
+//! wrong id.
 
 use super::creation::{Creation, NewObject};
 use super::{id_errors, observations};
@@ -38,29 +41,30 @@ pub(super) fn may_be_of_other_type(
     let lacks_sent_value = configured()
         .filter(|attribute| !matches!(attribute.sent, Sent::OnUpdate | Sent::Never))
         .any(|attribute| returned.lacks.contains(&attribute.name));
-    // Without follow-ups the check is free, because its read also serves as the read-back.
+    // Without follow-ups, the check costs no request, because its read also serves as the read-back. With them it is an
+    // extra request, which is only worthwhile if the response lacks a value that the create has sent.
     !has_follow_ups || lacks_sent_value
 }
 
-/// Replaces a wrong returned id with that of the only listed object that has the configured values. Without such an
-/// object, fails with `wrong_id`.
+/// Replaces a wrong returned id with that of the only listed object that has the configured values. Fails with
+/// `wrong_id_error` if there is no such object, or if the id is configured and so must not change.
 pub(super) async fn identify_by_values(
     creation: &Creation<'_>,
     evidence: &Evidence,
     object: &mut NewObject,
     response: &mut CreateResponse,
-    wrong_id: Failure,
+    wrong_id_error: Failure,
 ) -> Result<(), Failure> {
     let declaration = creation.declaration;
     if !creation.is_assigned(evidence.name) {
-        return Err(wrong_id);
+        return Err(wrong_id_error);
     }
     let Some(id) = id_of_only_match(creation, evidence, object).await else {
-        return Err(wrong_id);
+        return Err(wrong_id_error);
     };
     let returned = creation.shown_ids(&object.state);
     object.replace_id(declaration, evidence.name, id);
-    // With `find`, an earlier object with these values was looked for before the create.
+    // With `find`, the list was searched before the create too, so the match is known to be new and needs no warning.
     if declaration.binding.find.is_some() {
         return Ok(());
     }

@@ -1,4 +1,5 @@
-//! Gets the new object as the server has stored it, with as few requests as is safe.
+//! Gets the new object as the server has stored it, in the last step of a create, with as few requests as is safe. The
+//! first row that applies decides:
 //!
 //! | Case | Source |
 //! | --- | --- |
@@ -20,6 +21,7 @@ use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
 
 /// The object as the server has stored it, with its confirmed id. `None` if no response has the object.
+/// `has_written_again` says whether follow-ups or requests for members were sent after the create.
 pub(super) async fn read_back(
     creation: &Creation<'_>,
     object: &mut NewObject,
@@ -51,13 +53,13 @@ pub(super) async fn read_back(
 
 /// Whether the response to the create has the whole, final object, and the mapping asks for no check by a read.
 fn is_response_enough(creation: &Creation<'_>, object: &NewObject) -> bool {
-    object
-        .returned
-        .as_ref()
-        .is_some_and(|returned| returned.lacks.is_empty())
-        && !object.underway.has_operations()
-        && find::id_search(creation).is_none()
-        && !consistency::reads_must_agree(creation.declaration)
+    let returned = object.returned.as_ref();
+    let has_every_attribute = returned.is_some_and(|returned| returned.lacks.is_empty());
+    let is_asynchronous = object.underway.has_operations();
+    // `find` says that the returned id is unreliable, and `consistency` may require several equal reads.
+    let mapping_requires_read =
+        find::id_search(creation).is_some() || consistency::reads_must_agree(creation.declaration);
+    has_every_attribute && !is_asynchronous && !mapping_requires_read
 }
 
 /// Reads the object until the responses agree as the mapping requires. An `earlier_read` counts as the first.
@@ -77,7 +79,8 @@ async fn read_stable(
     Ok(stable)
 }
 
-/// Puts the id of `state` into `stored`. A server-assigned id overrides whatever the body calls `id`.
+/// Puts the ids of `state` into `stored`. An assigned id always comes from `state`, because earlier steps have verified
+/// it, and the body's `id` may be another value. A configured id is only filled in where the body has none.
 fn with_confirmed_id(creation: &Creation<'_>, mut stored: Value, state: &Value) -> Value {
     identity::take_unusable_ids(creation.declaration, &mut stored);
     let identity = wire::identity(creation.declaration);

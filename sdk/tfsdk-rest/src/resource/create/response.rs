@@ -3,10 +3,12 @@
 //!
 //! | `told` | Response | Id |
 //! | --- | --- | --- |
-//! | None | `Location: /drinks/7` | 7, unless the body has one |
+//! | `None` | `Location: /drinks/7` | 7, unless the body has one |
 //! | `Header("X-Id")` | `X-Id: 7`, or a URL | 7, even if the body has one |
 //! | `Answer("/ref")` | `{"ref": 7}`, or `{"ref": "/drinks/7"}` | 7 |
 //! | `Answer("")` | the plain text `7` | 7 |
+//!
+//! `id_candidates` also collects every other value of the response that may be the id, for `identify` to try.
 
 use super::creation::Creation;
 use crate::declaration::{Operation, Resource, Told};
@@ -49,10 +51,12 @@ pub(super) fn add_returned_ids(
             else {
                 return;
             };
+            // The mapping says that the header has the id, so an `id` in the body is something else.
             if let Some(id) = assigned_id {
                 put(object, id, Value::Null);
             }
             fill_from_location(declaration, object, text, plan);
+            // The header may be the bare id, or a URL that does not fit the object's path.
             if let Some((id, segment)) = assigned_id.zip(last_segment(text)) {
                 fill_if_null(declaration, object, id, &segment);
             }
@@ -60,6 +64,7 @@ pub(super) fn add_returned_ids(
         Some(Told::Answer(at)) => {
             let text = match exchange.json(operation, accepted, declaration.attributes) {
                 Ok(json) => json.and_then(|json| json.pointer(&pointer::of(at))?.scalar_text()),
+                // The body is not JSON, and may be the id as plain text.
                 Err(_) if at.is_empty() => single_word(&accepted.response.body),
                 Err(_) => None,
             };
@@ -107,25 +112,29 @@ pub(super) fn id_candidates(creation: &Creation<'_>) -> Option<Evidence> {
     // If the mapping's expression has failed on the body, a read can still confirm an id of the original.
     let unconverted = || parse_quietly(response.unconverted.as_ref()?);
     if let Some(json) = parse_quietly(&response.body).or_else(unconverted) {
+        // A 202 usually returns a task, whose `id` is not that of the object.
         let is_task = response.status == 202;
-        let root = if is_task { Source::Hint } else { Source::Id };
-        evidence.add_body(&json, creation.operation.unwraps, root);
+        let source_of_id = if is_task { Source::Hint } else { Source::Id };
+        evidence.add_body(&json, creation.operation.unwraps, source_of_id);
     }
     Some(evidence)
 }
 
-/// The value of the attribute `id` in `text`, which is at `at` in the response. `None` if `text` is the id itself.
+/// Extracts `7` from a link such as `/drinks/7`. `text` is the value at the pointer `at` of the response, and `id`
+/// names the id attribute. `None` if all of `text` is to be the id.
 fn id_in_link(declaration: &'static Resource, id: &str, at: &str, text: &str) -> Option<String> {
     let id = declared(declaration.attributes, id)?;
     let in_item_path = evidence::evidence(declaration).and_then(|evidence| evidence.id_in(text));
-    if pointer::of(at).ends_with(&pointer::of_attribute(id)) {
-        // If reads return the same property, the state keeps it whole.
+    let is_property_of_id = pointer::of(at).ends_with(&pointer::of_attribute(id));
+    if is_property_of_id {
+        // If reads return this property too, the state keeps the whole link, as they do.
         return if id.returned { None } else { in_item_path };
     }
     if in_item_path.is_some() {
         return in_item_path;
     }
-    // A path parameter such as `{name+}` may contain slashes.
+    // The link does not fit the object's path. Its last segment is the id, unless the id is itself a link: it has a
+    // name such as `href`, or fills a parameter such as `{name+}`, which may contain slashes.
     let ids_are_links = LINK_NAMES.iter().any(|word| id.name.ends_with(word))
         || identity::item_path(declaration).is_some_and(|path| path.contains("+}"));
     if ids_are_links || !path::is_link(text) {
@@ -134,6 +143,7 @@ fn id_in_link(declaration: &'static Resource, id: &str, at: &str, text: &str) ->
     last_segment(text)
 }
 
+/// Matches the URL `location` against the object's path, and fills in the ids that are unknown in `plan`.
 fn fill_from_location(
     declaration: &'static Resource,
     object: &mut Value,

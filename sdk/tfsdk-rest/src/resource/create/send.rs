@@ -2,10 +2,12 @@
 //!
 //! | Response | Next step |
 //! | --- | --- |
-//! | An error that allows a retry unless the create was applied | Send again if there is no orphan |
+//! | `503` with `Retry-After`, which a gateway may return after the API has created the object | Send again if there is no orphan |
 //! | `400 "team 7 not found"`, and this run has just created team 7 | Pause, and send again |
 //! | A rejection of a part that the provider has added to the body | Send again without that part |
 //! | A timeout, or another server fault | Fail, and name the orphans |
+//!
+//! An *orphan* is an object that the request has made despite its error. `before` is what was found before the create.
 
 use super::conflict::Before;
 use super::{ORPHAN_ADVICE, orphans, singleton};
@@ -38,14 +40,17 @@ pub(super) async fn request_create(
         decision.content().plan,
         decision,
     );
+    // If the check before the create has found nothing to overwrite, there are no values to keep.
     if *before == Before::Unknown && adoption::always_exists(resource.declaration) {
         return write_singleton(write, before).await;
     }
     send_create(write, before).await
 }
 
-/// A singleton exists already, so its first write keeps the unconfigured values and others' elements, as an update does.
+/// Sends the first write of an object that always exists, such as `/settings`. Like an update, it first reads the
+/// object, and sends back the unconfigured values and the elements that others own in shared collections.
 async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Failure> {
+    // Other resources of this run may write the same object, so the read and the write happen under a lock.
     let _turn =
         shared_object::take_turn_for_update(write.resource, write.exchange, write.arguments)
             .await?;
@@ -69,12 +74,15 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
 async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let lag = consistency::lag(declaration, exchange);
-    // The parent in the path may be new and not visible yet, so a 404 is retried.
+    // If this run has just created something, that may be the parent in the path, and not be visible yet. The
+    // exchange's *patience* is the time for which it repeats a write that gets a 404.
     if Template::new(write.operation.path).has_parameters()
         && exchange.client.recent.has_any_within(lag)
     {
         exchange.set_patience(Some(references::patience_for_new(declaration, exchange)));
     }
+    // The client must not repeat a `POST` by itself, because that could make a second object. With this exchange, it
+    // leaves such retries to the loop below. Writing a singleton twice does no harm.
     let adding = exchange.adding();
     let mut attempt = write;
     if !adoption::always_exists(declaration) {
@@ -84,7 +92,7 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
     let mut fallbacks = Fallbacks::default();
     let mut reference_retries = None;
     let mut orphan_checks = 0;
-    let possibly_applied = loop {
+    let failure_after_possible_create = loop {
         let reply = match element::send_or_edit_parent(attempt, Intent::Put).await {
             Ok(reply) => reply,
             Err(failure) if failure.is_unanswered() => break failure,
@@ -93,14 +101,19 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
                 return Err(failure);
             }
         };
+        // If the client would have repeated the request, it is sent again only if it has left no object.
         if let Reply::Refused(failure, _) = &reply
             && exchange.pause_before_check(&mut orphan_checks).await
         {
-            let found = Box::pin(orphans::find_orphans(write, before)).await;
-            if found.is_empty() {
+            let orphans_found = Box::pin(orphans::find_orphans(write, before)).await;
+            if orphans_found.is_empty() {
                 continue;
             }
-            return Err(orphans::with_import_advice(write, failure.clone(), &found));
+            return Err(orphans::with_import_advice(
+                write,
+                failure.clone(),
+                &orphans_found,
+            ));
         }
         if prepare_retry(write, &reply, &mut reference_retries, &mut fallbacks).await {
             continue;
@@ -114,7 +127,12 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
         exchange.set_patience(Some(lag));
         return Ok(reply);
     };
-    Err(Box::pin(orphans::with_orphans(write, before, possibly_applied)).await)
+    Err(Box::pin(orphans::with_orphans(
+        write,
+        before,
+        failure_after_possible_create,
+    ))
+    .await)
 }
 
 /// Pauses or simplifies the body if that may overcome the refusal in `reply`. Returns whether to send again.
@@ -140,6 +158,7 @@ async fn prepare_retry<'a>(
     {
         return true;
     }
+    // The write of a singleton sends back properties from its read. If the error names one, it is left out.
     if matches!(reply, Reply::Refused(_, Refusal::Other))
         && exchange.pre_read().withhold_mentioned(rejection)
     {

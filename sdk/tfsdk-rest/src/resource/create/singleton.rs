@@ -1,5 +1,6 @@
-//! Gives the first write of a singleton what only a read returns: the id at which it is written, its version, and the
-//! values that the configuration does not set.
+//! Prepares the first write of a singleton, an object that always exists. The write may need three things that only a
+//! read returns: the id in its path (`with_ids_from_read`), the values that the configuration does not set
+//! (`read_unconfigured_values`), and the version for optimistic locking (`read_version`).
 //!
 //! ```text
 //! GET /yards/north/rule -> {"id": 7, "version": 3, "color": "red", "size": 1}
@@ -27,15 +28,19 @@ pub(crate) fn ids_from_read(declaration: &'static Resource) -> Vec<&'static str>
     let (Some(create), Some(read)) = (&binding.create, &binding.read) else {
         return Vec::new();
     };
+    // A read that searches a list, or whose path ends in an id, cannot find the object before that id is known.
     let read_needs_id = !read.among.is_empty() || Template::new(read.path).ends_in_parameter();
     if read_needs_id {
         return Vec::new();
     }
-    let used = write::parameters(declaration, create).chain(in_body_template(create));
-    used.filter(|name| comes_from_read(declaration, create, name))
+    let used_by_create = write::parameters(declaration, create).chain(in_body_template(create));
+    used_by_create
+        .filter(|name| comes_from_read(declaration, create, name))
         .collect()
 }
 
+/// Whether the server chooses the attribute `name` and reads return it. The ids that the read itself needs do not
+/// count, and neither do the values that the provider block supplies.
 fn comes_from_read(declaration: &'static Resource, create: &Operation, name: &'static str) -> bool {
     let Some(attribute) = declared(declaration.attributes, name) else {
         return false;
@@ -57,7 +62,7 @@ fn in_body_template(operation: &Operation) -> impl Iterator<Item = &'static str>
     })
 }
 
-/// `plan` with the values of [`ids_from_read`]; `None` if it lacks none, or the object cannot be read yet.
+/// `plan` with the values of [`ids_from_read`]. `None` if the plan has them all, or lacks an id that the read needs.
 pub(super) async fn with_ids_from_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -103,19 +108,22 @@ pub(super) async fn read_unconfigured_values(write: Write<'_>) -> Result<(), Fai
     {
         return Err(failure);
     }
-    // Before the first write, APIs fail this read with all kinds of statuses.
+    // Many APIs fail this read until the first write, so the write is sent anyway. If the failure may hide existing
+    // values, the apply later warns that they may have been erased.
     if may_hide_object(&failure) {
         write.exchange.concurrent_changes().mark_unread();
     }
     Ok(())
 }
 
-/// Whether a read has failed as it could for an object that has values: with 403 or 500, but not with 400 or `200 null`.
+/// Whether the object may have values although its read has failed. That is so after a 401, a 403 or a 5xx, unless the
+/// message says that the object does not exist. A 400 or `200 null` suggests that it has none.
 fn may_hide_object(failure: &Failure) -> bool {
     matches!(failure.status(), Some(401 | 403 | 500..)) && !failure.rejection().reports_absence()
 }
 
-/// If the create is the update's operation, reads the object as an update does, and has the write send its version back.
+/// If the create has the method and path of the update, reads the object as an update does. If that update takes the
+/// object's version in a body property, has the write send it back.
 pub(super) async fn read_version(write: Write<'_>) {
     let Some(update) = write.exchange.update_behind(write.operation) else {
         return;

@@ -14,11 +14,12 @@ use crate::value::{at, is_zero, member, pointer};
 use crate::wire::request::{Phase, View, address, carries_nested};
 use tfsdk::{Diagnostics, Value};
 
-/// A nested attribute after those that contain it, such as `smtp` and `password`.
+/// The attributes that lead to a nested one, from the outermost: `[smtp, password]` for `smtp.password`.
 type Chain = Vec<&'static Attribute>;
 
 pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnostics) {
     let declaration = write.resource.declaration;
+    // The baseline is the object as it was read before the write.
     let Some(read) = write.exchange.pre_read().baseline() else {
         return;
     };
@@ -47,6 +48,7 @@ pub(super) fn warn_of_unread_secrets(write: Write<'_>, diagnostics: &mut Diagnos
 
 /// Whether the request overwrites the object that has the secret at the end of `chain`, and could have set the secret.
 fn replaces_object_around(write: Write<'_>, chain: &[&Attribute]) -> bool {
+    // An `inline` attribute exists only in Terraform: the API has its members directly in the parent object.
     let is_nested = chain.iter().rev().skip(1).any(|outer| !outer.inline);
     let is_outermost_sent = !member(write.decision.content().config, chain[0].name).is_null();
     let is_replaced = match View::of(write.operation) {
@@ -54,12 +56,14 @@ fn replaces_object_around(write: Write<'_>, chain: &[&Attribute]) -> bool {
         View::Whole => is_nested || !write.resource.options.keeps_omitted,
         // A PATCH that replaces each top-level property that it has.
         View::Top => is_nested && is_outermost_sent,
+        // A merge patch keeps omitted properties at every depth.
         View::Merge => false,
     };
     is_replaced && carries_nested(write.operation, chain, Phase::Create)
 }
 
-/// The unreadable secrets that `stored`, the object at `outer`, may have. An object without any setting has none.
+/// The secrets that no read returns, in the object `stored` and below it. The attributes `outer` lead to that object.
+/// If all its readable arguments are empty, nobody has set the object up, so it has no secret either.
 fn unread_secrets(
     attributes: &'static [Attribute],
     outer: &[&'static Attribute],
@@ -71,21 +75,21 @@ fn unread_secrets(
             .filter(|attribute| attribute.is_argument())
     };
     let mut values = arguments().map(|attribute| member(stored, attribute.name));
-    let mut found = Vec::new();
+    let mut secrets = Vec::new();
     if values.all(|value| value.is_null() || is_zero(value)) {
-        return found;
+        return secrets;
     }
     for attribute in arguments() {
         let chain = [outer, &[attribute]].concat();
         if may_be_secret(attribute) && (attribute.write_only || !attribute.returned) {
-            found.push(chain);
+            secrets.push(chain);
         } else if let Kind::Object(members) = attribute.kind {
-            found.extend(unread_secrets(
+            secrets.extend(unread_secrets(
                 members,
                 &chain,
                 member(stored, attribute.name),
             ));
         }
     }
-    found
+    secrets
 }

@@ -7,6 +7,8 @@
 //! | `{"id": 8}`, or `{"drink": {"uuid": 8}}` | 8 | `Id` |
 //! | `{"drink_id": 9}`, or `Location: /tasks/9` | 9 | `Hint` |
 //! | Nothing, and the configuration has `name = "tea"` | tea | `Name` |
+//!
+//! `unwraps` is the JSON pointer of the object in a body. Names are compared *folded*: without case and separators.
 
 use super::likeness::Likeness;
 use crate::declaration::{Attribute, Operation, Presence, Resource};
@@ -18,6 +20,9 @@ use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{envelope, fold, id};
+
+/// The `unwraps` of a body that has the object at its root.
+pub(crate) const WHOLE_BODY: &str = "";
 
 /// How many levels of a response are searched.
 const MAX_DEPTH: usize = 4;
@@ -36,14 +41,15 @@ pub(crate) enum Source {
 }
 
 impl Source {
-    /// Whether an object that was read by such a candidate is like enough. A weaker source needs more.
+    /// Whether a candidate from this source is accepted, given how the object that it reads compares with the expected
+    /// one. A weaker source needs more agreement.
     pub(crate) fn is_confirmed_by(self, likeness: Likeness) -> bool {
         match self {
             Self::Link => true,
-            Self::Id | Self::Name if likeness.different == 0 => true,
+            Self::Id if likeness.different == 0 => true,
             Self::Id => likeness.same > likeness.different && !likeness.is_another(),
             Self::Hint => likeness.is_match(),
-            Self::Name => false,
+            Self::Name => likeness.different == 0,
         }
     }
 }
@@ -53,7 +59,7 @@ impl Source {
 pub(crate) struct Candidate {
     pub text: String,
     pub source: Source,
-    /// The value of the mapping's `id` key that selects it.
+    /// Where it was found, as the mapping's `id` key would say it: `/data/uuid` or `header:Location`.
     pub selector: String,
 }
 
@@ -65,6 +71,7 @@ pub(crate) struct Evidence {
     pub attribute: &'static Attribute,
     pub parameter: &'static str,
     pub candidates: Vec<Candidate>,
+    /// The path of one object, such as `/drinks/{id}`.
     template: &'static str,
     resource: &'static Resource,
 }
@@ -90,8 +97,8 @@ pub(crate) fn evidence(declaration: &'static Resource) -> Option<Evidence> {
     })
 }
 
-/// Describes the property `path` of the response to `operation` for a suggestion, and notes whether it is
-/// undocumented. The response has the object at `unwraps`.
+/// Describes the source `path` of a value for a suggested mapping line. If it is a property of the response to
+/// `operation` that no attribute declares, the suggestion has to call it undocumented.
 pub(crate) fn place(
     declaration: &'static Resource,
     operation: &Operation,
@@ -99,9 +106,11 @@ pub(crate) fn place(
     path: String,
 ) -> Place {
     let attributes = declaration.attributes;
-    let mut returned = attributes.iter().filter(|one| one.returned);
-    let is_documented = !path.starts_with('/')
-        || returned.any(|one| pointer::of(unwraps) + &pointer::of_attribute(one) == path);
+    let mut returned = attributes.iter().filter(|attribute| attribute.returned);
+    let is_in_body = path.starts_with('/');
+    let is_documented = !is_in_body
+        || returned
+            .any(|attribute| pointer::of(unwraps) + &pointer::of_attribute(attribute) == path);
     let call = format!("{} {}", operation.method.http(), operation.path);
     Place {
         path,
@@ -146,7 +155,7 @@ impl Evidence {
         Some(state)
     }
 
-    /// The id in `url`, if that is the path of such an object.
+    /// The id in `url`, if that is the path of an object of this type: `7` for `/drinks/7`.
     pub(crate) fn id_in(&self, url: &str) -> Option<String> {
         if !url.trim_matches('/').contains('/') {
             return None;
@@ -155,14 +164,17 @@ impl Evidence {
         found.find_map(|(name, id)| (name == self.parameter).then_some(id))
     }
 
-    /// Adds a candidate in the order of its source. Of two with the same text, the one with the better source stays.
+    /// Adds a candidate in the order of its source. Of two with the same text, the one with the better source stays. A
+    /// text that cannot be a path segment is ignored.
     pub(crate) fn add(&mut self, text: String, source: Source, selector: String) {
-        let is_known = |known: &Candidate| known.text == text && known.source <= source;
-        if matches!(text.trim(), "" | "." | "..") || self.candidates.iter().any(is_known) {
+        let is_as_good = |known: &Candidate| known.text == text && known.source <= source;
+        if matches!(text.trim(), "" | "." | "..") || self.candidates.iter().any(is_as_good) {
             return;
         }
         self.candidates.retain(|known| known.text != text);
-        let at = self.candidates.partition_point(|one| one.source <= source);
+        let at = self
+            .candidates
+            .partition_point(|known| known.source <= source);
         let candidate = Candidate {
             text,
             source,
@@ -185,39 +197,44 @@ impl Evidence {
     /// Adds the configured names as candidates: some APIs call the parameter `id` but expect the name.
     pub(crate) fn add_names(&mut self, object: &Value) {
         for name in id::alternatives() {
-            let attribute = declared(self.resource.attributes, name).filter(|one| !one.sensitive);
-            let configured = attribute.filter(|one| one.presence != Presence::Computed);
-            if let Some(text) = configured.and_then(|_| argument(look_up(object, name)?)) {
+            if let Some(attribute) = declared(self.resource.attributes, name)
+                && !attribute.sensitive
+                && attribute.presence != Presence::Computed
+                && let Some(text) = look_up(object, name).and_then(argument)
+            {
                 self.add(text, Source::Name, name.to_owned());
             }
         }
     }
 
-    /// Adds the candidates in a body, which has the object at `unwraps`. A top-level `id` gets the source `root`.
-    pub(crate) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
-        // Of a list, only a single element is sure to be the object.
+    /// Adds the candidates in a body, which has the object at `unwraps`. The object's `id` gets the source
+    /// `source_of_id`, which is `Hint` if the body may describe a task.
+    pub(crate) fn add_body(&mut self, json: &Json, unwraps: &str, source_of_id: Source) {
+        // For `/items/0`, the search starts at `/items`, and enters the list only if it has a single element.
         let unwraps = unwraps.split("/0").next().unwrap_or_default();
         if !unwraps.is_empty()
             && let Some(object) = response::unwrap(json, unwraps)
         {
-            self.search(object, &pointer::of(unwraps), root);
+            self.search(object, &pointer::of(unwraps), source_of_id);
         }
         match json {
+            // A body such as `7` may be the bare id.
             Json::String(_) | Json::Number(_) => {
                 self.add_property("id", json, "/".to_owned(), Source::Hint)
             }
-            _ => self.search(json, "", root),
+            _ => self.search(json, "", source_of_id),
         }
     }
 
-    /// Adds the candidates in `json`, which is at the pointer `at`. A plain `id` there gets the source `rank`.
-    fn search(&mut self, json: &Json, at: &str, rank: Source) {
+    /// Adds the candidates in `json`, which is at the pointer `at`. Secrets are never candidates. A nested object is
+    /// searched only if it may describe the new object, so `owner` in `{"id": 7, "owner": {"id": 3}}` is not.
+    fn search(&mut self, json: &Json, at: &str, source_of_id: Source) {
         if at.matches('/').count() > MAX_DEPTH {
             return;
         }
         let members = match json {
             Json::Array(only) if only.len() == 1 => {
-                return self.search(&only[0], &format!("{at}/0"), rank);
+                return self.search(&only[0], &format!("{at}/0"), source_of_id);
             }
             Json::Object(members) => members,
             _ => return,
@@ -227,42 +244,51 @@ impl Evidence {
             .any(|key| id::OPAQUE.contains(&fold(key).as_str()));
         for (key, value) in members {
             let mut attributes = self.resource.attributes.iter();
-            let attribute = attributes.find(|one| one.name == key || one.wire.in_response() == key);
-            if attribute.is_some_and(|one| one.sensitive || one.write_only) {
+            let attribute = attributes
+                .find(|attribute| attribute.name == key || attribute.wire.in_response() == key);
+            if attribute.is_some_and(|attribute| attribute.sensitive || attribute.write_only) {
                 continue;
             }
             let (name, pointer) = (fold(key), format!("{at}{}", pointer::of(key)));
-            let is_argument = attribute.is_some_and(|one| one.presence != Presence::Computed);
+            let is_argument =
+                attribute.is_some_and(|attribute| attribute.presence != Presence::Computed);
             if matches!(value, Json::String(_) | Json::Number(_)) {
                 // An argument may refer to another object of the same type.
-                let rank = if is_argument { Source::Hint } else { rank };
-                self.add_property(&name, value, pointer, rank);
+                let source_of_id = if is_argument {
+                    Source::Hint
+                } else {
+                    source_of_id
+                };
+                self.add_property(&name, value, pointer, source_of_id);
             } else if is_argument {
                 // Servers that store free-form documents, such as `data`, put the id into the document.
                 if envelope::is_generic(&name) && !has_id {
-                    self.search(value, &pointer, rank);
+                    self.search(value, &pointer, source_of_id);
                 }
             } else if self.is_noun(&name) || name == "result" {
+                // `{"drink": {"id": 7}}` names the object, even inside a task.
                 self.search(value, &pointer, Source::Id);
             } else if envelope::may_hold_id(&name) {
-                self.search(value, &pointer, rank);
+                // These are properties such as `data`, `metadata` and `links`.
+                self.search(value, &pointer, source_of_id);
             } else if members.len() == 1 {
+                // The only property of an object may be an envelope with an unusual name.
                 self.search(value, &pointer, Source::Hint);
             }
         }
     }
 
     /// Adds a string or number if it is a link to such an object, or if its property `name` suggests an id.
-    fn add_property(&mut self, name: &str, value: &Json, pointer: String, rank: Source) {
+    fn add_property(&mut self, name: &str, value: &Json, pointer: String, source_of_id: Source) {
         let Some(text) = value.scalar_text() else {
             return;
         };
         if let Some(id) = self.id_in(&text) {
-            let is_self = id::is_self_link(name) && rank == Source::Id;
+            let is_self = id::is_self_link(name) && source_of_id == Source::Id;
             let source = if is_self { Source::Link } else { Source::Hint };
             self.add(id, source, pointer);
         } else if id::in_responses().any(|id| id == name) {
-            self.add(text, rank, pointer);
+            self.add(text, source_of_id, pointer);
         } else if self.is_qualified_id(name) || name == fold(self.parameter) {
             self.add(text, Source::Hint, pointer);
         }

@@ -4,6 +4,10 @@
 //!   instance has too. The destroy of the old instance must then not delete 7. The new instance is its *successor*.
 //! - **Reused id.** Object 7 was deleted outside Terraform, and the server has given the id 7 to somebody's new object. A
 //!   refresh must not take that one into the state.
+//!
+//! `client.recent` is the provider process's list of the objects that it has created and not read since. A *shared
+//! collection* (`owns_listed`, the mapping's `own: listed`) is one of which an instance manages only its configured
+//! elements.
 
 use super::likeness::Likeness;
 use crate::client::Client;
@@ -30,12 +34,15 @@ pub(crate) fn note_created(resource: &RestResource, client: &Client, state: &Val
     client
         .recent
         .add_keys(references::referable_values(declaration, state));
-    // The destroy of a predecessor needs to know which shared elements this instance has.
-    let shared = match declaration.binding.owns_listed {
+    // The state is kept only if there are shared collections. The destroy of the old instance needs it, to see which
+    // elements the new instance has.
+    let state_for_takeover = match declaration.binding.owns_listed {
         [] => Value::Null,
         _ => state.clone(),
     };
-    let time = client.recent.add(object_key(declaration, state), shared);
+    let time = client
+        .recent
+        .add(object_key(declaration, state), state_for_takeover);
     resource.private.get().unread_since = Some(time);
 }
 
@@ -48,7 +55,8 @@ pub(crate) fn is_created_in_this_run(
     client.recent.contains(&object_key(declaration, object))
 }
 
-/// A refresh begins a new plan, so the writes of this process so far belong to an earlier run.
+/// Forgets that this process has created the object, and the edits that it has sent. A refresh begins a new plan, so
+/// those writes belong to an earlier run.
 pub(crate) fn note_new_plan(resource: &RestResource, state: &Value) {
     if let Some(client) = &resource.client {
         client
@@ -75,8 +83,9 @@ pub(crate) fn unread_since(private: &Private) -> Option<SystemTime> {
     (!found_since_create().contains(&created)).then(|| UNIX_EPOCH + Duration::from_micros(created))
 }
 
-/// The creation times of the new objects that this process has read since. A refresh cannot save that in the private
-/// state. Without it, a long-lived process, as in `gen test`, would wait for each deleted object as if it were new.
+/// The creation times of the new objects that this process has found since. A refresh without drift discards its
+/// changes to the private state, so `unread_since` stays set there. Without this set, a long-lived process such as `gen
+/// test` would take the 404 for a deleted object for a lagging read, and wait.
 fn found_since_create() -> MutexGuard<'static, BTreeSet<u64>> {
     static FOUND: Mutex<BTreeSet<u64>> = Mutex::new(BTreeSet::new());
     FOUND.lock().unwrap_or_else(PoisonError::into_inner)
@@ -87,6 +96,7 @@ fn found_since_create() -> MutexGuard<'static, BTreeSet<u64>> {
 pub(crate) fn taken_over(resource: &RestResource, prior: &Value) -> Option<Value> {
     let recent = &resource.client.as_ref()?.recent;
     let created = recent.take(|| object_key(resource.declaration, prior))?;
+    // The private state has the time of this instance's own create, which tells the two instances apart.
     let is_own_create = Some(created.time) == resource.private.get().unread_since;
     (!is_own_create).then_some(created.state)
 }
@@ -98,17 +108,17 @@ pub(crate) fn left_behind(
     prior: &Value,
     successor: &Value,
 ) -> Option<Value> {
-    let mut rest = successor.clone();
+    let mut to_destroy = successor.clone();
     let mut has_any = false;
     for name in declaration.binding.owns_listed {
         if destroy_removes_elements(declaration, name) {
             let elements =
                 shared_collections::without_elements_of(declaration, name, prior, successor);
             has_any |= !is_empty(&elements);
-            put(&mut rest, name, elements);
+            put(&mut to_destroy, name, elements);
         }
     }
-    has_any.then_some(rest)
+    has_any.then_some(to_destroy)
 }
 
 /// Whether a destroy can remove single elements of the collection `name`.
@@ -130,7 +140,8 @@ pub(crate) fn warn_of_takeover(declaration: &'static Resource, diagnostics: &mut
     );
 }
 
-/// Whether the server has given the id of a deleted object to `found`: it is younger than `prior`, and has other values.
+/// Whether the server has given the id of a deleted object to `found`: the server assigns the ids, and `found` is
+/// younger than `prior` and has other values.
 pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found: &Value) -> bool {
     let (Some(prior_created), Some(found_created)) = (creation_time(prior), creation_time(found))
     else {
@@ -139,8 +150,11 @@ pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found
     let Some(id) = identity::own_id(declaration) else {
         return false;
     };
-    prior_created.is_before(found_created.time, Duration::from_secs(1))
-        && declared(declaration.attributes, id).is_some_and(|id| id.presence == Presence::Computed)
+    let is_younger = prior_created.is_before(found_created.time, Duration::from_secs(1));
+    let is_id_assigned =
+        declared(declaration.attributes, id).is_some_and(|id| id.presence == Presence::Computed);
+    is_younger
+        && is_id_assigned
         && Likeness::of(declaration.attributes, id, prior, found).is_another()
 }
 
@@ -164,14 +178,15 @@ pub(crate) fn warn_of_reused_id(
 fn object_key(declaration: &'static Resource, state: &Value) -> String {
     let binding = declaration.binding;
     let mut names = wire::identity(declaration);
-    let plain_read = binding
+    let get_read = binding
         .read
         .as_ref()
         .filter(|read| read.method == Method::Get);
-    if let Some(read) = plain_read {
+    if let Some(read) = get_read {
         names.extend(write::parameters(declaration, read));
     }
-    if plain_read.is_none() || !binding.owns_listed.is_empty() {
+    // A read by `POST` may select the object by its body, and a destroy of shared elements by the delete's parameters.
+    if get_read.is_none() || !binding.owns_listed.is_empty() {
         let keys = declaration
             .attributes
             .iter()
@@ -194,7 +209,8 @@ fn chooses_object(declaration: &'static Resource, attribute: &Attribute) -> bool
         && operations.any(|operation| has_parameter_for(declaration, operation, attribute))
 }
 
-/// Whether a parameter of `operation`, or a body that lists its values, has the top-level `attribute`.
+/// Whether `operation` takes the top-level `attribute` as a parameter, or in a body that has only named attributes,
+/// such as `{"id": "{id}"}`. A body with the whole object does not count.
 fn has_parameter_for(
     declaration: &'static Resource,
     operation: &Operation,

@@ -1,4 +1,5 @@
-//! Scores whether an object that was read is the expected one, by comparing their string and number arguments.
+//! Scores whether an object that was read is the expected one, by comparing their string and number arguments. Creates
+//! use this to verify an id, and refreshes and deletes to notice that an id has passed to another object.
 //!
 //! | Expected | Found | Counts as |
 //! | --- | --- | --- |
@@ -33,7 +34,7 @@ impl Likeness {
         let mut likeness = Self::default();
         for attribute in attributes
             .iter()
-            .filter(|one| one.name != id && distinguishes(one))
+            .filter(|attribute| attribute.name != id && distinguishes(attribute))
         {
             if let Some(expected) = comparable_text(expected, attribute)
                 && let Some(found) = comparable_text(found, attribute)
@@ -42,6 +43,12 @@ impl Likeness {
             }
         }
         likeness
+    }
+
+    /// Compares all `attributes`, including the id.
+    pub(crate) fn of_all(attributes: &[Attribute], expected: &Value, found: &Value) -> Self {
+        let no_id = "";
+        Self::of(attributes, no_id, expected, found)
     }
 
     fn count(&mut self, name: &str, expected: &str, found: &str) {
@@ -75,7 +82,8 @@ impl Likeness {
     }
 }
 
-/// Many objects share a default, reads mask a secret, and a new object lacks the values that only an update sends.
+/// Whether `attribute` can tell objects apart. A computed one has no expected value, many objects share a default,
+/// reads mask a secret, and a new object lacks the values that only an update sends.
 fn distinguishes(attribute: &Attribute) -> bool {
     attribute.presence != Presence::Computed
         && attribute.default.is_none()

@@ -82,7 +82,7 @@ pub(super) fn describe_ids(
     Some(Vec::from_iter(ids).join(" and ")).filter(|ids| !ids.is_empty())
 }
 
-/// The ids in parentheses after a space, or else nothing.
+/// The ids for the middle of a sentence, such as " (`id` = 7)". Empty if the object has none.
 pub(super) fn shown_ids(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -121,10 +121,12 @@ pub(super) fn take_unusable_ids(
 ) -> Vec<(&'static str, Value)> {
     let mut taken = Vec::new();
     for name in wire::identity(declaration) {
-        let found = look_up(returned, name).filter(|found| !found.is_null());
-        if let Some(found) = found.filter(|found| is_unusable_id(found)).cloned() {
+        if let Some(id) = look_up(returned, name)
+            && !id.is_null()
+            && is_unusable_id(id)
+        {
+            taken.push((name, id.clone()));
             put(returned, name, Value::Null);
-            taken.push((name, found));
         }
     }
     taken

@@ -6,6 +6,9 @@
 //!   identity = { stand = "north", name = "tea" }
 //! }
 //! ```
+//!
+//! The identity is declared *mutable* if one of its values may change. Terraform otherwise requires it to stay the
+//! same.
 
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
 use crate::resource::identity::is_from_provider;
@@ -39,6 +42,7 @@ pub(crate) fn schema(resource: &Resource) -> Option<IdentitySchema> {
             Kind::Boolean => IdentityAttribute::bool(),
             _ => IdentityAttribute::string(),
         };
+        // An import may omit a part that the import ID does not need either, or that the provider block supplies.
         let is_in_import_id = names_in(resource.binding.import_id).any(|name| name == part.address);
         if !is_in_import_id || is_from_provider(resource, part.address) {
             attribute = attribute.optional_for_import();
@@ -53,14 +57,19 @@ pub(crate) fn schema(resource: &Resource) -> Option<IdentitySchema> {
 
 /// The identity of the object with `state`; null if the state lacks a part.
 pub(crate) fn of_state(resource: &Resource, state: &Value) -> Value {
-    let known = |part: Part| {
-        let value = look_up(state, part.address).filter(|value| value.is_wholly_known());
-        let value = value.filter(|value| !value.is_null())?;
-        Some((part.name.into_owned(), value.clone()))
+    let Some(parts) = parts(resource) else {
+        return Value::Null;
     };
-    let members: Option<Vec<_>> =
-        parts(resource).and_then(|parts| parts.into_iter().map(known).collect());
-    members.map_or(Value::Null, Value::object)
+    let mut members = Vec::new();
+    for part in parts {
+        match look_up(state, part.address) {
+            Some(value) if value.is_wholly_known() && !value.is_null() => {
+                members.push((part.name.into_owned(), value.clone()));
+            }
+            _ => return Value::Null,
+        }
+    }
+    Value::object(members)
 }
 
 /// Copies the values of `identity` into `state`, for an import.
@@ -127,9 +136,10 @@ fn part_name(resource: &Resource, earlier: &[Part], address: &'static str) -> Co
 /// Whether an update may change `attribute`.
 fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
     if attribute.presence != Presence::Computed {
+        // A changed header may select the same object, and is then updated in place (see `plan::headers`).
         return !attribute.replaces || headers::is_only_header(resource, attribute);
     }
-    // Such as a slug, which the server derives from the name.
+    // A slug that the server derives from the name changes when an update renames the object.
     let follows_rename = attribute.may_follow_name() && resource.binding.update.is_some();
     attribute.plan != Plan::KeepsPriorValue || follows_rename
 }
