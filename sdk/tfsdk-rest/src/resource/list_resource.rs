@@ -8,7 +8,7 @@
 //!
 //! With `include_resource`, an object whose element lacks attributes is also read on its own.
 
-use super::identity::evidence::{self, Evidence, Source};
+use super::identity::evidence::{self, Evidence, Source, WHOLE_BODY};
 use super::lookup::candidates;
 use super::lookup::in_list::in_path;
 use super::wrappers::default_values::Split;
@@ -40,14 +40,14 @@ pub(crate) fn types(
     resources: &'static [&'static declaration::Resource],
     extensions: &Extensions,
 ) -> Vec<Box<dyn ListResourceType<Client>>> {
-    let listed = resources
-        .iter()
-        .filter_map(|resource| RestListResourceType::new(resource));
-    let laid_out = listed.map(|listed| RestListResourceType {
-        extensions: *extensions,
-        ..listed
-    });
-    laid_out.map(|listed| Box::new(listed) as _).collect()
+    let mut types: Vec<Box<dyn ListResourceType<Client>>> = Vec::new();
+    for resource in resources {
+        if let Some(mut list_type) = RestListResourceType::new(resource) {
+            list_type.extensions = *extensions;
+            types.push(Box::new(list_type));
+        }
+    }
+    types
 }
 
 /// The list resource type of one managed resource type.
@@ -67,7 +67,9 @@ impl RestListResourceType {
         if parents.any(|name| name.contains('.')) {
             return None;
         }
-        identity::schema::schema(declaration).map(|_| Self {
+        // Terraform identifies each result by its resource identity.
+        identity::schema::schema(declaration)?;
+        Some(Self {
             declaration,
             list,
             extensions: Extensions::new(),
@@ -92,12 +94,8 @@ impl ListResourceType<Client> for RestListResourceType {
                 arguments.insert(Cow::Borrowed(attribute.name), argument);
             }
         };
-        for filter in self
-            .list
-            .query
-            .iter()
-            .filter_map(|(_, value)| value.source())
-        {
+        let query = self.list.query.iter();
+        for filter in query.filter_map(|(_, value)| value.source()) {
             add(filter, Presence::Optional);
         }
         for parent in in_path(declaration, self.list) {
@@ -128,8 +126,9 @@ impl ListResourceType<Client> for RestListResourceType {
 #[derive(Debug)]
 struct RestListResource {
     resource: RestResource,
-    /// With `splits`, turns declared attributes into those of the Terraform schema (see `wrappers`).
+    /// Turns the declared attributes into the layout of the Terraform schema, such as blocks (see `wrappers`).
     translator: Option<Translator>,
+    /// One for each collection that also gets default entries from the provider block, such as tags.
     splits: Vec<Split>,
     list: &'static Operation,
 }
@@ -156,6 +155,7 @@ impl RestListResource {
         let client = resource.client()?;
         let mut config = request.config.clone();
         let declaration = resource.declaration;
+        // A parent that the `list` block omits, such as `project`, comes from the provider block.
         let from = declaration.binding.from_provider;
         let is_needed = |name: &str| in_path(declaration, self.list).contains(&name);
         parameters::fill_needed(client, declaration.attributes, from, &mut config, is_needed)?;
@@ -230,8 +230,9 @@ impl RestListResource {
             fill(&mut whole.value, &locators, &state);
             state = state_from(attributes, &locators, &whole.value);
         }
-        if let Some(limits) = timeouts::given(declaration, &Value::Null) {
-            timeouts::keep(&mut state, limits);
+        // If the schema has `timeouts`, the state needs that attribute, although no response has it.
+        if let Some(unset) = timeouts::given(declaration, &Value::Null) {
+            timeouts::keep(&mut state, unset);
         }
 
         let identity = identity::schema::of_state(declaration, &state);
@@ -252,11 +253,14 @@ impl RestListResource {
     }
 
     fn in_terraform_schema(&self, mut state: Value) -> Value {
+        let no_previous_state = &Value::Null;
         if let Some(translator) = &self.translator {
-            state = translator.presented(state, &Value::Null);
+            state = translator.presented(state, no_previous_state);
         }
-        let splits = self.splits.iter();
-        splits.fold(state, |state, split| split.presented(state, &Value::Null))
+        for split in &self.splits {
+            state = split.presented(state, no_previous_state);
+        }
+        state
     }
 }
 
@@ -272,7 +276,8 @@ fn locating_attributes(declaration: &'static declaration::Resource) -> Vec<&'sta
     identity.iter().copied().chain(others).collect()
 }
 
-/// Finds the id of an element that has it in a link or an undocumented property.
+/// Finds the id of an element that has it only in a link or an undocumented property, as in `{"self": "/drinks/7"}`.
+/// Each value that may be the id is tried by a read.
 async fn complete_id(
     declaration: &'static declaration::Resource,
     exchange: &Exchange<'_>,
@@ -286,7 +291,8 @@ async fn complete_id(
     if is_configured || has_usable_id(&evidence, object) {
         return;
     }
-    evidence.add_body(&element.json, "", Source::Id);
+    evidence.add_body(&element.json, WHOLE_BODY, Source::Id);
+    // An API that returns no id at all may expect the name in its place.
     if !evidence.attribute.returned {
         evidence.add_names(object);
     }
@@ -297,12 +303,15 @@ async fn complete_id(
     }
 }
 
-/// Paths accept an absolute link as an id, but not a relative one such as `drinks/7`.
+/// Whether the object has an id that requests can use. They accept an absolute link, but not a short relative one such
+/// as `drinks/7`.
 fn has_usable_id(evidence: &Evidence, object: &Value) -> bool {
     let Some(id) = evidence.current_id(object) else {
         return false;
     };
-    path::is_link(&id) || id.matches('/').count() > 1 || evidence.id_in(&id).is_none()
+    let is_short_relative_link =
+        !path::is_link(&id) && id.matches('/').count() <= 1 && evidence.id_in(&id).is_some();
+    !is_short_relative_link
 }
 
 /// The state that a read would store for `object` if only its `locators` were known.
@@ -318,7 +327,7 @@ fn state_from(
 
 fn display_name<'s>(attributes: &'static [Attribute], state: &'s Value) -> Option<&'s str> {
     id::DISPLAYED.iter().find_map(|name| {
-        let attribute = named(attributes, name).filter(|one| !one.sensitive)?;
+        let attribute = named(attributes, name).filter(|attribute| !attribute.sensitive)?;
         state.attribute(attribute.name)?.as_str()
     })
 }

@@ -1,11 +1,14 @@
-//! Decides whether a 403 means a deleted object, or a loss of access. Many APIs return 403 in place of 404, so as not to
-//! reveal which ids exist.
+//! Decides whether a 403 for a read or a delete means a deleted object, or a loss of access. Many APIs return 403 in
+//! place of 404, so as not to reveal which ids exist. The mapping's `gone` lists the responses that mean a deleted
+//! object.
 //!
 //! | The resource's list | The mapping lists 403 under `gone` | It does not |
 //! | --- | --- | --- |
 //! | Has the object | Error | Error |
 //! | Lacks it | Gone | Gone |
 //! | Cannot be read, or there is none | Gone, unless all related requests are denied | Error, unless the parent is gone |
+//!
+//! `check_mapped_403` implements the middle column, and `sign_of_absence` the right one.
 
 use super::{endpoint, parent, proxy};
 use crate::exchange::Exchange;
@@ -48,7 +51,8 @@ pub(crate) async fn means_gone(
         .is_some()
 }
 
-/// At another endpoint, a 403 says nothing about the object.
+/// Whether `failure` is a 403 that could stand for a 404. If the provider's endpoint has changed, the credentials may
+/// just be invalid there, so the 403 says nothing about the object.
 pub(super) fn may_hide_absence(resource: &RestResource, failure: &Failure) -> bool {
     failure.is_forbidden() && !endpoint::has_changed(resource)
 }
@@ -70,14 +74,16 @@ pub(super) async fn sign_of_absence(
     }
 }
 
-/// Whether the list and all paths above the object fail, at least one with 401 or 403. After the deletion of a
-/// parent, some higher path still succeeds.
+/// Whether the credentials have lost all access: the list and all paths above the object fail, at least one with 401 or
+/// 403. If only a parent had been deleted, some higher path would still succeed.
 async fn is_all_denied(resource: &RestResource, exchange: &Exchange<'_>, known: &Value) -> bool {
     let declaration = resource.declaration;
-    let (Some(read), Some(_)) = (&declaration.binding.read, in_list::collection(declaration))
-    else {
+    let Some(read) = &declaration.binding.read else {
         return false;
     };
+    if in_list::collection(declaration).is_none() {
+        return false;
+    }
     let Ok(item) = exchange.request(read, known, None) else {
         return false;
     };

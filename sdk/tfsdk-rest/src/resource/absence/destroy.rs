@@ -16,7 +16,8 @@ use crate::resource::write::Write;
 use crate::wire::response::{parse_quietly, reports_error};
 use tfsdk::{Diagnostics, Value};
 
-/// Checks that the object is gone after `write` was refused with `not_found` during a destroy.
+/// Checks that the object is gone after `write`, a delete or a reset, got a response that means "not found".
+/// `not_found` is the error for that response.
 pub(crate) async fn confirm_deleted(
     write: Write<'_>,
     not_found: Failure,
@@ -32,7 +33,7 @@ pub(crate) async fn confirm_deleted(
         ))
         .await;
     }
-    // There is none if the mapping identifies this response as the API's own.
+    // The exchange has no such response if the mapping identifies it as the API's own. That needs no check.
     let Some(missing) = exchange.take_not_found() else {
         return Ok(());
     };
@@ -54,7 +55,8 @@ pub(crate) async fn confirm_deleted(
             ));
         }
         Err(failure) if exchange.context.is_cancelled() => return Err(failure),
-        _ => {}
+        // The read does not show the object, so the list decides.
+        Ok(None) | Err(_) => {}
     }
     match in_list::listed(declaration, exchange, known).await {
         Listed::Yes => Err(not_found.advise(

@@ -13,10 +13,13 @@ pub(crate) fn remember(resource: &RestResource) {
     }
 }
 
+/// False if no endpoint was saved, as in a state that another provider has written.
 pub(super) fn has_changed(resource: &RestResource) -> bool {
-    let seen = resource.private.get().endpoint.clone();
-    seen.zip(endpoint_digest(resource))
-        .is_some_and(|(seen, current)| seen != current)
+    let saved = resource.private.get().endpoint.clone();
+    match (saved, endpoint_digest(resource)) {
+        (Some(saved), Some(current)) => saved != current,
+        _ => false,
+    }
 }
 
 /// A digest of the base URL. The URL itself is not stored, because its path may hold a secret.

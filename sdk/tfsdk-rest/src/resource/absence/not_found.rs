@@ -4,13 +4,16 @@
 //! 2. If `GET /drinks` still has it, reads are repeated. It then stays in the state, with a warning.
 //! 3. If the 404 may come from a proxy, probes must reach the API, and the object is read once more.
 //! 4. Otherwise it is gone.
+//!
+//! Steps 2 and 3 are skipped if the API itself has reported the absence, such as by `"status": "deleted"`. The missing
+//! objects of one refresh share their evidence through a [`SharedWalk`].
 
 use super::shared_walk::SharedWalk;
 use super::{Existence, Missing, as_missing, proxy};
 use crate::declaration::{Operation, Resource};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::{Failure, Observation};
-use crate::resource::identity::evidence;
+use crate::resource::identity::evidence::{self, WHOLE_BODY};
 use crate::resource::lookup::in_list::{self, Listed, Listing};
 use crate::resource::read::{self, Lookup};
 use crate::resource::waiting::consistency;
@@ -27,7 +30,7 @@ pub(super) async fn verify_absence(
     diagnostics: &mut Diagnostics,
 ) -> Result<Existence, Failure> {
     let declaration = resource.declaration;
-    // There is none if the API itself has reported the absence, such as by a mark of deletion.
+    // `missing` is the request and its doubtful response. It is `None` if the API itself has reported the absence.
     let last_not_found = exchange.take_not_found();
     let missing = match lookup {
         Lookup::NotFound => last_not_found,
@@ -36,7 +39,7 @@ pub(super) async fn verify_absence(
     let Some(read) = &declaration.binding.read else {
         return Ok(Existence::Gone);
     };
-    let object = Unfound {
+    let unfound = Unfound {
         resource,
         exchange,
         read,
@@ -44,10 +47,12 @@ pub(super) async fn verify_absence(
         shared: &SharedWalk::of(declaration, exchange, known),
     };
 
-    let may_lag = missing.is_some() || !read.among.is_empty();
+    // Step 1. Both a 404 and a list without the object may come from a replica that lags.
+    let searches_list = !read.among.is_empty();
+    let may_lag = missing.is_some() || searches_list;
     if may_lag
         && consistency::lag_left(resource, exchange).is_some()
-        && let Some(found) = object.await_new().await?
+        && let Some(found) = unfound.await_new().await?
     {
         return Ok(Existence::Read(found));
     }
@@ -55,13 +60,14 @@ pub(super) async fn verify_absence(
         return Ok(Existence::Gone);
     };
 
+    // Step 2.
     let Listing {
         mut listed,
         element,
-    } = object.shared.listing(declaration, exchange, known).await;
+    } = unfound.shared.listing(declaration, exchange, known).await;
     if listed == Listed::Yes {
-        // Either the read or the list may lag.
-        if let Some(found) = object
+        // Either the read or the list lags, so both are repeated.
+        if let Some(found) = unfound
             .fetch_again(consistency::read_retries(declaration, exchange))
             .await?
         {
@@ -69,14 +75,15 @@ pub(super) async fn verify_absence(
         }
         listed = in_list::listed(declaration, exchange, known).await;
         if listed != Listed::No {
-            return object.keep_in_state(&missing, element.as_ref(), diagnostics);
+            return unfound.keep_in_state(&missing, element.as_ref(), diagnostics);
         }
     }
 
+    // Step 3.
     if !proxy::is_suspect(resource, exchange, &missing) {
         return Ok(Existence::Gone);
     }
-    object.rule_out_proxy(&missing, listed, diagnostics).await
+    unfound.rule_out_proxy(&missing, listed, diagnostics).await
 }
 
 /// An object that `read` did not find.
@@ -103,7 +110,8 @@ impl Unfound<'_> {
         Ok(None)
     }
 
-    /// Polls for a recently created object, one resource at a time. One that had to wait for its turn reads at once.
+    /// Polls for a recently created object. Only one resource of a list polls at a time. A resource that had to wait
+    /// for its turn has paused already, so it reads at once.
     async fn await_new(self) -> Result<Option<Decoded>, Failure> {
         let (_turn, has_waited) = match self.shared.polling.try_lock() {
             Ok(turn) => (turn, false),
@@ -132,6 +140,7 @@ impl Unfound<'_> {
             shared,
         } = self;
         let wording = Some(exchange.wording(missing));
+        // While this guard is held, the other missing objects wait for the result of the check.
         let verified_404 = shared.verified_404(resource.declaration, known).await;
         if verified_404.as_deref() == Some(&wording) {
             return Ok(Existence::Gone);
@@ -191,12 +200,13 @@ impl Unfound<'_> {
         element: &Json,
     ) -> Option<Observation> {
         let (path, value) = deletion_mark(&with_own_statuses(declaration.type_name, element))?;
+        // A suggestion is of no use if the message would have to mask or shorten its text.
         let is_printable = |text: &String| self.exchange.shown_text(text).as_str() == text;
         if !is_printable(&path) || !value.iter().all(is_printable) {
             return None;
         }
         Some(Observation::MarkedInList(
-            evidence::place(declaration, self.read, "", path),
+            evidence::place(declaration, self.read, WHOLE_BODY, path),
             value,
         ))
     }

@@ -26,8 +26,8 @@ struct Parent {
     resource: Option<&'static Resource>,
 }
 
-/// Reads the parents from the nearest up, skipping those that return 403. If the first other one is gone, returns
-/// its request as text, such as `GET /projects/7`.
+/// Reads the parents from the nearest up, until one returns something other than 403. If that one is gone, returns its
+/// request as text, such as `GET /projects/7`.
 pub(super) async fn gone_parent(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -37,7 +37,7 @@ pub(super) async fn gone_parent(
     let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
     let item = exchange.request(operation, known, None).ok()?;
     let (template, filled) = (segments(operation.path), segments(&item.path));
-    // A parameter with slashes moves the segments after it.
+    // If a parameter's value contains slashes, the segments of the path no longer line up with those of the template.
     if template.len() != filled.len() {
         return None;
     }
@@ -61,11 +61,13 @@ pub(super) async fn gone_parent(
             Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => continue,
             Reply::Refused(..) => false,
             Reply::Gone(_) => {
+                // The exchange has no such response if the mapping identifies it as the API's own.
                 let is_from_api = exchange
                     .take_not_found()
                     .is_none_or(|missing| exchange.is_like_an_api(&missing));
                 is_from_api && !is_parent_listed(resource, exchange, parent, &probe).await
             }
+            // A readable parent is gone only if it is marked as deleted.
             Reply::Accepted(accepted) => {
                 let json = parse_quietly(&accepted.response.body)?;
                 is_deleted(parent.soft_delete?, unwrap(&json, parent.read.unwraps)?)
@@ -86,8 +88,9 @@ async fn is_parent_listed(
     let Some(declaration) = parent.resource else {
         return false;
     };
-    let parent = &RestResource::new(declaration, child.client.clone());
+    let parent_resource = &RestResource::new(declaration, child.client.clone());
     let mut known = nothing(declaration.attributes);
+    // The parent's ids are in the path of the probe.
     results::take_ids(
         declaration,
         exchange,
@@ -95,7 +98,7 @@ async fn is_parent_listed(
         &[probe.path.as_str().into()],
     );
     let prior = Known::nothing().prior(&known);
-    let exchange = parent.exchange(exchange.client, exchange.context, prior);
+    let exchange = parent_resource.exchange(exchange.client, exchange.context, prior);
     in_list::listed(declaration, &exchange, &known).await == Listed::Yes
 }
 
@@ -106,11 +109,12 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
     }
     let provider = exchange.client.provider?;
     // A hook may change the request, which the probe would not reproduce.
-    let is_plain = |hooks: Option<&Hooks>| hooks.is_none_or(|hooks| hooks.before_read.is_none());
+    let has_no_read_hook =
+        |hooks: Option<&Hooks>| hooks.is_none_or(|hooks| hooks.before_read.is_none());
     let resources = provider
         .resources
         .iter()
-        .filter(|resource| is_plain(resource.hooks))
+        .filter(|resource| has_no_read_hook(resource.hooks))
         .filter_map(|resource| {
             Some(Parent {
                 read: resource.binding.read.as_ref()?,
@@ -121,7 +125,7 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
     let data_sources = provider
         .data_sources
         .iter()
-        .filter(|source| is_plain(source.hooks) && matches!(source.lookup, Lookup::One))
+        .filter(|source| has_no_read_hook(source.hooks) && matches!(source.lookup, Lookup::One))
         .map(|source| Parent {
             read: &source.read,
             soft_delete: source.soft_delete,
@@ -135,7 +139,7 @@ fn parent_at(exchange: &Exchange<'_>, child: &Operation, template: &[&str]) -> O
 /// Whether `read` is a `GET` of `template`, whatever it calls the parameters.
 fn is_plain_get(read: &Operation, template: &[&str]) -> bool {
     let is_parameter = |segment: &str| segment.starts_with('{');
-    let is_same = |(a, b): (&&str, &&str)| a == b || [a, b].iter().all(|one| is_parameter(one));
+    let is_same = |(a, b): (&&str, &&str)| a == b || (is_parameter(a) && is_parameter(b));
     let path = segments(read.path);
     read.method == Method::Get
         && read.among.is_empty()

@@ -1,4 +1,5 @@
-//! Finds out whether the 404 for an object came from the API or from a proxy, by sending probes to related paths.
+//! Finds out whether the 404 for an object came from the API or from a proxy, by sending *probes*: extra `GET` requests
+//! to related paths. `missing` is the request and its 404, and `known` is the object's state.
 //!
 //! ```text
 //! GET /stands/north/drinks/7 -> 404 "<html>…"
@@ -22,24 +23,20 @@ use crate::wire::response::may_lack_object;
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::Template;
 
-/// Whether to check that the 404 in `missing` came from the API before believing it.
+/// Whether to check that the 404 in `missing` came from the API before believing it. That is done if the check is
+/// cheap, if the provider's endpoint has changed, or if the 404 is not worded like that of an API.
 pub(super) fn is_suspect(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     missing: &Missing,
 ) -> bool {
     let (declaration, (_, response)) = (resource.declaration, missing);
-    // For a read that returns any number of objects, `200 []` is a regular response.
-    if response.is_success()
-        && declaration
-            .binding
-            .read
-            .as_ref()
-            .is_some_and(may_lack_object)
-    {
+    // For a read that picks the object from a larger response, `200 []` is regular.
+    let read = declaration.binding.read.as_ref();
+    if response.is_success() && read.is_some_and(may_lack_object) {
         return false;
     }
-    // A list without path parameters cannot return 404 because of a deleted parent.
+    // A list without path parameters has no parent that could be deleted, so one request to it settles the question.
     let is_cheap_to_check = in_list::collection(declaration)
         .is_some_and(|list| !Template::new(list.path).has_parameters());
     is_cheap_to_check || endpoint::has_changed(resource) || !exchange.is_like_an_api(missing)
@@ -107,8 +104,8 @@ pub(super) fn warn_of_web_page(
     true
 }
 
-/// The requests to try: the list, each path above `item` up to one without parameters (parents may be gone), and the
-/// path of the create.
+/// The requests to try, in order: the list, the paths above the object's request `item`, and the path of the create.
+/// Parents may be gone too, so the paths go up until one has no parameters.
 pub(super) fn probes(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -133,6 +130,7 @@ pub(super) fn probes(
             headers,
             ..Request::get(operation)
         };
+        // A probe needs the same provider-wide parameters, such as `?teamId=`, as the object's own requests.
         let scoped = exchange.add_scopes(
             &mut probe,
             (provider_defaults::scopes(resource), operation),

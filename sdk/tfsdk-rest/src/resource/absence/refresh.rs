@@ -18,6 +18,8 @@ use crate::resource::{RestResource, identity, import};
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::suggestion;
 
+/// Reads the object whose ids are in the state `known`. The mapping's `gone` lists the responses that mean a deleted
+/// object.
 pub(crate) async fn fetch_unless_gone(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -27,15 +29,15 @@ pub(crate) async fn fetch_unless_gone(
     let declaration = resource.declaration;
     match read::look_up(declaration, exchange, known).await {
         Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
-        Ok(Lookup::Denied(denial)) => {
+        Ok(Lookup::Denied(failure)) => {
             let listed = Box::pin(listed(declaration, exchange, known)).await;
             Box::pin(denial::check_mapped_403(
-                resource, exchange, denial, known, listed,
+                resource, exchange, failure, known, listed,
             ))
             .await?;
             Ok(Existence::Gone)
         }
-        Ok(lookup) => {
+        Ok(lookup @ (Lookup::Absent | Lookup::NotFound)) => {
             Box::pin(not_found::verify_absence(
                 resource,
                 exchange,
@@ -45,6 +47,7 @@ pub(crate) async fn fetch_unless_gone(
             ))
             .await
         }
+        // An import has no object to remove from the state, so it reports the 403 as it is.
         Err(failure)
             if !import::is_first_read(resource) && denial::may_hide_absence(resource, &failure) =>
         {
@@ -71,8 +74,8 @@ pub(crate) async fn fetch_unless_gone(
     }
 }
 
-/// Adds a suggestion for the mapping if the read returned an empty response and the list lacks the object. Without
-/// the list, the empty response could be a fault of the server.
+/// If the read has returned an empty body and the list lacks the object, suggests adding that response to the mapping's
+/// `gone`. Without the list's evidence, the empty body could be a fault of the server.
 async fn explain_empty_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,

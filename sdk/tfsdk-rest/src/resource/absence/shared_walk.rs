@@ -1,7 +1,8 @@
 //! Lets all objects that a refresh does not find share one *walk* (a read of all pages) of their list. If 500 drinks were
 //! deleted outside Terraform, the first 404 walks `GET /drinks` and keeps digests of its ids, and the other 499 consult those.
 //!
-//! The digests only show that an id is absent. An object whose id resembles a listed one walks the list itself.
+//! The digests ignore case and spacing, so they can only show that an id is absent. An object whose digest is among them
+//! walks the list itself.
 
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
@@ -37,6 +38,7 @@ enum Progress {
         ids: HashSet<Option<u64>>,
         seen: Seen,
     },
+    /// The first walk did not reach the end of the list, so each object walks it for itself.
     Failed,
 }
 
@@ -78,6 +80,7 @@ impl SharedWalk {
         };
         match &*progress {
             Progress::Walked { ids, seen } if !ids.contains(&digest(id)) => {
+                // An element without an id, or one that has moved between two pages, could be this object.
                 let has_all_ids = *seen == Seen::AllElements && !ids.contains(&None);
                 Listing::without_element(if has_all_ids {
                     Listed::No
@@ -86,6 +89,7 @@ impl SharedWalk {
                 })
             }
             Progress::Walked { .. } | Progress::Failed => {
+                // This walk is not shared, so the others need not wait for it.
                 drop(progress);
                 let (listing, _) = in_list::walk_list(declaration, exchange, known, |_| {}).await;
                 listing
@@ -127,7 +131,10 @@ impl SharedWalk {
 
 /// Hashes an id, ignoring case, whitespace and a trailing `.` or `/`. `None` for null.
 fn digest(id: &Value) -> Option<u64> {
-    let text = argument(id).or_else(|| (!id.is_null()).then(String::new))?;
+    if id.is_null() {
+        return None;
+    }
+    let text = argument(id).unwrap_or_default();
     let mut digest = DefaultHasher::new();
     let text = text.to_lowercase().replace(char::is_whitespace, "");
     text.trim_end_matches(['.', '/']).hash(&mut digest);

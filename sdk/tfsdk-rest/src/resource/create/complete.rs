@@ -20,7 +20,7 @@ use crate::resource::preserve::read_first;
 use crate::resource::side_effects::erased;
 use crate::resource::state::interrupted;
 use crate::resource::state::settle::{self, Enforced, Written};
-use crate::resource::waiting::{self, Done};
+use crate::resource::waiting::{self, Done, NO_EARLIER_STATE};
 use crate::resource::write::{self, FollowUp, Write, acceptance, follow_ups};
 use crate::resource::{identity, members};
 use crate::value::at;
@@ -99,11 +99,18 @@ async fn await_created(
 ) -> Result<Option<Done>, Failure> {
     let resource = creation.resource;
     let (underway, state) = (&object.underway, &object.state);
-    let error =
-        match waiting::wait(resource, creation.exchange, underway, state, &Value::Null).await {
-            Ok(done) => return Ok(Some(done)),
-            Err(error) => error,
-        };
+    let error = match waiting::wait(
+        resource,
+        creation.exchange,
+        underway,
+        state,
+        NO_EARLIER_STATE,
+    )
+    .await
+    {
+        Ok(done) => return Ok(Some(done)),
+        Err(error) => error,
+    };
     if may_belong_to_others(creation, &error) {
         response.created(Value::Null);
         return Err(error.failure().and(&format!(

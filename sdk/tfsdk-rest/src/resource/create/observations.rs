@@ -61,18 +61,18 @@ pub(super) fn lookup_by_name(creation: &Creation<'_>) -> Option<Lookup> {
 fn request_envelope(creation: &Creation<'_>) -> Option<Observation> {
     let attributes = creation.declaration.attributes;
     let is_configured = |attribute: &&Attribute| !member(creation.config, attribute.name).is_null();
-    let [argument] = Vec::from_iter(attributes.iter().filter(is_configured))[..] else {
+    let [only_argument] = Vec::from_iter(attributes.iter().filter(is_configured))[..] else {
         return None;
     };
-    let Kind::Object(members) = argument.kind else {
+    let Kind::Object(members) = only_argument.kind else {
         return None;
     };
     let is_also_top_level =
         |inner: &Attribute| attributes.iter().any(|outer| outer.name == inner.name);
-    let is_envelope = !argument.returned
+    let is_envelope = !only_argument.returned
         && creation.operation.wraps.is_empty()
         && members.iter().any(is_also_top_level);
-    is_envelope.then(|| Observation::RequestEnvelope(pointer::in_request(argument)))
+    is_envelope.then(|| Observation::RequestEnvelope(pointer::in_request(only_argument)))
 }
 
 /// Tries the other properties of a small response as the id, and suggests one that reads an object with the planned

@@ -34,6 +34,7 @@ pub(super) async fn delete_object(
     check_destroy_allowed(declaration, request.prior)?;
     let _locks = lock::lock(declaration, request.context, &[request.prior]).await?;
 
+    // After a takeover, this is the state with only the shared elements that are still to be removed.
     let mut left_behind = None;
     if binding.on_destroy != OnDestroy::Forget
         && let Some(successor) = instances::taken_over(resource, request.prior)
@@ -53,7 +54,7 @@ pub(super) async fn delete_object(
         }
         (OnDestroy::Reset(values), _) => {
             let mut values = values.to_vec();
-            // All other values are now the successor's.
+            // Only the shared collections (`owns_listed`) are reset. All other values belong to the successor.
             if left_behind.is_some() {
                 values.retain(|(name, _)| binding.owns_listed.contains(name));
             }
@@ -89,6 +90,7 @@ pub(super) fn check_destroy_allowed(
              destroy = false }`, or run `terraform state rm`.",
         ));
     }
+    // `protected_by` names an attribute such as `deletion_protection`, or is empty.
     let name = binding.protected_by;
     // Only an explicit false ends the protection: after an import, the value may be null.
     if name.is_empty() || prior.attribute(name) == Some(&Value::Bool(false)) {

@@ -45,17 +45,18 @@ pub(super) async fn reset(
         .keeping_originals();
     let _turn = shared_object::take_turn_for_update(resource, exchange, state).await?;
 
-    // Plan an update from the object as it is now.
+    // Terraform has planned no update, so one is planned here, from the object as the server has it.
     let before = Box::pin(read::fetch(declaration, exchange, state)).await?;
-    let before = before.map(|found| found.value).unwrap_or_default();
+    let before = before.map_or(Value::Null, |found| found.value);
     let prior = &current_state(resource, state, before.clone(), values);
     let plan = with_values(declaration, prior, values);
+    // A destroy has no configuration, so the plan serves as one.
     let content = Content::update(&plan, &plan, prior);
     etag::renew_etag(resource, exchange, prior, content).await?;
     let decision = &decide_reset(declaration, content, values);
     write::check::check_updatable_at_all(resource, decision)?;
 
-    // Send it.
+    // The update has a main request, follow-ups, or both. It has neither if no value changes.
     let requests = decide::update_requests(resource, decision);
     if let Some(update) = requests.main {
         let write = Write::new(resource, exchange, update, prior, decision);
@@ -71,10 +72,19 @@ pub(super) async fn reset(
             .await
             .map_err(WaitFailure::failure)?;
     }
-    let (due, mut state) = (&requests.follow_ups, prior.clone());
-    follow_ups::send_follow_ups(resource, exchange, (decision, prior), due, &mut state).await?;
+    // The resource leaves the state, so the values that the follow-ups record are not needed.
+    let mut discarded_state = prior.clone();
+    let due = &requests.follow_ups;
+    follow_ups::send_follow_ups(
+        resource,
+        exchange,
+        (decision, prior),
+        due,
+        &mut discarded_state,
+    )
+    .await?;
 
-    // Check what it has changed.
+    // Warn of the values that were not reset, and of others that the requests have changed or erased.
     if let Some(after) = Box::pin(read_back(resource, exchange, decision, diagnostics)).await? {
         let wanted = with_values(declaration, &Value::Object(Default::default()), values);
         unplanned::warn_of_reset_on_destroy(
@@ -89,7 +99,7 @@ pub(super) async fn reset(
     Ok(())
 }
 
-/// `prior` after the reset.
+/// `prior` with the reset `values` in place of its own.
 pub(crate) fn with_values(
     declaration: &'static Resource,
     prior: &Value,
@@ -106,7 +116,8 @@ pub(crate) fn with_values(
     plan
 }
 
-/// The state for the object as it was `found`. `state` may be stale, as under `-refresh=false` or in a saved plan.
+/// The prior state for the reset, from the object as it was `found`, or null if it was not. Terraform's `state` may be
+/// stale, as under `-refresh=false` or in a saved plan.
 fn current_state(
     resource: &RestResource,
     state: &Value,
@@ -122,11 +133,13 @@ fn current_state(
     let mut current = settle::refreshed(resource, state, found.clone());
     let stored = settle::managed_part(declaration, state, found);
     for (name, _) in values {
-        // A read may lag, so a value counts as reset only if the state agrees.
-        let seen = [at(state, name), at(&stored, name)];
-        let other = seen.into_iter().find(|one| *one != at(&wanted, name));
-        if let Some(other) = other {
-            put(&mut current, name, other.clone());
+        // A read may lag, so a value counts as reset already only if both the state and the read show that.
+        let in_state_and_read = [at(state, name), at(&stored, name)];
+        let not_yet_reset = in_state_and_read
+            .into_iter()
+            .find(|value| *value != at(&wanted, name));
+        if let Some(not_yet_reset) = not_yet_reset {
+            put(&mut current, name, not_yet_reset.clone());
         }
     }
     current
@@ -165,16 +178,18 @@ async fn read_back(
     let Ok(Some(found)) = read::fetch(resource.declaration, exchange, content.prior).await else {
         return Ok(None);
     };
-    let kept = |stored: &Value| kept_attributes(resource, decision, stored);
-    let shown = acceptance::read_until_shown(resource, exchange, content.prior, found, |stored| {
-        !kept(stored).is_empty()
-    });
-    let after = match shown.await {
+    let unreset = |stored: &Value| unreset_attributes(resource, decision, stored);
+    // Reads may lag behind the write, so they are repeated while they show old values.
+    let once_reset_shows =
+        acceptance::read_until_shown(resource, exchange, content.prior, found, |stored| {
+            !unreset(stored).is_empty()
+        });
+    let after = match once_reset_shows.await {
         Ok(found) => found.value,
         Err(WaitFailure::Failed(failure, _)) => return Err(failure),
         Err(_) => return Ok(None),
     };
-    for name in kept(&after).iter().map(|attribute| attribute.name) {
+    for name in unreset(&after).iter().map(|attribute| attribute.name) {
         diagnostics.warning(
             format!("The destroy has not reset `{name}`"),
             format!(
@@ -187,17 +202,17 @@ async fn read_back(
 }
 
 /// The attributes that the reset should have changed, and that `stored` shows unchanged.
-fn kept_attributes(
+fn unreset_attributes(
     resource: &RestResource,
     decision: &Decision,
     stored: &Value,
 ) -> Vec<&'static Attribute> {
-    let mut kept = shown::ignored_changes(resource, decision, stored);
-    kept.retain(|attribute| {
+    let mut unreset = shown::ignored_changes(resource, decision, stored);
+    unreset.retain(|attribute| {
         // The server may choose the same value again, and a mask is the same for any secret.
         let is_left_to_server =
             attribute.may_be_computed() && at(decision.content().plan, attribute.name).is_null();
         !is_left_to_server && !attribute.sensitive
     });
-    kept
+    unreset
 }

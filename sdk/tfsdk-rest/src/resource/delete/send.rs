@@ -49,23 +49,27 @@ pub(super) async fn delete(
         request.context,
         Known::nothing().prior(prior),
     );
+    // `known` is the state with the object's ids. There is none if an interrupted create has failed and left no object.
     let Some(known) = saved::with_ids_for_delete(resource, &exchange, prior).await? else {
         return Ok(());
     };
     let content = Content::unchanged(prior);
     etag::renew_etag(resource, &exchange, &known, content).await?;
 
-    let prepared = Box::pin(follow_ups::before_delete(
+    // A request before the delete may change a value such as `enabled`, and the delete is built from the state after
+    // that.
+    let prepared_state = Box::pin(follow_ups::before_delete(
         resource, &exchange, &known, content,
     ))
     .await;
-    let prepared = prepared.map_err(|failure| with_earlier_requests(&exchange, failure))?;
-    let decision = write::decision(declaration, Content::unchanged(&prepared));
+    let prepared_state =
+        prepared_state.map_err(|failure| with_earlier_requests(&exchange, failure))?;
+    let decision = write::decision(declaration, Content::unchanged(&prepared_state));
     let write = Write::new(resource, &exchange, operation, &known, &decision);
     let outcome = Box::pin(send_and_wait(write, prior, diagnostics)).await;
     let outcome = outcome.map_err(|failure| with_earlier_requests(&exchange, failure))?;
 
-    // A request after the delete may be what removes the object.
+    // A request after the delete, such as a purge, may be what removes the object. So it precedes the wait.
     follow_ups::after_delete(resource, &exchange, &known, decision.content()).await?;
     if outcome == Outcome::MayLinger {
         lingering::await_lingering(declaration, &exchange, &known, diagnostics).await?;
@@ -80,36 +84,37 @@ async fn send_and_wait(
 ) -> Result<Outcome, Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
     let declaration = resource.declaration;
-    let explain = |failure| {
+    let with_advice = |failure| {
         refusals::with_deactivation_advice(resource, exchange, prior, with_in_use_advice(failure))
     };
     let mut reply = etag::send_write(write).await?;
     if let Reply::Refused(failure, Refusal::Conflict) = reply {
-        reply =
-            match deletion::await_blocking_operation(resource, exchange, prior, explain(failure))
-                .await?
-            {
-                Unblocked::ObjectGone => return Ok(Outcome::Gone),
-                Unblocked::MayRetry => etag::send_write(write).await?,
-            };
+        let refusal = with_advice(failure);
+        reply = match deletion::await_blocking_operation(resource, exchange, prior, refusal).await?
+        {
+            Unblocked::ObjectGone => return Ok(Outcome::Gone),
+            Unblocked::MayRetry => etag::send_write(write).await?,
+        };
     }
     let outcome = match reply {
         Reply::Gone(failure) => {
             absence::destroy::confirm_deleted(write, failure, diagnostics).await?;
             Outcome::Gone
         }
+        // Some APIs return 403 in place of 404.
         Reply::Refused(failure, _)
             if Box::pin(absence::means_gone(resource, exchange, &failure, known)).await =>
         {
             Outcome::Gone
         }
         reply => {
-            let accepted = reply.accepted_write().map_err(explain)?;
+            let accepted = reply.accepted_write().map_err(with_advice)?;
             absence::destroy::check_reported_error(declaration, exchange, &accepted, known)
                 .await
                 .map_err(with_in_use_advice)?;
             let underway = waiting::underway(declaration, Step::Delete, exchange, &accepted, known);
             deletion::wait_gone(resource, exchange, &underway, known).await?;
+            // For an element of a parent's list, the response may already show the list without it.
             if waiting::is_waited_for(declaration, &underway)
                 || neighbours::shows_removal(write, &accepted)
             {
@@ -129,6 +134,7 @@ fn with_in_use_advice(failure: Failure) -> Failure {
         _ if failure.is_in_use() => {
             failure.or_advise(&format!("The object seems to be in use. {IN_USE_ADVICE}"))
         }
+        // Bad Request, Conflict, Unprocessable Content, Locked and Failed Dependency.
         Some(400 | 409 | 422 | 423 | 424) => failure.or_advise(&format!(
             "Check whether the object is in use, protected or busy. {IN_USE_ADVICE}"
         )),

@@ -185,7 +185,8 @@ fn object_key(declaration: &'static Resource, state: &Value) -> String {
     if let Some(read) = get_read {
         names.extend(write::parameters(declaration, read));
     }
-    // A read by `POST` may select the object by its body, and a destroy of shared elements by the delete's parameters.
+    // Without a `GET`, and for shared collections, the arguments by which the read or the delete selects the object
+    // count too.
     if get_read.is_none() || !binding.owns_listed.is_empty() {
         let keys = declaration
             .attributes

@@ -24,14 +24,16 @@ pub(super) fn parse(declaration: &'static Resource, id: &str) -> Result<Parts, F
     if let Some(parts) = parse_as_path(declaration, id) {
         return Ok(parts);
     }
-    let whole = parse_any(declaration, id);
+    let by_full_template = parse_any(declaration, id);
     let short = short_template(declaration);
-    let all_parts = names_in(declaration.binding.import_id).count();
-    let has_short_form = (1..all_parts).contains(&names_in(&short).count());
-    if whole.is_err() && has_short_form {
-        return parse_template(declaration, &short, id).or(whole);
+    let full_count = names_in(declaration.binding.import_id).count();
+    let short_count = names_in(&short).count();
+    let has_short_form = 0 < short_count && short_count < full_count;
+    if by_full_template.is_err() && has_short_form {
+        // If the short form fails too, the error shows the full one.
+        return parse_template(declaration, &short, id).or(by_full_template);
     }
-    whole
+    by_full_template
 }
 
 /// The import ID of `object`; `None` if it lacks a part, or a part is a secret.
@@ -50,16 +52,17 @@ pub(super) fn of_object(declaration: &'static Resource, object: &Value) -> Optio
 /// The parts of an import ID that is the object's path or URL.
 pub(super) fn parse_as_path(declaration: &'static Resource, id: &str) -> Option<Parts> {
     let (binding, attributes) = (declaration.binding, declaration.attributes);
-    let key = evidence::evidence(declaration)?;
+    let own_id = evidence::evidence(declaration)?;
     let template = identity::item_path(declaration)?;
-    if !location::has_fixed_segment(template) || key.id_in(id).is_none() {
+    if !location::has_fixed_segment(template) || own_id.id_in(id).is_none() {
         return None;
     }
-    let found = location::parameters(template, id);
-    // `branches/a` may be a name, and `north/drinks/7` a parent and a name. So a relative path counts only for an id
-    // that the API assigns, and with a fixed segment for each parameter.
-    let has_all_segments = id.matches('/').count() + 1 >= 2 * found.len();
-    let is_relative_path = has_all_segments && key.attribute.presence == Presence::Computed;
+    let parameters = location::parameters(template, id);
+    // Text without a leading `/` is ambiguous: `branches/a` may be a name, and `north/drinks/7` a parent and a name. It
+    // counts as a path only if the API assigns the id, and if it has two segments for each parameter, as
+    // `stands/north/drinks/7` has.
+    let has_all_segments = id.matches('/').count() + 1 >= 2 * parameters.len();
+    let is_relative_path = has_all_segments && own_id.attribute.presence == Presence::Computed;
     if !path::is_link(id) && !is_relative_path {
         return None;
     }
@@ -67,7 +70,7 @@ pub(super) fn parse_as_path(declaration: &'static Resource, id: &str) -> Option<
         |parameter| parameter_attribute(parameter, attributes, binding.path_parameters);
     let mut parts = Parts::new();
     for name in names_in(binding.import_id) {
-        let (_, text) = found
+        let (_, text) = parameters
             .iter()
             .find(|(parameter, _)| attribute_of(parameter) == Some(name))?;
         parts.push((
@@ -78,7 +81,8 @@ pub(super) fn parse_as_path(declaration: &'static Resource, id: &str) -> Option<
     Some(parts)
 }
 
-/// Parses `id` by the first import format that fits. Most fixed text first, because `{id}` alone fits any id.
+/// Parses `id` by the first import format that fits. Formats with more fixed text are tried first, because `{id}` alone
+/// fits any id.
 fn parse_any(resource: &Resource, id: &str) -> Result<Parts, Failure> {
     let binding = resource.binding;
     if binding.other_import_ids.is_empty() {
@@ -86,8 +90,9 @@ fn parse_any(resource: &Resource, id: &str) -> Result<Parts, Failure> {
     }
     let mut templates = [&[binding.import_id], binding.other_import_ids].concat();
     templates.sort_by_key(|template| {
-        let variable: usize = names_in(template).map(|name| name.len() + 2).sum();
-        std::cmp::Reverse(template.len() - variable)
+        let placeholder_length: usize =
+            names_in(template).map(|name| name.len() + "{}".len()).sum();
+        std::cmp::Reverse(template.len() - placeholder_length)
     });
     let fitting = templates
         .iter()
@@ -141,8 +146,8 @@ pub(crate) fn parse_template(
     Ok(parts)
 }
 
-/// The start of `text`, up to the separator with which the template goes on in `after`. Separators are not escaped, so
-/// only the last value may contain one.
+/// The value at the start of `text`. `after` is the rest of the template: for `north/7` and `/{id}`, the value is
+/// `north`. Separators are not escaped, so only the last value may contain one.
 fn first_value<'t>(text: &'t str, after: &str) -> Option<&'t str> {
     if after.is_empty() {
         return Some(text);

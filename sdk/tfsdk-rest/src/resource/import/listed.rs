@@ -1,6 +1,9 @@
-//! Imports a collection that only a create can set, and of which Terraform manages only the configured elements (the
-//! mapping's `own: listed`). An import usually takes none of its elements. Here it takes all, because a configuration
-//! without them would replace the object by one with the server's defaults.
+//! Handles the import of a collection that is both *create-only* (a change replaces the object) and *shared* (`own:
+//! listed` in the mapping: Terraform manages only the configured elements).
+//!
+//! An import usually takes no element of a shared collection into the state. Here it takes all, because a configuration
+//! without them would replace the object by one with the server's defaults. The first plan and the first update then
+//! give up the *unlisted* elements, which the configuration does not name:
 //!
 //! ```text
 //! imported state    zones = ["a", "b"]
@@ -17,14 +20,15 @@ use crate::value::{at, is_empty, places, put};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
-/// In the first read: the part of `stored` that goes into the state, with all elements of such collections.
+/// In the first read: the part of the server's object `stored` that goes into the state. It has all elements of the
+/// create-only shared collections.
 pub(crate) fn imported_part(resource: &RestResource, prior: &Value, stored: Value) -> Value {
     let mut part = settle::managed_part(resource.declaration, prior, stored.clone());
-    for address in create_only_collections(resource)
-        .into_iter()
-        .filter(|address| !is_empty(at(&stored, address)))
-    {
-        put(&mut part, address, at(&stored, address).clone());
+    for address in create_only_collections(resource) {
+        let elements = at(&stored, address);
+        if !is_empty(elements) {
+            put(&mut part, address, elements.clone());
+        }
     }
     part
 }
@@ -41,7 +45,7 @@ pub(crate) fn plan_unlisted_imports(
     }
     let (config, prior) = (request.config, request.prior);
     let mut with_imported_elements = response.plan.clone();
-    for address in without_new_elements(resource, &response.plan, prior) {
+    for address in collections_without_additions(resource, &response.plan, prior) {
         response
             .requires_replace
             .retain(|path| !is_at_or_below(path, address));
@@ -63,6 +67,7 @@ pub(crate) fn plan_unlisted_imports(
     }
     // If those elements are the only difference, no update is needed either.
     let attributes = resource.declaration.attributes;
+    // If the unlisted elements are the only difference between the plan and the state, no update is needed either.
     if with_imported_elements != response.plan
         && changes_only_computed(attributes, &record.memory, prior, &with_imported_elements)
     {
@@ -78,14 +83,15 @@ pub(crate) fn without_unlisted_imports(
 ) -> Value {
     let mut listed = prior.clone();
     if resource.memory().is_imported() {
-        for address in without_new_elements(resource, plan, prior) {
+        for address in collections_without_additions(resource, plan, prior) {
             put(&mut listed, address, at(plan, address).clone());
         }
     }
     listed
 }
 
-/// The addresses of such collections. Mappings without `exact_writes` keep their released behaviour.
+/// The addresses of the create-only shared collections. Empty for a mapping without `exact_writes`, which must keep the
+/// behaviour of earlier releases.
 fn create_only_collections(resource: &RestResource) -> Vec<&'static str> {
     if !resource.options.has_exact_writes {
         return Vec::new();
@@ -104,18 +110,21 @@ fn create_only_collections(resource: &RestResource) -> Vec<&'static str> {
         .collect()
 }
 
-/// Those of the collections in which `plan` has no element that the imported `prior` lacks.
-fn without_new_elements(resource: &RestResource, plan: &Value, prior: &Value) -> Vec<&'static str> {
+/// The create-only shared collections in which the imported `prior` has every element of `plan`.
+fn collections_without_additions(
+    resource: &RestResource,
+    plan: &Value,
+    prior: &Value,
+) -> Vec<&'static str> {
     let mut collections = create_only_collections(resource);
     collections.retain(|address| {
         let can_compare = at(plan, address).is_wholly_known() && !at(prior, address).is_null();
-        can_compare
-            && is_empty(&shared_collections::without_elements_of(
-                resource.declaration,
-                address,
-                plan,
-                prior,
-            ))
+        if !can_compare {
+            return false;
+        }
+        let additions =
+            shared_collections::without_elements_of(resource.declaration, address, plan, prior);
+        is_empty(&additions)
     });
     collections
 }

@@ -1,4 +1,5 @@
-//! Imports the one listed object that has the values of a lookup, and stores its real id.
+//! Imports an object by a *lookup*: an import ID that has `attribute:value` terms in place of the id. This file picks
+//! the list to search, finds the one element with those values, and stores its real ids. `terms` parses the text.
 //!
 //! ```text
 //! terraform import kiosk_drink.tea north/slug:tea
@@ -54,7 +55,8 @@ pub(super) async fn import_by_lookup(
     if !request.id.contains(':') {
         return Ok(None);
     }
-    let Some(list) = best_list(resource, &[]) else {
+    // Any list will do for parsing. The best one is chosen once the terms are known.
+    let Some(list) = any_list(resource) else {
         return Ok(None);
     };
     let Some(terms) = grammar(resource.declaration, list).parse(request.id) else {
@@ -83,7 +85,7 @@ pub(super) fn suggest_lookup(resource: &RestResource, id: &str, failure: Failure
 
 /// Explains the format of a lookup; `None` if the resource has no list.
 pub(super) fn lookup_advice(resource: &RestResource) -> Option<String> {
-    let grammar = grammar(resource.declaration, best_list(resource, &[])?);
+    let grammar = grammar(resource.declaration, any_list(resource)?);
     let parents = String::from_iter(grammar.parents.iter().map(|name| format!("<{name}>/")));
     let keys = grammar
         .keys()
@@ -100,13 +102,18 @@ pub(crate) fn resembles_lookup(resource: &RestResource, state: &Value) -> bool {
     let mut texts = wire::identity(resource.declaration)
         .into_iter()
         .filter_map(|name| at(state, name).as_str());
-    texts.any(|text| text.contains(':')) && best_list(resource, &[]).is_some()
+    texts.any(|text| text.contains(':')) && any_list(resource).is_some()
+}
+
+fn any_list(resource: &RestResource) -> Option<List> {
+    best_list(resource, &[])
 }
 
 /// Of the lists of the resource and of its data source, the one with the most filters for the `sought` attributes.
 fn best_list(resource: &RestResource, sought: &[String]) -> Option<List> {
     let declaration = resource.declaration;
     let binding = declaration.binding;
+    // A singleton accepts any import ID, and needs no lookup.
     if binding.import_id.is_empty() {
         return None;
     }
@@ -121,6 +128,7 @@ fn best_list(resource: &RestResource, sought: &[String]) -> Option<List> {
             data_source: None,
         });
     let provider = resource.client.as_ref().and_then(|client| client.provider);
+    // A data source with the same name and read returns the same objects, and its search may have more filters.
     let of_data_source = provider
         .into_iter()
         .flat_map(|provider| provider.data_sources)
@@ -131,10 +139,14 @@ fn best_list(resource: &RestResource, sought: &[String]) -> Option<List> {
                 data_source: Some(*source),
             })
         });
-    let unfiltered = |list: &List| sought.iter().filter(|name| !list.filters_by(name)).count();
-    of_resource.chain(of_data_source).min_by_key(unfiltered)
+    let count_unfiltered =
+        |list: &List| sought.iter().filter(|name| !list.filters_by(name)).count();
+    of_resource
+        .chain(of_data_source)
+        .min_by_key(count_unfiltered)
 }
 
+/// Works out which attributes select `list`, and so come before the terms in an import ID.
 fn grammar(declaration: &'static Resource, list: List) -> Grammar {
     let (attributes, binding) = (declaration.attributes, declaration.binding);
     let path_parameters = list
@@ -144,13 +156,15 @@ fn grammar(declaration: &'static Resource, list: List) -> Grammar {
         path::parameters(list.operation.path)
             .filter_map(|parameter| parameter_attribute(parameter, attributes, path_parameters)),
     );
-    // No element shows such a value, so it has to come from the import ID or the provider block.
+    // No element of the list shows an unreturned value. If the read needs it, as in `?project=`, it has to come from
+    // the import ID or the provider block.
     let is_unreturned = |name: &&str| {
-        !in_path.contains(name) && declared(attributes, name).is_some_and(|one| !one.returned)
+        !in_path.contains(name)
+            && declared(attributes, name).is_some_and(|attribute| !attribute.returned)
     };
     let needed_by_read = names_in(binding.import_id)
         .filter(is_unreturned)
-        .filter(|name| in_list::scope(declaration).any(|one| one == *name));
+        .filter(|name| in_list::scope(declaration).any(|locating| locating == *name));
     let from_provider = binding.from_provider.iter().map(|(name, _)| *name);
     Grammar {
         attributes,
@@ -187,11 +201,13 @@ async fn is_real_id(
     }
 }
 
+/// Whether the read's `failure` only means that the text is no id, as for `slug:tea` where the API expects a number.
 fn rejects_id(declaration: &'static Resource, failure: &Failure) -> bool {
     if failure.is_invalid_request() {
         return true;
     }
-    // Servers fail in these ways on an id that they cannot have assigned.
+    // Servers also fail in these ways on an id that they cannot have assigned. If users choose the ids, any text may be
+    // one, so the failure is reported.
     let is_odd_refusal = failure.is_forbidden() || matches!(failure.status(), Some(405 | 500));
     is_odd_refusal
         && identity::own_id_attribute(declaration)
@@ -202,15 +218,17 @@ fn rejects_id(declaration: &'static Resource, failure: &Failure) -> bool {
 fn with_parents(resource: &RestResource, list: List, mut terms: Terms) -> Result<Terms, Failure> {
     let declaration = resource.declaration;
     let (attributes, from) = (declaration.attributes, declaration.binding.from_provider);
+    // A missing default is no error here, because the check below has the better message.
+    let is_needed = |_: &str| false;
     parameters::fill_needed(
         resource.client()?,
         attributes,
         from,
         &mut terms.values,
-        |_| false,
+        is_needed,
     )?;
-    match grammar(declaration, list)
-        .parents
+    let parents = grammar(declaration, list).parents;
+    match parents
         .iter()
         .find(|name| at(&terms.values, name).is_null())
     {
@@ -251,6 +269,7 @@ async fn find_by(
         let mut state = blank.clone();
         put_parts(resource, parts, &mut state).map(|()| state)
     };
+    // If several elements match, the error names their import IDs.
     let import_id_of = |element: &Value| id::of_object(declaration, &state_of(element).ok()?);
     let from_provider = binding.from_provider.iter().map(|(name, _)| *name);
     let query = Query {
@@ -259,6 +278,7 @@ async fn find_by(
         soft_delete: binding.soft_delete,
         arguments: &terms.values,
         sought: terms.sought.iter().map(String::as_str).collect(),
+        // If elements show such a value, as they may the default project, it must match too.
         scope: from_provider
             .filter(|name| !parents.contains(name))
             .collect(),

@@ -88,7 +88,8 @@ fn put_parts(resource: &RestResource, parts: id::Parts, state: &mut Value) -> Re
     fill_from_provider(resource, state)
 }
 
-/// Fills in the attributes that come from the provider block, where the import has not set them.
+/// Fills in the attributes that default to a provider argument, such as `project`, where the import has not set them.
+/// Fails if the read needs one that the provider block lacks.
 fn fill_from_provider(resource: &RestResource, state: &mut Value) -> Result<(), Failure> {
     let declaration = resource.declaration;
     let binding = declaration.binding;
@@ -96,10 +97,12 @@ fn fill_from_provider(resource: &RestResource, state: &mut Value) -> Result<(), 
         write::parameters(declaration, operation).any(|parameter| parameter == name)
     };
     let read_needs = |name: &str| binding.read.as_ref().is_none_or(|read| takes(read, name));
+    // `source` is the provider argument that supplies the attribute `name`.
     for default @ (name, source) in binding.from_provider {
         let mut writes = binding.update.iter().chain(&binding.delete);
         let locates_object = read_needs(name) || writes.any(|write| takes(write, name));
-        // An optional value that locates nothing is left to the read: the object may have none.
+        // An optional value that no request uses to address the object is left to the read, because the object may have
+        // none.
         if locates_object || !parameters::is_optional(source) {
             let only = std::slice::from_ref(default);
             parameters::fill_needed(
@@ -122,15 +125,16 @@ async fn resolve_name(
     state: &mut Value,
 ) -> Result<(), Failure> {
     let declaration = resource.declaration;
-    let Some(key) = evidence::evidence(declaration) else {
+    let Some(own_id) = evidence::evidence(declaration) else {
         return Ok(());
     };
-    if !key.attribute.returned || key.attribute.presence != Presence::Computed {
+    // Only an id that the API assigns and returns can differ from the text that the user gave.
+    if !own_id.attribute.returned || own_id.attribute.presence != Presence::Computed {
         return Ok(());
     }
     let takes_id_or_name = ["_or_", "-or-", "Or"]
         .iter()
-        .any(|word| key.parameter.contains(word));
+        .any(|word| own_id.parameter.contains(word));
     if !takes_id_or_name && id::parse_as_path(declaration, request.id).is_none() {
         return Ok(());
     }
@@ -139,10 +143,15 @@ async fn resolve_name(
         return Ok(());
     };
     let mut resolved = state.clone();
-    put(&mut resolved, key.name, at(&found.value, key.name).clone());
+    put(
+        &mut resolved,
+        own_id.name,
+        at(&found.value, own_id.name).clone(),
+    );
+    // The returned id is only used if it reads the same object.
     if resolved != *state
-        && let Ok(Some(again)) = read::fetch(declaration, &exchange, &resolved).await
-        && identity::has_same_id(declaration, &found.value, &again.value)
+        && let Ok(Some(by_resolved_id)) = read::fetch(declaration, &exchange, &resolved).await
+        && identity::has_same_id(declaration, &found.value, &by_resolved_id.value)
     {
         *state = resolved;
     }
@@ -169,7 +178,8 @@ pub(super) fn import_advice(resource: &RestResource) -> Option<String> {
     ))
 }
 
-/// `: the import ID is "7"`, or nothing if the objects have none that may be shown. The last objects come first.
+/// The end of a sentence that advises an import, such as `: the import ID is "7"`. Empty if no object has an import ID
+/// that may be shown. The last objects are named first.
 pub(super) fn import_hint(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,

@@ -14,9 +14,9 @@ use tfsdk::Value;
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Terms {
-    /// The given values in an object of the resource.
+    /// An object of the resource that has the given values, and is otherwise null.
     pub values: Value,
-    /// Their addresses, without those of the parents.
+    /// The addresses of the values that an element must have, such as `name` and `labels`. Parents are not among them.
     pub sought: Vec<String>,
 }
 
@@ -25,9 +25,9 @@ pub(crate) struct Grammar {
     pub attributes: &'static [Attribute],
     /// The attributes that locate the list, in the order of the ID.
     pub parents: Vec<&'static str>,
-    /// Those that the provider block does not supply.
+    /// The parents that the provider block does not supply.
     pub own_parents: Vec<&'static str>,
-    /// Optional parameters that locate the list too, and are given only by name.
+    /// Optional query parameters that locate the list too. They have no position, and are given as terms: `team:a`.
     pub scope: Vec<&'static str>,
 }
 
@@ -48,9 +48,11 @@ struct Target<'k> {
 }
 
 impl Grammar {
-    /// `None` unless the first term names an attribute. The fewest parents win, since values and labels may have slashes.
+    /// `None` if `id` is no lookup, because its first term names no attribute. An error if it is a malformed lookup.
     pub(crate) fn parse(&self, id: &str) -> Option<Result<Terms, Failure>> {
-        let formats = [&[][..], &self.own_parents, &self.parents];
+        // The format with the fewest parents is tried first, because a slash may also be part of a value or a label.
+        let no_parents: &[&str] = &[];
+        let formats = [no_parents, &self.own_parents, &self.parents];
         let terms = formats
             .into_iter()
             .find_map(|parents| self.split_after(parents, id))?;
@@ -73,6 +75,7 @@ impl Grammar {
         is_lookup.then_some(terms)
     }
 
+    /// Converts the text of each term to the type of its attribute.
     fn evaluate(&self, terms: &[Term]) -> Result<Terms, Failure> {
         let (mut values, mut sought) = (nothing(self.attributes), Vec::new());
         for (index, term) in terms.iter().enumerate() {
@@ -102,6 +105,7 @@ impl Grammar {
             {
                 return Err(wrong("appears twice"));
             }
+            // Only an entry of a map, such as a label, may be empty.
             if text.is_empty() && entry.is_none() {
                 return Err(wrong("has no value"));
             }
@@ -112,7 +116,7 @@ impl Grammar {
                 value = Value::Map(entries);
             }
             put_into(self.attributes, &mut values, address, value);
-            if !self.locates(address) && sought.iter().all(|one| one != address) {
+            if !self.locates(address) && sought.iter().all(|earlier| earlier != address) {
                 sought.push(address.to_owned());
             }
         }
@@ -124,7 +128,8 @@ impl Grammar {
         Ok(Terms { values, sought })
     }
 
-    /// Follows the dots of `key` to a scalar attribute, or to a map of scalars, whose entry may have more dots.
+    /// Follows the dots of `key` until it reaches a scalar attribute or a map of scalars. `metadata.labels.a.b` is the
+    /// entry `a.b` of the map `metadata.labels`.
     fn resolve<'k>(&self, key: &'k str) -> Option<Target<'k>> {
         let dots = key.match_indices('.').map(|(dot, _)| dot);
         for end in dots.chain([key.len()]) {
@@ -156,13 +161,12 @@ impl Grammar {
 
     /// The top-level keys, for messages.
     pub(crate) fn keys(&self) -> impl Iterator<Item = String> {
-        let searchable = self
-            .attributes
-            .iter()
-            .filter(|one| is_searchable(one) && !self.parents.contains(&one.name));
-        searchable.filter_map(|one| match one.kind {
-            Kind::Map(kind) => is_scalar(kind).then(|| format!("{}.<key>", one.name)),
-            kind => is_scalar(&kind).then(|| one.name.to_owned()),
+        let searchable = self.attributes.iter().filter(|attribute| {
+            is_searchable(attribute) && !self.parents.contains(&attribute.name)
+        });
+        searchable.filter_map(|attribute| match attribute.kind {
+            Kind::Map(kind) => is_scalar(kind).then(|| format!("{}.<key>", attribute.name)),
+            kind => is_scalar(&kind).then(|| attribute.name.to_owned()),
         })
     }
 }

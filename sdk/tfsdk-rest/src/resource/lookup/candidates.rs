@@ -25,7 +25,9 @@ pub(crate) struct Confirmed<'e> {
     pub read: Decoded,
 }
 
-/// The best candidate, other than the id in `state`, that reads an object like `expected`.
+/// The best candidate in `evidence`, other than the id in `state`, that reads an object like `expected`. How alike the
+/// two must be depends on the candidate's source: a link needs no agreement, and a mere hint such as `drink_id` needs a
+/// match.
 pub(crate) async fn first_confirmed<'e>(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -35,18 +37,19 @@ pub(crate) async fn first_confirmed<'e>(
 ) -> Option<Confirmed<'e>> {
     let candidates = Vec::from_iter(evidence.other_candidates(state).take(MAX_CANDIDATES));
     for candidate in candidates {
-        let Some(state) = evidence.with_id(state, candidate) else {
+        let Some(state_with_candidate) = evidence.with_id(state, candidate) else {
             continue;
         };
         // APIs refuse an id of the wrong format with all kinds of statuses.
-        let Ok(Some(read)) = read::fetch_main(declaration, exchange, &state).await else {
+        let Ok(Some(read)) = read::fetch_main(declaration, exchange, &state_with_candidate).await
+        else {
             continue;
         };
         let likeness = Likeness::of(declaration.attributes, evidence.name, expected, &read.value);
         if candidate.source.is_confirmed_by(likeness) {
             return Some(Confirmed {
                 candidate,
-                state,
+                state: state_with_candidate,
                 read,
             });
         }

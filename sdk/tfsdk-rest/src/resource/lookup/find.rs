@@ -1,5 +1,6 @@
-//! Finds an object by searching a list for the element with given values. Used for the `find` operation, and for reads of
-//! APIs that cannot return a single object. For `name = "Tea"`:
+//! Finds an object by searching a list for the element with given values. This serves the mapping's `find`, and the
+//! reads of APIs that cannot return a single object. The list's `among` names the *criteria*: each pairs a property of
+//! the elements with an attribute, whose value comes from the plan or state `known`. For `name = "Tea"`:
 //!
 //! | All pages of `GET /drinks` have | Result |
 //! | --- | --- |
@@ -35,7 +36,8 @@ pub(crate) async fn find(
         .found())
 }
 
-/// Reads all pages of `list` for the one element that matches `known`, ignoring `except`. Fails if several match.
+/// Reads all pages of `list` for the one element that matches `known`. Fails if several match. `except` is an object to
+/// ignore, such as one that had the name before a create.
 pub(crate) async fn search(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -57,6 +59,7 @@ pub(crate) async fn search(
     loop {
         match elements.next().await? {
             Found::Element(element) if search.is_new_match(&element, &matches) => {
+                // A refresh that has found its object needs no extra requests to confirm where the list ends.
                 if search.is_the_read() {
                     elements.skip_probes();
                 }
@@ -65,7 +68,8 @@ pub(crate) async fn search(
             Found::Element(_) => {}
             // The list's parent is gone.
             Found::Gone(_) => return Ok(Lookup::NotFound),
-            // An element that has moved between two pages was missed, or seen twice.
+            // If the list has changed between two pages, an element may have been missed or seen twice. So a result
+            // other than one match is checked by a second pass.
             Found::End if matches.count != 1 && !is_second_pass && elements.may_have_shifted() => {
                 elements = Elements::new(exchange, list, known, None)?;
                 matches = Matches::default();
@@ -80,6 +84,7 @@ pub(crate) async fn search(
             exchange.capture_object(&only.json);
             Ok(Lookup::Found(decoded))
         }
+        // `unread` explains why part of the list could not be read.
         [] => match elements.unread() {
             None => Ok(Lookup::Absent),
             Some(unread) => Err(Failure::new(format!(
@@ -141,12 +146,13 @@ impl Search<'_> {
         !is_grouped || earlier.first.iter().all(|other| other.json != element.json)
     }
 
-    /// Several criteria for one attribute are alternatives, such as an id and a name.
+    /// Whether `element` has the value of every attribute. Several criteria for one attribute are alternatives: the
+    /// value may be in the property `id` or in `name`.
     fn meets_criteria(&self, element: &Json) -> bool {
         let has_value_of = |name| {
             self.criteria
                 .iter()
-                .any(|one| one.name == name && one.is_in(element))
+                .any(|criterion| criterion.name == name && criterion.is_in(element))
         };
         self.criteria
             .iter()
@@ -194,28 +200,32 @@ pub(crate) struct Criterion<'a> {
 }
 
 impl Criterion<'_> {
-    /// Of several values at the pointer, or in an array there, one is enough.
+    /// Whether `element` meets the criterion. If the pointer selects several values, or an array, one equal value is
+    /// enough.
     pub(crate) fn is_in(&self, element: &Json) -> bool {
-        let found = selection::each(element, &self.pointer);
+        let selected = selection::each(element, &self.pointer);
+        if selected.is_empty() {
+            return self.equals(None);
+        }
         let equals = |json: &Json| self.equals(Some(json));
         let has_match =
             |json: &Json| equals(json) || json.as_array().is_some_and(|all| all.iter().any(equals));
-        match found.is_empty() {
-            true => self.equals(None),
-            false => found.into_iter().any(has_match),
-        }
+        selected.into_iter().any(has_match)
     }
 
-    /// Compares as the attribute does. A missing property may stand for a value, such as an omitted `false`.
+    /// Compares by the attribute's type and equality. `found` is `None` for a missing property, which may stand for a
+    /// value such as `false`.
     fn equals(&self, found: Option<&Json>) -> bool {
         let mut found = found.map(Cow::Borrowed);
         if let Some(attribute) = self.attribute {
             found = wire_form::decode(attribute, found);
         }
-        let Some(found) = found.as_deref().filter(|one| !one.is_null()) else {
+        let Some(found) = found.as_deref().filter(|json| !json.is_null()) else {
             return false;
         };
-        let kind = self.attribute.map_or(&Kind::String, |one| &one.kind);
+        let kind = self
+            .attribute
+            .map_or(&Kind::String, |attribute| &attribute.kind);
         let equality = self.attribute.map_or(Equality::Exact, Attribute::sameness);
         decode_exactly(kind, found)
             .is_some_and(|found| equal(kind, equality, &found, self.value, View::Whole))

@@ -6,6 +6,9 @@
 //! | `[{"id": "tea"}]` | `Yes` |
 //! | `[{"id": "cola"}]` | `No` |
 //! | `[{"id": "TEA"}]`, `[{"name": "Cola"}]`, or an error on page 2 | `Unknown` |
+//!
+//! `known` is a state or a plan that has the object's id, and the parents that select the list. `"TEA"` gives `Unknown`
+//! because the server may have respelled the id.
 
 use crate::convergence::is_respelled;
 use crate::declaration::{Operation, Resource};
@@ -33,6 +36,7 @@ pub(crate) enum Listed {
 /// How much of a list a walk has seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Seen {
+    /// The walk has failed or stopped early.
     Part,
     /// Every page, but an element may have moved between two of them.
     AllPages,
@@ -72,19 +76,20 @@ pub(crate) async fn walk_list(
     known: &Value,
     mut on_id: impl FnMut(&Value),
 ) -> (Listing, Seen) {
-    let Some((id, wanted)) = listed_id(declaration, known) else {
+    let Some((id_attribute, wanted_id)) = listed_id(declaration, known) else {
         return (Listing::without_element(Listed::Unknown), Seen::Part);
     };
     let mut listing = Listing::without_element(Listed::No);
     let seen = each_listed(declaration, exchange, known, |object, json| {
-        let found = at(&object, id);
-        on_id(found);
-        if wanted == found && !has_other_parent(declaration, known, &object) {
+        let element_id = at(&object, id_attribute);
+        on_id(element_id);
+        if wanted_id == element_id && !has_other_parent(declaration, known, &object) {
             listing.listed = Listed::Yes;
             listing.element = Some(json.clone());
             return ControlFlow::Break(());
         }
-        if found.is_null() || is_respelled(wanted, found) {
+        // This element may be the object, so the list can no longer prove its absence.
+        if element_id.is_null() || is_respelled(wanted_id, element_id) {
             listing.listed = Listed::Unknown;
         }
         ControlFlow::Continue(())
@@ -96,7 +101,8 @@ pub(crate) async fn walk_list(
     (listing, seen)
 }
 
-/// A list may span several parents or projects, in each of which the same id can occur.
+/// Whether the `listed` object is in another parent or project than `known`. A list may span several, and the same id
+/// can occur in each.
 fn has_other_parent(declaration: &'static Resource, known: &Value, listed: &Value) -> bool {
     let mut names = wire::identity(declaration)
         .into_iter()
@@ -120,7 +126,8 @@ pub(crate) fn listed_id<'a>(
     (!id.is_null()).then_some((name, id))
 }
 
-/// The listed objects for which `fits` accepts the comparison with `expected`, with their parents' ids filled in.
+/// The listed objects whose values are like those of `expected`, as `fits` judges, such as [`Likeness::is_match`]. They
+/// get the ids of their parents from `expected`, because elements often omit those.
 pub(crate) async fn look_alikes(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -131,25 +138,26 @@ pub(crate) async fn look_alikes(
     let Some((id, parents)) = identity.split_last() else {
         return Vec::new();
     };
-    let location = Vec::from_iter(scope(declaration).chain(parents.iter().copied()));
-    let mut found = Vec::new();
+    let locating_attributes = Vec::from_iter(scope(declaration).chain(parents.iter().copied()));
+    let mut similar = Vec::new();
     each_listed(declaration, exchange, expected, |mut object, _| {
         if fits(Likeness::of(declaration.attributes, id, expected, &object)) {
-            fill(&mut object, &location, expected);
-            let is_repeated = found
+            fill(&mut object, &locating_attributes, expected);
+            let is_repeated = similar
                 .iter()
                 .any(|other| identity::has_same_id(declaration, other, &object));
             if !is_repeated && identity::is_complete(declaration, &object) {
-                found.push(object);
+                similar.push(object);
             }
         }
         ControlFlow::Continue(())
     })
     .await;
-    found
+    similar
 }
 
-/// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted or are otherwise excluded.
+/// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted, or are of another
+/// variant.
 async fn each_listed(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -188,8 +196,8 @@ pub(crate) fn collection(declaration: &'static Resource) -> Option<&'static Oper
     binding.list.as_ref().or(binding.find)
 }
 
-/// `known` without the values that would only filter `list`, such as `?color=red`, which may have changed. Those that
-/// locate the object, such as a project, stay.
+/// `known` without the values that would only filter `list`. With `?color=red`, the list would lack an object whose
+/// colour has changed. The values that locate the object, such as a project, stay.
 pub(crate) fn without_filters(
     declaration: &'static Resource,
     list: &Operation,

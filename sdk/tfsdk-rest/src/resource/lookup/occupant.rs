@@ -1,10 +1,14 @@
-//! Checks whether an id is in use, and by which object (its *occupant*). A successful read is not enough:
+//! Checks whether an id is in use, and by which object (its *occupant*). A create asks this before it sends a
+//! configured id, and a destroy after a doubtful response. A successful read is not enough:
 //!
 //! | `GET /tags/tea` succeeds, but | So |
 //! | --- | --- |
 //! | It has only `{"name": "tea", "values": []}` | The id is free |
 //! | `GET /tags/terraform-probe-7c1e94` succeeds too | The API returns a placeholder for any id |
 //! | A moment later it returns 404 | The read lagged behind a delete |
+//!
+//! `is_keyed` and `is_created_in_place` say, from the declaration alone, whether the question makes sense for a
+//! resource type, and whether its create could overwrite an occupant.
 
 use super::in_list::in_path;
 use crate::declaration::{Attribute, Resource, Validator};
@@ -30,16 +34,21 @@ pub(crate) async fn occupant(
     if is_blank(declaration, &found) || finds_any_id(declaration, exchange, known).await {
         return Ok(None);
     }
-    Ok((!consistency::vanishes(declaration, exchange, known).await).then_some(found))
+    if consistency::vanishes(declaration, exchange, known).await {
+        return Ok(None);
+    }
+    Ok(Some(found))
 }
 
-/// Whether the object is only a key with an empty list of values.
+/// Whether the object has only its ids and one empty list, as in `{"name": "tea", "values": []}`. An API that stores
+/// lists by key may return that for a key that was never written.
 pub(crate) fn is_blank(declaration: &'static Resource, found: &Decoded) -> bool {
     let identity = wire::identity(declaration);
     let attributes = declaration.attributes.iter();
-    let content = attributes.filter(|one| one.returned && !identity.contains(&one.name));
+    let content =
+        attributes.filter(|attribute| attribute.returned && !identity.contains(&attribute.name));
     let values: Vec<_> = content
-        .filter_map(|one| found.value.attribute(one.name))
+        .filter_map(|attribute| found.value.attribute(attribute.name))
         .collect();
     matches!(values[..], [Value::List(all) | Value::Set(all)] if all.is_empty())
 }
@@ -53,14 +62,14 @@ pub(crate) async fn finds_any_id(
     let Some(name) = identity::own_id(declaration) else {
         return false;
     };
-    let unused = match look_up(known, name) {
+    let made_up_id = match look_up(known, name) {
         Some(Value::Number(_)) => Value::from(2_147_483_629_i64),
         _ => Value::string("terraform-probe-7c1e94"),
     };
-    let mut other = known.clone();
-    put(&mut other, name, unused);
+    let mut probe = known.clone();
+    put(&mut probe, name, made_up_id);
     matches!(
-        read::fetch(declaration, exchange, &other).await,
+        read::fetch(declaration, exchange, &probe).await,
         Ok(Some(_))
     )
 }
@@ -86,13 +95,14 @@ pub(crate) fn is_keyed(declaration: &'static Resource) -> bool {
     is_found_in_list || has_key_outside_create_path || path_ends_in_free_key
 }
 
-/// Whether the path of the create has the whole identity, as in `PUT /users/{name}`, or an id that was read by it.
+/// Whether the create writes to the object's own path, as `PUT /users/{name}` does and `POST /users` does not. That
+/// includes a singleton whose id is first read, and then put into the path.
 pub(crate) fn is_created_in_place(declaration: &'static Resource) -> bool {
     let create = declaration.binding.create.as_ref();
-    let named = create.map_or_else(Vec::new, |create| in_path(declaration, create));
+    let in_create_path = create.map_or_else(Vec::new, |create| in_path(declaration, create));
     wire::identity(declaration)
         .iter()
-        .all(|name| named.contains(name))
+        .all(|name| in_create_path.contains(name))
         || !singleton::ids_from_read(declaration).is_empty()
 }
 

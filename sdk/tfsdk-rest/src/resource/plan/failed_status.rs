@@ -18,7 +18,8 @@ use tfsdk_conventions::{fold, is_listed};
 /// Final statuses in which an object has no effect, and a new one would.
 const LAPSED: &str = "expired revoked";
 
-/// The same where somebody has refused it, and may not want to be asked again.
+/// Final statuses in which somebody has refused the object. They may not want to be asked again, so the warning
+/// suggests no mapping line that would create a new object.
 const REFUSED: &str = "rejected declined denied";
 
 pub(crate) fn warn_of_failed_status(
@@ -34,7 +35,8 @@ pub(crate) fn warn_of_failed_status(
         return;
     };
     let value = one_line(value, 80);
-    // If the mapping counted this status as deleted, the plan would create a new object.
+    // For a lapsed object, the warning suggests counting the status as deleted (`soft_delete`), so that plans create a
+    // new one.
     let is_lapsed = is_listed(&value.to_lowercase(), LAPSED) && binding.soft_delete.is_none();
     let observed = is_lapsed.then(|| Observation::Lapsed([name.to_owned(), value.clone()]));
     diagnostics.warning(
@@ -63,11 +65,13 @@ fn status_attributes(declaration: &'static Resource) -> impl Iterator<Item = &'s
             _ => None,
         });
     named.chain(polled).filter(|name| {
-        declared(declaration.attributes, name)
-            .is_some_and(|one| one.presence == Presence::Computed && !one.sensitive)
+        declared(declaration.attributes, name).is_some_and(|attribute| {
+            attribute.presence == Presence::Computed && !attribute.sensitive
+        })
     })
 }
 
+/// For `kiosk_certificate`, true for `status` and `certificate_state`, and false for `last_run_status`.
 fn names_own_status(type_name: &str, attribute: &str) -> bool {
     let subject = attribute
         .strip_suffix("status")
@@ -75,7 +79,8 @@ fn names_own_status(type_name: &str, attribute: &str) -> bool {
     subject.is_some_and(|subject| type_name.ends_with(subject.trim_end_matches('_')))
 }
 
-/// The waits on the attribute `name` decide. If they do not list `value`, its wording does.
+/// Whether `value` of the attribute `name` is a failure. The `done` and `fail` lists of the waits on that attribute
+/// decide first, and otherwise the wording of the value does.
 fn is_failure(declaration: &'static Resource, name: &'static str, value: &str) -> bool {
     let waits = || {
         declaration

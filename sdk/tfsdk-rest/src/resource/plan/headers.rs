@@ -37,6 +37,7 @@ pub(super) async fn avoid_replacement_for_headers(
             }
             Ok(())
         }
+        // An outage must not decide that an object is destroyed.
         Err(failure) if failure.is_transient() => Err(failure
             .and("The provider cannot check whether the new header value selects another object.")),
         Ok(None) | Err(_) => Ok(()),
@@ -52,8 +53,8 @@ fn with_new_headers(
     let mut arguments = prior.clone();
     for path in &response.requires_replace {
         let mut attributes = declaration.attributes.iter();
-        let attribute =
-            attributes.find(|one| *path == AttributePath::root().attribute(one.name))?;
+        let attribute = attributes
+            .find(|attribute| *path == AttributePath::root().attribute(attribute.name))?;
         let planned = member(&response.plan, attribute.name);
         if !is_only_header(declaration, attribute) || !planned.is_wholly_known() {
             return None;
@@ -63,13 +64,14 @@ fn with_new_headers(
     (arguments != *prior).then_some(arguments)
 }
 
-/// Ignores attributes such as `updated_at`.
+/// Whether a refresh with `found` would leave `prior` as it is, apart from attributes that change by themselves, such
+/// as `updated_at`.
 fn is_same_object(resource: &RestResource, prior: &Value, mut found: Value) -> bool {
     identity::keep_identity(resource.declaration, &mut found, prior);
     let state = settle::refreshed(resource, prior, found);
     let attributes = resource.declaration.attributes.iter();
-    let mut stable = attributes.filter(|one| one.plan != Plan::ChangesOnUpdate);
-    stable.all(|one| member(&state, one.name) == member(prior, one.name))
+    let mut stable = attributes.filter(|attribute| attribute.plan != Plan::ChangesOnUpdate);
+    stable.all(|attribute| member(&state, attribute.name) == member(prior, attribute.name))
 }
 
 /// Whether the read takes `attribute` as a header or cookie, and no body, query or path has it.

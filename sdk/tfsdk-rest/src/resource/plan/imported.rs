@@ -5,7 +5,9 @@
 //! | --- | --- | --- |
 //! | `region = "EU"` | `"eu"` | Yes, unless the attribute is compared strictly |
 //! | `region = "EU"` | `"us"` | No |
-//! | A shared collection, of which the import has taken no element | Any elements | Yes |
+//! | Null for a shared collection (`own: listed`), of which an import takes no element | Any elements | Yes |
+//!
+//! If the value is already there, `replacement` withdraws the replacement that Terraform would plan.
 
 use crate::convergence::{
     Against, compare, has_same_letters, is_proven_equal, is_respelled, settles_after_create,
@@ -23,15 +25,12 @@ pub(super) fn has_planned_value(
     prior_state: &Value,
 ) -> bool {
     let shared = resource.binding.owns_listed;
-    let is_element_of = |collection: &str| {
-        address
-            .strip_prefix(collection)
-            .is_some_and(|rest| rest.starts_with('['))
+    // The state does not show the elements of such a collection, so nothing proves that `zones[0]` changes.
+    let is_in_unimported = |collection: &&str| {
+        let rest = address.strip_prefix(collection);
+        rest.is_some_and(|rest| rest.starts_with('[')) && at(prior_state, collection).is_null()
     };
-    if shared
-        .iter()
-        .any(|collection| is_element_of(collection) && at(prior_state, collection).is_null())
-    {
+    if shared.iter().any(is_in_unimported) {
         return true;
     }
     let Some(attribute) = declared(resource.attributes, address) else {
@@ -55,8 +54,11 @@ pub(super) fn has_planned_value(
                 )
         });
     }
-    // An id must be spelled exactly.
-    if planned.is_null() || !planned.is_wholly_known() || identity(resource).contains(&address) {
+    if planned.is_null() || !planned.is_wholly_known() {
+        return false;
+    }
+    // Another spelling of an id may address another object.
+    if identity(resource).contains(&address) {
         return false;
     }
     attribute.returned && is_stored_as(attribute, planned, prior)
@@ -67,18 +69,18 @@ fn is_stored_as(attribute: &'static Attribute, planned: &Value, imported: &Value
     let [planned_object, imported_object] =
         [planned, imported].map(|value| Value::object([(attribute.name, value.clone())]));
     let only = std::slice::from_ref(attribute);
-    if compare(only, &planned_object, &imported_object, Against::Plan)
-        .differences
-        .is_empty()
-    {
+    let comparison = compare(only, &planned_object, &imported_object, Against::Plan);
+    if comparison.differences.is_empty() {
         return true;
     }
+    // The remaining rules accept other spellings, which strict attributes and secrets do not allow.
     if attribute.is_strict() || attribute.sensitive {
         return false;
     }
     if is_respelled(planned, imported) || is_proven_equal(&attribute.kind, planned, imported) {
         return true;
     }
+    // `westeurope` and `West Europe` are the same value if a create would accept one in place of the other.
     has_same_letters(planned, imported)
         && settles_after_create(attribute, &planned_object, &imported_object)
 }

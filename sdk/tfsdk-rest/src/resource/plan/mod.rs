@@ -51,6 +51,7 @@ pub(super) async fn plan_update(
     }
     plan::predict_computed(declaration, config_and_prior, &mut response.plan);
     if !response.requires_replace.is_empty() {
+        // The check may read the object, and requests take the private state from `resource`.
         resource.private.get().clone_from(record);
         Box::pin(headers::avoid_replacement_for_headers(
             resource, request, response,
@@ -75,6 +76,7 @@ fn plan_removed_arguments(
 ) {
     let (attributes, memory) = (resource.declaration.attributes, &record.memory);
     let config_and_prior = [request.config, request.prior];
+    // A switched value is set by a request of its own, such as `POST /drinks/7/enable`. Its removal has its own rule.
     let before_resets = switches::switched_values(&resource.options, &response.plan);
     plan::reset_removed(attributes, memory, config_and_prior, &mut response.plan);
     switches::plan::plan_switched_removals(resource, &before_resets, &mut response.plan);
@@ -93,6 +95,7 @@ fn is_import_without_changes(
     request: &ModifyPlanRequest<'_>,
     plan: &Value,
 ) -> bool {
+    // `versions` pairs each write-only attribute with its version attribute.
     let mut versions = declaration.binding.versions.iter();
     record.memory.is_imported()
         && versions.all(|(secret, _)| at(request.config, secret).is_null())

@@ -37,15 +37,13 @@ pub(crate) fn plan_scopes(
     let Some(client) = resource.client.as_deref() else {
         return Ok(());
     };
-    if response.plan.is_null() {
+    let is_destroy = response.plan.is_null();
+    if is_destroy {
         return Ok(());
     }
     for (name, source) in resource.declaration.binding.from_provider {
-        if request
-            .config
-            .attribute(name)
-            .is_some_and(|configured| !configured.is_null())
-        {
+        let configured = request.config.attribute(name);
+        if configured.is_some_and(|value| !value.is_null()) {
             continue;
         }
         match plan_scope(
@@ -80,17 +78,19 @@ fn plan_scope(
 ) -> Result<Planned, Failure> {
     let is_new = prior_state.is_null();
     let prior = prior_state.attribute(name).unwrap_or(&Value::Null);
-    // The object was created without this scope, and no request shows that it is in the default one.
+    // An object that was created without an optional scope stays without it: nothing shows that it is in the provider's
+    // default project, for example.
     let was_unset = prior.is_null() || record.unset_scopes.contains(name);
     if is_optional(source) && was_unset && !is_new {
         return Ok(Planned::Unchanged);
     }
     let create = declaration.binding.create.as_ref();
     let is_in_path = create.is_some_and(|create| in_path(declaration, create).contains(&name));
-    let value = client
+    let default = client
         .parameters()
         .value(declaration.attributes, name, source)?;
-    if value.is_null() {
+    if default.is_null() {
+        // The provider block has no value. An existing object can do without one, unless its path needs it.
         let is_needed = is_new || is_in_path;
         if is_needed && prior.is_null() && !is_optional(source) {
             return Err(client.parameters().missing(name, source));
@@ -98,25 +98,26 @@ fn plan_scope(
         return Ok(Planned::Unchanged);
     }
     if prior.is_null() {
-        return Ok(Planned::Set(value));
+        return Ok(Planned::Set(default));
     }
-    // It is not known yet whether the object must be replaced, so the next plan decides.
-    if value.is_unknown() {
+    // The provider's value is not known yet, and so neither is the need for a replacement. The next plan decides.
+    if default.is_unknown() {
         return Ok(Planned::Unchanged);
     }
     // Outside a path, another spelling of the same value is no change.
     let attribute = declared(declaration.attributes, name);
-    if !is_in_path && attribute.is_some_and(|attribute| !changed(attribute, &value, prior)) {
+    if !is_in_path && attribute.is_some_and(|attribute| !changed(attribute, &default, prior)) {
         return Ok(Planned::Unchanged);
     }
     let is_create_only = is_in_path || attribute.is_none_or(|attribute| attribute.replaces);
-    if is_create_only && *prior != value {
-        return Ok(Planned::SetAndReplace(value));
+    if is_create_only && *prior != default {
+        return Ok(Planned::SetAndReplace(default));
     }
-    Ok(Planned::Set(value))
+    Ok(Planned::Set(default))
 }
 
-/// Records the optional scopes of the read that `object`, a new or imported one, lacks. Responses may fill them in.
+/// Records which optional scopes of the read a new or imported `object` lacks. The state cannot show that later,
+/// because responses may fill those attributes in.
 pub(crate) fn note_unset_scopes(resource: &RestResource, object: &Value) {
     let declaration = resource.declaration;
     let Some(read) = &declaration.binding.read else {

@@ -1,4 +1,6 @@
-//! Removes entries from a plan's `requires_replace` where the object does not really change.
+//! Removes entries from a plan's `requires_replace` where the object does not really change. The framework lists every
+//! create-only attribute whose planned value differs from the state. But the state may have *gaps*: values that the
+//! object has, and that no read or import could put there. The private state (`record`) says which gaps are possible.
 //!
 //! | Prior state | Plan | Why nothing changes |
 //! | --- | --- | --- |
@@ -47,13 +49,15 @@ pub(crate) fn is_already_stored(
     address: &str,
     [plan, prior]: [&Value; 2],
 ) -> bool {
+    // The memory knows the value that the server has stored in place of the configured one, such as 16 for 10.
     if substitutes::is_planned(resource.attributes, memory, address, [plan, prior]) {
         return true;
     }
     memory.is_imported() && imported::has_planned_value(resource, address, plan, prior)
 }
 
-/// Whether `address` is a version attribute that the schema has gained for a write-only value which was already sent.
+/// Whether `address` is a version attribute such as `password_wo_version` that a later release of the provider has
+/// added. Its first value is no change, because the earlier release has sent the write-only value already.
 fn is_first_version(resource: &Resource, record: &Record, address: &str) -> bool {
     let mut versions = resource.binding.versions.iter();
     versions.any(|(secret, version)| *version == address && record.untracked.contains(*secret))
@@ -87,7 +91,8 @@ impl<'a> Values<'a> {
         )
     }
 
-    /// The planned element at `step`, with the prior one that it continues. `None` if one of the three is missing.
+    /// The values of the element at `step`. In a list, the planned element is paired with the most similar prior one,
+    /// because elements may have moved. `None` if the configuration, the state or the plan lacks it.
     fn element(self, step: &Step) -> Option<Self> {
         let (config, prior, plan) = (
             elements(self.config),
@@ -116,30 +121,30 @@ impl<'a> Values<'a> {
 /// Which values the state may lack although the object has them.
 #[derive(Clone, Copy)]
 struct StateGaps {
-    /// Attributes that no response contains.
-    hides_unreturned: bool,
-    /// Secrets that the document lists in responses.
-    hides_secrets: bool,
-    /// Which members of a document the configuration states, and the order of its elements.
+    /// Terraform has not created the object, so null in an attribute that no read returns does not mean "unset".
+    may_lack_unreturned: bool,
+    /// The object was imported at some time, so a secret in the state may be a mask or a hash.
+    may_lack_secrets: bool,
+    /// No update has followed the import. Lists are still in the server's order, and values include its defaults.
     is_just_imported: bool,
 }
 
 impl StateGaps {
     fn of(record: &Record) -> Self {
         Self {
-            hides_unreturned: !record.created,
-            hides_secrets: record.was_imported(),
+            may_lack_unreturned: !record.created,
+            may_lack_secrets: record.was_imported(),
             is_just_imported: record.memory.is_imported(),
         }
     }
 
     /// Whether the difference between the prior and the planned value may be only such a gap.
     fn explain(self, attribute: &Attribute, Values { prior, plan, .. }: Values<'_>) -> bool {
-        if self.hides_unreturned && prior.is_null() && is_unreadable(attribute) {
+        if self.may_lack_unreturned && prior.is_null() && is_unreadable(attribute) {
             return true;
         }
         // The import has read a mask or a hash.
-        if self.hides_secrets && is_unread(attribute, prior, plan) {
+        if self.may_lack_secrets && is_unread(attribute, prior, plan) {
             return true;
         }
         if !self.is_just_imported {
@@ -151,7 +156,8 @@ impl StateGaps {
     }
 }
 
-/// Whether each attribute along `path` changes. Except after an import, collections are compared whole, since elements
+/// Whether the value at `path`, such as `disks[0].size`, really changes, and so does each attribute around it. A path
+/// that cannot be followed counts as a change. Except after an import, collections are compared whole, since elements
 /// may have moved.
 fn changes_at(
     attributes: &[Attribute],
@@ -174,8 +180,9 @@ fn changes_at(
     {
         return changes_at(members, rest, values, gaps);
     }
-    // Another member of the element may change, and be updated in place.
-    if gaps.hides_secrets
+    // After an import, the element's create-only secret may only seem to change, while another member really changes
+    // and is updated in place. So the path is followed into the element.
+    if gaps.may_lack_secrets
         && let [step, rest @ ..] = rest
         && let Some(element) = values.element(step)
     {
@@ -184,6 +191,7 @@ fn changes_at(
     true
 }
 
+/// Whether `attribute` changes, apart from computed values and gaps in the state.
 fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     let is_computed = values.config.is_null() && values.plan.is_unknown();
     if is_computed || gaps.explain(attribute, values) {
@@ -197,7 +205,7 @@ fn changes(attribute: &Attribute, values: Values<'_>, gaps: StateGaps) -> bool {
     differs(&attribute.kind, values, gaps)
 }
 
-/// The prior value of an unordered list, which an import has stored in the server's order, in that of the plan.
+/// The prior value of an unordered list, sorted like the plan. An import has stored it in the server's order.
 fn in_planned_order(attribute: &Attribute, values: Values<'_>) -> Option<Value> {
     let is_unordered = matches!(
         attribute.sameness(),
@@ -256,6 +264,7 @@ fn differs(kind: &Kind, values: Values<'_>, gaps: StateGaps) -> bool {
     }
 }
 
+/// Whether no read returns `attribute`, or any of its members.
 fn is_unreadable(attribute: &Attribute) -> bool {
     match attribute.kind {
         _ if !attribute.returned => true,

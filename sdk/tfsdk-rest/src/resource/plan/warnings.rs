@@ -6,6 +6,8 @@
 //! | The API has stored a *substitute* for the value in the state | `size` is 10, but the API has 16 |
 //! | A replacement might be avoidable | The provider does not use `PATCH /drinks/{id}` |
 //! | The first apply after an import resets values | The object has a `color`, and the configuration has none |
+//!
+//! `record` is the private state, in which earlier writes have noted the create-only values and the substitutes.
 
 use super::write_only_versions;
 use crate::convergence::observations::Case;
@@ -41,13 +43,9 @@ pub(crate) fn warn_of_unapplied(
         );
     }
     for substitute in substitutes::recorded(attributes, &record.memory, [prior, &response.plan]) {
-        // Otherwise the plan changes the value, and shows that.
-        if !value_changed(
-            substitute.kind,
-            Equality::Exact,
-            &substitute.other,
-            &substitute.configured,
-        ) {
+        // If the plan changes the value, its diff is visible, and the substitute is about to be overwritten.
+        let (planned, in_state) = (&substitute.other, &substitute.configured);
+        if !value_changed(substitute.kind, Equality::Exact, planned, in_state) {
             warn_of_substitute(declaration, &substitute, prior, &mut response.diagnostics);
         }
     }
@@ -66,12 +64,15 @@ fn warn_of_substitute(
     });
     let mut values = "has another value in the API than in the state".to_owned();
     let mut observation = None;
+    // For a secret, the server's value is not recorded.
     if let Some(stored) = &substitute.stored {
+        // A `Case` works out which mapping key would accept the server's value.
+        let (no_config, no_plan) = (&Value::Null, &Value::Null);
         let case = Case {
             resource: declaration,
             secrets: &secrets,
             path: &write_only_versions::path(address),
-            objects: [&Value::Null, prior, &Value::Null],
+            objects: [no_config, prior, no_plan],
             response: None,
         };
         observation = case.of_substitute(stored);
@@ -94,7 +95,8 @@ fn warn_of_substitute(
     );
 }
 
-/// Warns of a replacement if the document has operations that might update the object, and the provider does not use.
+/// Warns of a replacement if the OpenAPI document has operations that might update the object, but that the provider
+/// does not use.
 pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut ModifyPlanResponse) {
     let Some(operations) = resource.options.unused_updates else {
         return;
@@ -123,7 +125,7 @@ pub(super) fn warn_of_resets(
         config_and_prior,
         &response.plan,
     ));
-    // No update resets the elements of others.
+    // In a shared collection (`own: listed`), an update leaves the unconfigured elements alone.
     names.retain(|address| !declaration.binding.owns_listed.contains(&address.as_str()));
     if names.is_empty() {
         return;

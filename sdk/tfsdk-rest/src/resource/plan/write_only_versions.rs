@@ -7,6 +7,9 @@
 //! | Has changed | 2, with a replacement if no update can send it |
 //! | Is no longer configured | null if an update can clear it, and otherwise 1 |
 //! | Any, and the configuration sets the version | As configured |
+//!
+//! A create-only secret without a digest, as after an import, keeps its version, because a new one would replace the
+//! object on a guess. `record` is the private state.
 
 use crate::convergence::observations::chain;
 use crate::declaration::{Attribute, Clear, Resource, Sent};
@@ -29,6 +32,7 @@ pub(crate) fn plan_versions(
         return;
     }
     for (address, version_address) in resource.declaration.binding.versions {
+        // These are the version attribute and the objects around it.
         let around_version = chain(resource.declaration, &path(version_address));
         let secret = Secret {
             resource,
@@ -55,6 +59,7 @@ struct Secret<'a> {
     record: &'a Record,
     address: &'static str,
     version_address: &'static str,
+    /// The secret in the configuration.
     value: &'a Value,
     configured_version: &'a Value,
     prior_version: &'a Value,
@@ -64,10 +69,15 @@ struct Secret<'a> {
 
 impl Secret<'_> {
     fn planned_version(&self, plan: &Value, diagnostics: &mut Diagnostics) -> Value {
-        let text = digest_input(self.value);
-        let is_fixed = self.is_create_only && !self.is_new_object;
+        let known_value = digest_input(self.value);
+        let needs_replacement_to_change = self.is_create_only && !self.is_new_object;
         let was_imported = self.record.was_imported();
-        let starts_tracking = is_fixed && self.is_untracked() && !was_imported && text.is_some();
+        // An earlier release has sent the value, and kept no digest. The secret gets its first version and digest, for
+        // which `replacement` plans no replacement.
+        let starts_tracking = needs_replacement_to_change
+            && self.is_untracked()
+            && !was_imported
+            && known_value.is_some();
         if starts_tracking {
             warn_of_tracking(self.address, diagnostics);
         }
@@ -75,8 +85,8 @@ impl Secret<'_> {
         if !self.configured_version.is_null() {
             return self.configured_version.clone();
         }
-        if let (Some(digest), Some(text)) = (self.digest(), &text)
-            && digest::matches(digest, text)
+        if let (Some(digest), Some(known_value)) = (self.digest(), &known_value)
+            && digest::matches(digest, known_value)
         {
             return self.prior_version.clone();
         }
@@ -84,7 +94,7 @@ impl Secret<'_> {
             return next(self.prior_version);
         }
         // A new version would replace the object, although the value may be the same.
-        if is_fixed && (was_imported || !self.can_detect_change()) {
+        if needs_replacement_to_change && (was_imported || !self.can_detect_change()) {
             if was_imported && !self.value.is_null() {
                 warn_of_no_tracking(self.address, self.version_address, diagnostics);
             }
@@ -93,7 +103,7 @@ impl Secret<'_> {
         if !self.value.is_wholly_known() {
             return Value::unknown();
         }
-        if text.is_some() {
+        if known_value.is_some() {
             return next(self.prior_version);
         }
         // The secret is not configured.
@@ -119,9 +129,12 @@ impl Secret<'_> {
         self.record.untracked.contains(self.address)
     }
 
-    /// Whether there is anything to compare with: a digest, a configured version, or a create without the value.
+    /// Whether there is anything to compare with: the knowledge that Terraform has created the object without the
+    /// secret, or a digest, or a prior version if the user sets the versions.
     fn can_detect_change(&self) -> bool {
-        if self.record.created && self.prior_version.is_null() && !self.is_untracked() {
+        let was_created_without_secret =
+            self.record.created && self.prior_version.is_null() && !self.is_untracked();
+        if was_created_without_secret {
             return true;
         }
         if self.configured_version.is_null() {
@@ -131,6 +144,7 @@ impl Secret<'_> {
         }
     }
 
+    /// Whether the planned `version` means that an existing object is to get another value of the secret.
     fn changes_with(&self, version: &Value) -> bool {
         !self.is_new_object
             && self.can_detect_change()
@@ -138,7 +152,8 @@ impl Secret<'_> {
             && !self.value.is_null()
     }
 
-    /// An imported object may have the value already, so it only gets a warning, unless the user has raised the version.
+    /// Plans a replacement for a changed secret that no update can send. An imported object may have the value already,
+    /// so it only gets a warning, unless the user has raised the version.
     fn replace_unless_updatable(&self, response: &mut ModifyPlanResponse) {
         let chain = chain(self.resource.declaration, &path(self.address));
         if !self.is_create_only && write::check::can_update(self.resource, &chain) {
@@ -183,10 +198,11 @@ pub(crate) fn remember(
         let is_create_only = || {
             chain(declaration, &path(secret))
                 .iter()
-                .any(|one| one.sent == Sent::OnCreate)
+                .any(|attribute| attribute.sent == Sent::OnCreate)
         };
         let digest = match digest_input(at(config, secret)) {
-            // A new digest would have another salt.
+            // The digest of an unchanged value is kept. A new one would have another salt, and so change the private
+            // state.
             Some(text) if earlier.is_some_and(|digest| digest::matches(digest, &text)) => {
                 earlier.cloned()
             }
@@ -217,7 +233,7 @@ pub(crate) fn removed_secrets(
     removed.map(|(secret, _)| *secret)
 }
 
-/// The write-only values whose version does not change, each with that version.
+/// The write-only attributes whose version does not change, each with the address of its version attribute.
 pub(crate) fn unchanged(
     declaration: &Resource,
     plan: &Value,
@@ -239,16 +255,18 @@ pub(crate) fn path(name: &str) -> AttributePath {
 /// Whether the mapping says how to clear the write-only value at `address`, and an update can do that.
 fn can_clear(resource: &RestResource, address: &str) -> bool {
     let chain = chain(resource.declaration, &path(address));
-    let has_clear_value = |one: &&Attribute| matches!(one.clear, Clear::Null | Clear::Empty);
+    let has_clear_value =
+        |attribute: &&Attribute| matches!(attribute.clear, Clear::Null | Clear::Empty);
     chain.last().is_some_and(has_clear_value) && write::check::can_update(resource, &chain)
 }
 
 /// Whether the secret at `address` belongs to another variant of a union than the one that `plan` selects.
 fn is_in_other_variant(resource: &Resource, address: &str, plan: &Value) -> bool {
-    let holder = address
+    let parent = address
         .rsplit_once('.')
         .map_or(plan, |(outer, _)| at(plan, outer));
-    declared(resource.attributes, address).is_some_and(|one| is_of_another_variant(one, holder))
+    declared(resource.attributes, address)
+        .is_some_and(|attribute| is_of_another_variant(attribute, parent))
 }
 
 fn next(prior: &Value) -> Value {

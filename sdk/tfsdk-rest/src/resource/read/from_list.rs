@@ -24,8 +24,8 @@ use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Returns the listed object if it equals `prior`, or the result of a real read that was sent to check whether the
-/// list shows the same as reads. With `None`, the caller must read the object.
+/// The object, if the shared list shows it as it is in the state `prior`. For the first object of a list, this is the
+/// result of its own read. With `None`, the caller must read the object.
 pub(super) async fn read_from_list(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -34,25 +34,30 @@ pub(super) async fn read_from_list(
     let list = list_for_reads(resource, exchange)?;
     let found = Box::pin(take_listed(resource, exchange, list, prior));
     match exchange.context.time_left() {
-        // The object's own read needs time too.
+        // The list gets half of the read's timeout, because the object's own read may have to follow.
         Some(left) => tokio::time::timeout(left / 2, found).await.ok()?,
         None => found.await,
     }
 }
 
-/// The list operation, unless reads depend on the state, involve ETags or further reads, or follow an import.
+/// The list operation, if its elements can stand in for this object's read.
 fn list_for_reads(resource: &RestResource, exchange: &Exchange<'_>) -> Option<&'static Operation> {
-    if !resource.options.refreshes_from_list || exchange.client.list_bytes() == 0 {
+    let may_keep_lists = exchange.client.list_bytes() > 0;
+    if !resource.options.refreshes_from_list || !may_keep_lists {
         return None;
     }
     let binding = resource.declaration.binding;
     let list = binding.list.as_ref()?;
+    // An element cannot replace a read that has hooks or expressions which depend on the state, that supplies an ETag, or
+    // that takes several requests.
     let is_plain_read = binding.read?.method == Method::Get
         && exchange.transforms.is_none_or(Transforms::reads_alike)
         && !etag::is_used(binding)
         && !read::has_further_reads(resource.declaration);
-    (is_plain_read && list.method == Method::Get && !resource.memory().is_imported())
-        .then_some(list)
+    if !is_plain_read || list.method != Method::Get || resource.memory().is_imported() {
+        return None;
+    }
+    Some(list)
 }
 
 async fn take_listed(
@@ -76,20 +81,20 @@ async fn take_listed(
     let mut listed = response::decode(declaration.attributes, &element, "");
     identity::keep_identity(declaration, &mut listed.value, prior);
 
-    // Only the first object of a list runs this.
-    let mut own_read = None;
+    // Only the first object of a list runs this comparison. The others wait for its result.
+    let mut direct_read = None;
     let compare_with_read = async {
         let Ok(Some(mut found)) = Box::pin(read::fetch(declaration, exchange, prior)).await else {
             return false;
         };
         identity::keep_identity(declaration, &mut found.value, prior);
         let is_equal = found.value == listed.value && is_as_complete(declaration, &listed, &found);
-        own_read = Some(found);
+        direct_read = Some(found);
         is_equal
     };
     let is_list_reliable = shared.equals_reads(compare_with_read).await;
-    if own_read.is_some() {
-        return own_read;
+    if direct_read.is_some() {
+        return direct_read;
     }
     if !is_list_reliable || !is_unchanged(resource, &listed, prior) {
         return None;
@@ -109,6 +114,7 @@ struct Keys {
 impl Keys {
     fn of(declaration: &'static Resource, list: &Operation) -> Self {
         let scope = Vec::from_iter(in_list::scope(declaration));
+        // A query parameter that only filters, such as `?color=`, is left out of the request, and so selects no list.
         let is_filter = |name: &str| {
             let mut query = list.query.iter();
             !scope.contains(&name) && query.any(|(_, argument)| argument.source() == Some(name))
@@ -141,7 +147,7 @@ fn key_of_state(names: &[&'static str], object: &Value) -> Option<String> {
     Some(values.collect::<Option<Json>>()?.to_string())
 }
 
-/// The same for an element of the list; `None` if it is excluded, such as by a mark of deletion.
+/// Like `key_of_state`, for an element of the list. `None` if the element is excluded, such as by a mark of deletion.
 fn key_of_element(
     declaration: &'static Resource,
     names: &[&'static str],
@@ -153,7 +159,7 @@ fn key_of_element(
     }
     // Most elements of a long list are never needed, so only their keys are decoded.
     let value = |name: &&str| {
-        let is_root = |one: &&Attribute| name.split('.').next() == Some(one.name);
+        let is_root = |attribute: &&Attribute| name.split('.').next() == Some(attribute.name);
         let root = std::slice::from_ref(attributes.iter().find(is_root)?);
         untyped::json(at(&response::decode(root, element, "").value, name)).ok()
     };
@@ -173,5 +179,6 @@ fn is_unchanged(resource: &RestResource, listed: &Decoded, prior: &Value) -> boo
     let attributes = declaration.attributes;
     let stored = settle::managed_part(declaration, prior, listed.value.clone());
     let state = compare_read(attributes, &resource.memory(), prior, &stored);
+    // A misfit is a value of the wrong type, which the object's own read has to report.
     listed.misfits.is_empty() && read::is_same_state(declaration, &state, prior)
 }

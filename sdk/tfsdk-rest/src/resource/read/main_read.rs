@@ -1,4 +1,5 @@
-//! Sends the main read of an object, and interprets the response.
+//! Sends the main read of an object, such as `GET /drinks/7`, and interprets the response. `Absent` means that the API
+//! itself has reported the absence. `NotFound` may also come from a proxy, so a refresh checks it further.
 //!
 //! | Response | Result |
 //! | --- | --- |
@@ -29,6 +30,7 @@ pub(super) async fn main_read(
     // A read by `POST` gets the same grace period after Ctrl-C as a `GET`.
     let confirming = (read.method != Method::Get).then(|| exchange.confirming());
     let exchange = confirming.as_deref().unwrap_or(exchange);
+    // With `among`, the read is a search of a list.
     if !read.among.is_empty() {
         return lookup::find::search(declaration, exchange, read, known, None).await;
     }
@@ -89,7 +91,8 @@ fn interpret_success(
     }
 }
 
-/// The result if the declaration allows a success without the object, and this response lacks it.
+/// Recognises a success without the object, for a read that may return one: it picks one entry of a larger response, or
+/// the mapping's `gone` lists a 2xx. `None` for any other read, and if the response has the object.
 fn declared_absence(read: &Operation, accepted: &Accepted) -> Option<Lookup> {
     if !response::may_lack_object(read) {
         return None;
@@ -119,7 +122,8 @@ fn only_shows_existence(declaration: &'static Resource) -> bool {
     returned.all(|attribute| supplied().any(|name| *name == attribute.name))
 }
 
-/// Whether the body has `null` or `[]` in place of the object. If the whole object is one list, both may mean an empty one.
+/// Whether the body has `null` or `[]` in place of the object. Always false if the object itself is a JSON array,
+/// because both may then mean an empty one.
 fn has_null_for_object(
     declaration: &'static Resource,
     read: &Operation,

@@ -31,6 +31,9 @@ use crate::wire::response::Decoded;
 use main_read::main_read;
 use tfsdk::Value;
 
+/// The `address` for [`fetch_with`] when the caller needs no particular attribute.
+pub(super) const NO_ATTRIBUTE: &str = "";
+
 /// The result of a read.
 #[derive(Debug)]
 pub(crate) enum Lookup {
@@ -70,7 +73,8 @@ pub(super) async fn fetch_main(
     Ok(main_read(declaration, exchange, known).await?.found())
 }
 
-/// The object with at least the attribute at `address`. A further read that does not return that one may fail.
+/// Reads the object with at least the attribute at `address`, and with as few requests as that takes. A failure of the
+/// further reads is an error only if they supply that attribute.
 pub(super) async fn fetch_with(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -81,6 +85,7 @@ pub(super) async fn fetch_with(
     if supplied.any(|name| address.split('.').next() == Some(name)) {
         return fetch(declaration, exchange, known).await;
     }
+    // A further read may also show that the object is deleted, or feed an expression.
     if further_reads::affect_others(declaration, exchange)
         && let Ok(found) = Box::pin(fetch(declaration, exchange, known)).await
     {
@@ -95,6 +100,7 @@ pub(super) async fn look_up(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> Result<Lookup, Failure> {
+    // Further reads may need the raw JSON of the main read, which this exchange keeps.
     let reader = further_reads::reader(declaration, exchange);
     let exchange = reader.as_deref().unwrap_or(exchange);
     let mut lookup = main_read(declaration, exchange, known).await?;

@@ -7,6 +7,8 @@
 //! | `"Cola"` | `"Cola"`, which Terraform shows as drift |
 //! | 404, and the list has the object | The prior state |
 //! | 404 and the object is gone, or a younger object that has its id | None |
+//!
+//! The *memory* is the part of the private state that records how the server rewrites values.
 
 use super::{finds_shuffled, from_list, is_same_state};
 use crate::convergence::{compare_refresh, substitutes, without_write_only};
@@ -61,24 +63,22 @@ pub(crate) async fn refresh(
             instances::note_found(resource, exchange.client, &prior);
             check_types(&exchange, &found)?;
             warn_of_misfits(&exchange, &found, diagnostics);
-            Some(
-                new_state(
-                    resource,
-                    &exchange,
-                    &request,
-                    &prior,
-                    found.value,
-                    private_before,
-                )
-                .await,
-            )
+            let state = new_state(
+                resource,
+                &exchange,
+                &request,
+                &prior,
+                found.value,
+                private_before,
+            );
+            Some(state.await)
         }
     };
     Ok(())
 }
 
-/// The state for the object `found`. Also updates the private state. `prior` is that of the request, with the ids that a
-/// resumed wait has added.
+/// The state for the object `found`. Also updates the private state, which was `private_before` when the RPC began.
+/// `prior` is the request's prior state, with the ids that a resumed wait has added.
 async fn new_state(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -90,6 +90,7 @@ async fn new_state(
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
     identity::keep_identity(declaration, &mut found, prior);
+    // An earlier write may have left it open whether it changed a value. This read settles that for some addresses.
     let confirmed = unconfirmed::confirmed_by(resource, &found);
     let is_import = private_before.is_being_imported();
     let stored = if is_import {
@@ -97,12 +98,15 @@ async fn new_state(
     } else {
         settle::managed_part(declaration, prior, found)
     };
+    // `moves` has the list elements that have changed their position.
     let (mut state, mut moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
     if finds_shuffled(resource, exchange, prior, [prior, &state, &stored]).await {
+        // The memory has just learned to ignore the order of a list.
         (state, moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
     }
 
-    // Terraform counts a change of the private state as drift, so a refresh that finds none discards what it has learned.
+    // Terraform counts a change of the private state as drift. So a refresh that finds no drift discards what it has
+    // recorded there, unless it is this provider's first read of the object.
     let is_from_other_provider = resource.has_predecessor && private_before.is_foreign();
     let has_drifted = !is_same_state(declaration, &state, request.prior);
     if !is_import && !is_from_other_provider && !has_drifted {
@@ -117,7 +121,8 @@ async fn new_state(
     state
 }
 
-/// Drops from the memory the values that the server no longer stores in place of configured ones, and write-only values.
+/// Drops two things from the memory: *substitutes* (values that the server has stored in place of configured ones) that
+/// the server no longer has, and write-only values.
 fn forget_outdated(resource: &RestResource, prior: &Value, stored: &Value) {
     let attributes = resource.declaration.attributes;
     if let Some(memory) =

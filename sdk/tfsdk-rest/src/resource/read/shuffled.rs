@@ -15,23 +15,28 @@ use std::borrow::Cow;
 use std::sync::Arc;
 use tfsdk::Value;
 
-/// The most extra reads to detect shuffling. Two shuffled elements keep their order that often once in 65,536 times.
+/// The most extra reads. If a server shuffles two elements, all these reads show the same order once in 65,536 times.
 const SHUFFLE_READS: usize = 16;
 
-/// Reads again while `refreshed` has a list in another order than `state`. `stored` is the object as it was first read, and
-/// `refreshed` is the state for it. Returns whether the memory has learned of a shuffled list.
+/// Reads the object again for as long as a list differs from the state only by its order. Returns whether the memory
+/// has learned of a shuffled list, so that the caller has to compare again.
+///
+/// - `known` has the object's ids.
+/// - `prior` is the state before the first read.
+/// - `stored` is the object as that read returned it.
+/// - `refreshed` is the new state that it would give.
 pub(crate) async fn finds_shuffled(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
-    [state, refreshed, stored]: [&Value; 3],
+    [prior, refreshed, stored]: [&Value; 3],
 ) -> bool {
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
     let mut refreshed = Cow::Borrowed(refreshed);
     let mut has_learned = false;
     for _ in 0..SHUFFLE_READS {
-        if !order::differs_by_order(attributes, &resource.memory(), [state, &refreshed, stored]) {
+        if !order::differs_by_order(attributes, &resource.memory(), [prior, &refreshed, stored]) {
             break;
         }
         // The ETag must stay that of the first read, whose values go into the state.
@@ -41,13 +46,13 @@ pub(crate) async fn finds_shuffled(
         let Ok(Some(again)) = again else {
             break;
         };
-        let again = settle::managed_part(declaration, state, again.value);
+        let again = settle::managed_part(declaration, prior, again.value);
         has_learned |= order::learn_shuffled(
             attributes,
             Arc::make_mut(&mut resource.private.get().memory),
-            [state, stored, &again],
+            [prior, stored, &again],
         );
-        refreshed = Cow::Owned(compare_read(attributes, &resource.memory(), state, stored));
+        refreshed = Cow::Owned(compare_read(attributes, &resource.memory(), prior, stored));
     }
     has_learned
 }

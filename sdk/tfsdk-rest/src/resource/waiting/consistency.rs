@@ -6,7 +6,8 @@
 //! ```
 //!
 //! The mapping's `consistency` may set for how long such reads are retried (`read_retry`; otherwise three times), and how
-//! many equal responses in a row end a read-back (`alike`). Other times are multiples of the client's first pause.
+//! many equal responses in a row end a read-back (`alike`). Other times are multiples of the client's first pause between
+//! retries, which is normally half a second. `known` is a state or a plan whose ids address the object.
 
 use crate::declaration::{Operation, Resource};
 use crate::exchange::{Exchange, Retries};
@@ -19,7 +20,7 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 
 /// How long reads may differ before the last one is taken as it is.
-const PATIENCE: Duration = Duration::from_secs(60);
+const MAX_TIME_TO_AGREE: Duration = Duration::from_secs(60);
 
 pub(crate) fn read_retries<'a>(
     declaration: &'static Resource,
@@ -36,7 +37,7 @@ pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Du
     mapped.max(exchange.client.first_pause() * 30)
 }
 
-/// The rest of that time, for an object that no refresh has found yet.
+/// How much of [`lag`] is left for an object that no refresh has found since its create. `None` for any other object.
 pub(crate) fn lag_left(resource: &RestResource, exchange: &Exchange<'_>) -> Option<Duration> {
     let created = instances::unread_since(&resource.private)?;
     lag(resource.declaration, exchange).checked_sub(created.elapsed().ok()?)
@@ -86,10 +87,13 @@ pub(crate) async fn pause_for_new(
     if retries.pause().await {
         return true;
     }
-    // An object that the list has certainly exists, so it gets more time, once.
-    retries.extend(lag(declaration, exchange) * 4)
-        && Box::pin(in_list::listed(declaration, exchange, known)).await == Listed::Yes
-        && retries.pause().await
+    // An object that the list has certainly exists, so it gets more time. The limit can be raised only once.
+    let is_extended = retries.extend(lag(declaration, exchange) * 4);
+    if !is_extended {
+        return false;
+    }
+    let listed = Box::pin(in_list::listed(declaration, exchange, known)).await;
+    listed == Listed::Yes && retries.pause().await
 }
 
 /// Whether an object that was just read disappears, as it does after a delete that reads lag behind.
@@ -126,7 +130,7 @@ pub(crate) async fn read_until_stable(
     let started = Instant::now();
     let mut equal_in_a_row = 1;
     while equal_in_a_row < consistency.alike
-        && started.elapsed() < PATIENCE
+        && started.elapsed() < MAX_TIME_TO_AGREE
         && !exchange.read_context().is_cancelled()
     {
         let (client, context) = (exchange.client, exchange.read_context());
@@ -137,6 +141,7 @@ pub(crate) async fn read_until_stable(
                 equal_in_a_row = 1;
                 last = next;
             }
+            // This replica does not have the object yet.
             None => equal_in_a_row = 0,
         }
     }

@@ -7,8 +7,8 @@
 //! GET /drinks/7    -> {"status": "deleting"}, …, 404                   `wait_gone`
 //! ```
 
-use super::saved;
 use super::status::status_of;
+use super::{NO_EARLIER_STATE, saved};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
@@ -29,7 +29,8 @@ pub(crate) enum Unblocked {
     MayRetry,
 }
 
-/// After a delete was refused with a conflict, waits for a saved operation, or else for the object's status to be final.
+/// After a delete was refused with a conflict, waits for the operation that an interrupted run has saved, or else for
+/// the object's status to be final. An operation that has failed no longer blocks the delete either.
 ///
 /// # Errors
 /// `refusal`, if no operation is in progress.
@@ -41,12 +42,13 @@ pub(crate) async fn await_blocking_operation(
 ) -> Result<Unblocked, Failure> {
     let declaration = resource.declaration;
     if let Some(underway) = saved::load(resource) {
-        return match waiting::wait(resource, exchange, &underway, prior, &Value::Null).await {
+        return match waiting::wait(resource, exchange, &underway, prior, NO_EARLIER_STATE).await {
             Ok(_) | Err(WaitFailure::Failed(..)) => Ok(Unblocked::MayRetry),
             Err(error) => Err(error.failure()),
         };
     }
 
+    // No operation is saved, but a status such as `brewing` may show one that someone else has started.
     let mut waits = declaration.binding.waits.iter();
     let Some(wait) = waits.find(|wait| matches!(wait.sign, Sign::Attribute(_))) else {
         return Err(refusal);
@@ -58,10 +60,11 @@ pub(crate) async fn await_blocking_operation(
     if status_of(wait, &current.value).is_none_or(|status| is_final(&status)) {
         return Err(refusal);
     }
-    // The waits of a create end with any final status.
+    // The waits of a create end with any final status, whereas those of a delete would wait for the object to be gone.
     let underway = Underway::after(Step::Create);
-    match waiting::wait(resource, exchange, &underway, prior, &Value::Null).await {
+    match waiting::wait(resource, exchange, &underway, prior, NO_EARLIER_STATE).await {
         Ok(_) | Err(WaitFailure::Failed(..)) => Ok(Unblocked::MayRetry),
+        // The status could not be read, perhaps because the blocking operation has deleted the object.
         Err(WaitFailure::Fault(failure)) => {
             match read::fetch(declaration, exchange, prior).await? {
                 None => Ok(Unblocked::ObjectGone),
@@ -80,12 +83,12 @@ pub(crate) async fn wait_gone(
     prior: &Value,
 ) -> Result<(), Failure> {
     let failure = match waiting::wait(resource, exchange, underway, prior, prior).await {
-        Ok(done)
-            if done.presumed
-                && read::fetch(resource.declaration, exchange, prior)
-                    .await?
-                    .is_some() =>
-        {
+        // The operation has disappeared without a result, so only a read can show whether it has succeeded.
+        Ok(done) if done.presumed => {
+            let still_there = read::fetch(resource.declaration, exchange, prior).await?;
+            if still_there.is_none() {
+                return Ok(());
+            }
             Failure::new(
                 "The deletion was accepted, but its operation reported no result and the API still returns the \
              object.",

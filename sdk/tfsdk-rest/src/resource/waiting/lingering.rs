@@ -8,6 +8,8 @@
 //! | `{"status": "deleting"}` | `Running` | Polls until the timeout |
 //! | `{"status": "delete_failed"}` | `Failed` | An error |
 //! | The object as it was | `Unmarked` | It may be cached, a setting or soft-deleted: polls while reads may lag, then warns |
+//!
+//! `known` is the state of the deleted object.
 
 use super::consistency;
 use super::deletion::{INTERRUPTED, STILL_THERE};
@@ -38,17 +40,17 @@ pub(crate) async fn await_lingering(
     if exchange.context.is_cancelled() {
         return Ok(());
     }
-    let of_type = exchange.client.deletions.of(declaration.type_name);
+    let learned = exchange.client.deletions.of(declaration.type_name);
     // The delete has succeeded, so a failure of this read is ignored.
-    let Ok(Some(seen)) = Box::pin(read_deletion(declaration, exchange, known)).await else {
+    let Ok(Some(deletion)) = Box::pin(read_deletion(declaration, exchange, known)).await else {
         return Ok(());
     };
     Box::pin(poll_until_gone(
         declaration,
         exchange,
         known,
-        &of_type,
-        seen,
+        &learned,
+        deletion,
         diagnostics,
     ))
     .await
@@ -63,21 +65,29 @@ async fn read_deletion(
     if !occupant::is_keyed(declaration) {
         return Ok(None);
     }
-    let reader = exchange.capturing(Vec::new(), false);
+    // This exchange keeps the raw JSON of the main read, unedited.
+    let (edits, with_further_reads) = (Vec::new(), false);
+    let reader = exchange.capturing(edits, with_further_reads);
     let limit = consistency::lag(declaration, exchange).min(time_left(exchange));
-    let read = Box::pin(read::fetch_with(declaration, &reader, known, ""));
+    let read = Box::pin(read::fetch_with(
+        declaration,
+        &reader,
+        known,
+        read::NO_ATTRIBUTE,
+    ));
     let Ok(found) = tokio::time::timeout(limit, read).await else {
         return Err(Failure::new("The read timed out.").transient());
     };
     let Some(found) = found?.filter(|found| !occupant::is_blank(declaration, found)) else {
         return Ok(None);
     };
-    // The raw response may have a status that the document lacks.
+    // The raw response is preferred, because it may have a status for which there is no attribute.
     let as_json = |value| untyped::json(value).unwrap_or_default();
     let mut raw = reader.into_captured().json;
     if raw.is_null() || !reads_single_object(declaration) {
         raw = as_json(&found.value);
     }
+    // The statuses of other things, such as `backup_status`, say nothing about this deletion.
     let before = with_own_statuses(declaration.type_name, &as_json(known));
     let after = with_own_statuses(declaration.type_name, &raw);
     let id = identity::own_id(declaration).unwrap_or_default();
@@ -94,28 +104,29 @@ fn reads_single_object(declaration: &'static Resource) -> bool {
     read.is_some_and(|read| read.among.is_empty())
 }
 
-/// `of_type` is what the deletes of this resource type have learned in this run, so that only the first waits in vain.
+/// Polls as the table above says. `learned` is what earlier deletes of this resource type have found out in this run,
+/// so that only the first one waits in vain.
 async fn poll_until_gone(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &Value,
-    of_type: &Deleted,
-    mut seen: Deletion,
+    learned: &Deleted,
+    mut deletion: Deletion,
     diagnostics: &mut Diagnostics,
 ) -> Result<(), Failure> {
     let started = Instant::now();
     let limit = time_left(exchange);
     let lag = consistency::lag(declaration, exchange);
     let mut retries = Retries::new(exchange, Some(lag.min(limit)));
-    if seen == Deletion::Unmarked && declaration.binding.element.is_none() {
+    if deletion == Deletion::Unmarked && declaration.binding.element.is_none() {
         // If the API returns an object for any id, no read can show the deletion.
         let probe = || occupant::finds_any_id(declaration, exchange, known);
-        if *of_type.is_always_there.get_or_init(probe).await {
+        if *learned.is_always_there.get_or_init(probe).await {
             return Ok(());
         }
     }
     loop {
-        match &seen {
+        match &deletion {
             Deletion::Recorded => return Ok(()),
             Deletion::Failed(status) => {
                 return Err(Failure::new(format!(
@@ -123,13 +134,15 @@ async fn poll_until_gone(
                     exchange.shown_text(status)
                 )));
             }
+            // Once one object has outlasted the lag, the others of its type are not waited for.
             Deletion::Unmarked
-                if of_type.stays.load(Ordering::Relaxed) || started.elapsed() >= lag =>
+                if learned.stays.load(Ordering::Relaxed) || started.elapsed() >= lag =>
             {
-                of_type.stays.store(true, Ordering::Relaxed);
+                learned.stays.store(true, Ordering::Relaxed);
                 break;
             }
             Deletion::Unmarked => {}
+            // A deletion that is visibly in progress gets the whole timeout.
             Deletion::Running(_) => _ = retries.extend(limit),
         }
         let may_go_on =
@@ -138,12 +151,13 @@ async fn poll_until_gone(
             break;
         }
         match read_deletion(declaration, exchange, known).await {
-            Ok(Some(next)) => seen = next,
+            Ok(Some(next)) => deletion = next,
             Err(failure) if failure.is_transient() || exchange.context.is_cancelled() => {}
+            // The API has accepted the delete, so a lasting error such as 403 ends the wait too.
             Ok(None) | Err(_) => return Ok(()),
         }
     }
-    if let Deletion::Running(sign) = &seen {
+    if let Deletion::Running(sign) = &deletion {
         return still_deleting(declaration, exchange, sign, diagnostics);
     }
     diagnostics.warning(
@@ -170,7 +184,8 @@ fn still_deleting(
         "The deletion was accepted, but the object still shows `{}`",
         exchange.shown_text(sign)
     );
-    if exchange.context.time_left().is_some() {
+    let has_timeout = exchange.context.time_left().is_some();
+    if has_timeout {
         return Err(Failure::new(format!(
             "{late} at the end of the timeout. {STILL_THERE} If it needs more time, raise `timeouts.delete`."
         ))

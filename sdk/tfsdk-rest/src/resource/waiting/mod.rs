@@ -43,6 +43,9 @@ use status::StatusWait;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
+/// The `before` of [`wait`] for a new object, and for a wait that an earlier request has started.
+pub(super) const NO_EARLIER_STATE: &Value = &Value::Null;
+
 /// What a successful wait has seen.
 #[derive(Debug, Default)]
 pub(crate) struct Done {
@@ -52,11 +55,12 @@ pub(crate) struct Done {
     pub results: Vec<Json>,
     /// The last response of each operation.
     pub finished: Vec<Json>,
-    /// Whether an operation was presumed finished without reporting that.
+    /// Whether an operation has disappeared before it reported its end. Servers forget finished tasks, so that is no error.
     pub presumed: bool,
 }
 
-/// Waits for all of `underway`. `before` is the object's state before the step.
+/// Waits for all of `underway`. `before` is the object's state before the step: after a delete, a failed status that
+/// the object had already is no error.
 pub(super) async fn wait(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -72,7 +76,7 @@ pub(super) async fn wait(
     if underway.has_operations() && !identity::is_complete(declaration, &known) {
         return Ok(done);
     }
-    // `Retry-After` delays only the first poll.
+    // `Retry-After` delays only the first poll. If there were operations, that poll was theirs.
     let mut retry_after = if underway.has_operations() {
         None
     } else {
@@ -100,10 +104,10 @@ fn waits(
 ) -> impl Iterator<Item = (usize, &'static Wait)> + use<> {
     let binding = declaration.binding;
     // Without an update operation, follow-up requests change the object, and the waits of the create apply.
-    let stand_in = match step {
+    let fallback_step = match step {
         Step::Update if binding.update.is_none() => Step::Create,
         step => step,
     };
     let waits = binding.waits.iter().enumerate();
-    waits.filter(move |(_, wait)| wait.is_after(step) || wait.is_after(stand_in))
+    waits.filter(move |(_, wait)| wait.is_after(step) || wait.is_after(fallback_step))
 }

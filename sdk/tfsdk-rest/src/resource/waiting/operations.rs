@@ -6,6 +6,8 @@
 //! | Declared in the mapping | Any, such as `{"operation": "/operations/9"}` |
 //! | Standard | A 202 with a header such as `Operation-Location` |
 //! | Undeclared task | A 202 that links to a task, if the step has no wait other than for the object to be gone |
+//!
+//! The result is an [`Underway`]. It can be saved in the private state, so it names each wait by an index.
 
 use super::{Done, waits};
 use crate::declaration::{Operation, Resource, Sign, Step, Wait};
@@ -38,14 +40,8 @@ pub(crate) fn underway(
     }
     if operations.is_empty() && accepted.response.status == 202 {
         let first_standard = declaration.binding.waits.len();
-        let standard = STANDARD.iter().enumerate().find_map(|(index, wait)| {
-            let url = operation_urls(wait, header, None, known)
-                .into_iter()
-                .next()?;
-            Some((first_standard + index, url))
-        });
-        if let Some(standard) = standard {
-            operations.push(standard);
+        if let Some((index, url)) = standard_operation(accepted, known) {
+            operations.push((first_standard + index, url));
         } else if let Some(url) =
             undeclared_task(declaration, step, exchange, accepted, json.as_ref())
         {
@@ -74,6 +70,16 @@ fn wait_of(declaration: &'static Resource, index: usize) -> Option<&'static Wait
         .nth(index)
 }
 
+/// The URL in the first standard header that the response has, with the index of its wait in [`STANDARD`].
+fn standard_operation(accepted: &Accepted, known: &Value) -> Option<(usize, String)> {
+    let header = |name: &str| accepted.response.header(name);
+    STANDARD.iter().enumerate().find_map(|(index, wait)| {
+        let urls = operation_urls(wait, header, None, known);
+        Some((index, urls.into_iter().next()?))
+    })
+}
+
+/// The URL of a task in the `Location` header or the body. It is not looked for if the mapping says how to wait.
 fn undeclared_task(
     declaration: &'static Resource,
     step: Step,
@@ -95,7 +101,8 @@ fn undeclared_task(
     )
 }
 
-/// Whether a property of the object itself has the URL of another resource's object, such as a user's job.
+/// Whether `url` only refers to another managed object, and is no task. For example, the object has an attribute `job`,
+/// and `/jobs/7` is the path of one of this provider's resources.
 fn links_to_resource(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -107,9 +114,9 @@ fn links_to_resource(
         .client
         .provider
         .into_iter()
-        .flat_map(|one| one.resources);
-    let mut reads = resources.filter_map(|one| one.binding.read.as_ref());
-    attributes.any(|one| fold(one.name) == fold(property))
+        .flat_map(|provider| provider.resources);
+    let mut reads = resources.filter_map(|resource| resource.binding.read.as_ref());
+    attributes.any(|attribute| fold(attribute.name) == fold(property))
         && reads.any(|read| !location::parameters(read.path, url).is_empty())
 }
 
@@ -151,13 +158,17 @@ pub(crate) async fn wait_for_operations(
             scopes: provider_defaults::scopes(resource),
             arguments: known,
         };
-        let last = track(exchange, waiter, wait, task, None).await?;
+        let progress = None;
+        let last_response = track(exchange, waiter, wait, task, progress).await?;
         // Without a last response, the operation has disappeared before it reported its end.
-        done.presumed |= last.is_none();
-        let result = last.iter().flat_map(|last| at(last, wait.result)).next();
+        done.presumed |= last_response.is_none();
+        let result = last_response
+            .iter()
+            .flat_map(|last_response| at(last_response, wait.result))
+            .next();
         let result = result.filter(|result| !result.is_null());
         done.results.extend(result.cloned());
-        done.finished.extend(last);
+        done.finished.extend(last_response);
     }
     Ok(done)
 }

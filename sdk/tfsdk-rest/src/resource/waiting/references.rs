@@ -4,6 +4,9 @@
 //! POST /teams                 -> 201 {"id": 7}
 //! POST /users {"team_id": 7}  -> 400 "team not found"    7 is the id of a new object: pause, and send again
 //! ```
+//!
+//! `referable_values` gives the ids and names of each new object, which `client.recent` keeps. `pause_for_reference`
+//! looks for them among the values of a refused write.
 
 use super::consistency;
 use crate::declaration::{Attribute, Presence, Resource};
@@ -16,7 +19,8 @@ use std::time::Duration;
 use tfsdk::Value;
 use tfsdk_conventions::id;
 
-/// Pauses and returns true if the write is to be sent again. The first such refusal starts the `retries`.
+/// Pauses and returns true if the write is to be sent again. `rejection` is the error message in `reply`, and
+/// `decision` has the values that were sent. `retries` is `None` until the first such refusal.
 pub(crate) async fn pause_for_reference<'a>(
     declaration: &'static Resource,
     exchange: &'a Exchange<'a>,
@@ -26,7 +30,8 @@ pub(crate) async fn pause_for_reference<'a>(
 ) -> bool {
     let content = decision.content();
     let says_not_found = match reply {
-        // With `patience`, the request has been repeated already.
+        // A 404 for a create cannot be about the object itself. If the exchange has `patience`, it has repeated that
+        // request already.
         Reply::Gone(_) if content.phase == Phase::Create && exchange.patience().is_none() => true,
         Reply::Refused(failure, Refusal::Other | Refusal::Conflict) if !failure.is_transient() => {
             rejection.reports_absence()
@@ -38,11 +43,14 @@ pub(crate) async fn pause_for_reference<'a>(
         let is_refused = says_not_found || calls_unknown(rejection, value);
         is_refused && exchange.client.recent.has_key_within(value, lag)
     };
+    let sends_unseen_reference = || {
+        let mut changes = decision.changes();
+        changes
+            .any(|attribute| has_scalar(member(content.plan, attribute.name), &is_unseen_reference))
+    };
+    // Retries that have begun go on, even if the referenced object no longer counts as new.
     let is_still_not_found = retries.is_some() && says_not_found;
-    let is_due = is_still_not_found
-        || decision.changes().any(|attribute| {
-            has_scalar(member(content.plan, attribute.name), &is_unseen_reference)
-        });
+    let is_due = is_still_not_found || sends_unseen_reference();
     // A write that may have been applied must not be repeated.
     if !is_due || exchange.is_doubtful() {
         return false;
@@ -51,7 +59,7 @@ pub(crate) async fn pause_for_reference<'a>(
     retries.get_or_insert_with(start).pause().await
 }
 
-/// Such as "unknown team 7" or "invalid team 7".
+/// Whether the error names `value` as in "unknown team 7" or "invalid team 7".
 fn calls_unknown(rejection: &Rejection, value: &str) -> bool {
     rejection.mentions(value) && (rejection.mentions("unknown") || rejection.mentions("invalid"))
 }
@@ -59,14 +67,15 @@ fn calls_unknown(rejection: &Rejection, value: &str) -> bool {
 /// Whether `fits` accepts a string or number at any depth of `value`.
 fn has_scalar(value: &Value, fits: &dyn Fn(&str) -> bool) -> bool {
     match value.undynamic() {
-        Value::Object(all) | Value::Map(all) => all.values().any(|one| has_scalar(one, fits)),
-        Value::List(all) | Value::Set(all) => all.iter().any(|one| has_scalar(one, fits)),
+        Value::Object(all) | Value::Map(all) => all.values().any(|inner| has_scalar(inner, fits)),
+        Value::List(all) | Value::Set(all) => all.iter().any(|inner| has_scalar(inner, fits)),
         // JSON text, such as a policy, has the value in quotes.
         scalar => argument(scalar).is_some_and(|text| text.split('"').any(fits)),
     }
 }
 
-/// How long a write is repeated for a new parent or another new object: three pauses, or as the mapping allows.
+/// How long a write is repeated for a new parent or another new object: three doubling pauses (1 + 2 + 4 times the
+/// first), or the mapping's `read_retry` if that is longer.
 pub(crate) fn patience_for_new(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -93,7 +102,7 @@ pub(crate) fn referable_values(
     names.filter_map(|name| argument(at(state, name)))
 }
 
-/// True for ids and names, and for what the server has assigned in the shape of a URL, a URN or an address.
+/// True for ids and names, and for a computed value that looks like a URL, a URN or an email address.
 fn is_referable(attribute: &Attribute, state: &Value) -> bool {
     if attribute.sensitive {
         return false;

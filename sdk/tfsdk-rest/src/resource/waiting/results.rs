@@ -1,4 +1,5 @@
-//! Fills in the missing ids of a new object from its finished asynchronous operations. For `/stands/{stand}/drinks/{id}`:
+//! Fills in the missing ids of a new object's state (`known`) from its finished asynchronous operations. An operation's
+//! *result* is the value at the wait's `result` path in its last response. For `/stands/{stand}/drinks/{id}`:
 //!
 //! | Result of the operation | Gives |
 //! | --- | --- |
@@ -10,7 +11,7 @@ use super::Done;
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
 use crate::resource::identity;
-use crate::resource::identity::evidence::{self, Source};
+use crate::resource::identity::evidence::{self, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
 use crate::value::{declared, fill, from_text, look_up, put, put_into};
 use crate::wire::request::parameter_attribute;
@@ -50,10 +51,12 @@ pub(super) async fn take_or_guess_ids(
         return;
     };
     for operation in &done.finished {
-        evidence.add_body(operation, "", Source::Hint);
+        evidence.add_body(operation, WHOLE_BODY, Source::Hint);
     }
+    // The state has the configured values, which the right object must have too.
+    let expected = &*known;
     if let Some(found) =
-        candidates::first_confirmed(declaration, exchange, &evidence, known, known).await
+        candidates::first_confirmed(declaration, exchange, &evidence, known, expected).await
     {
         *known = found.state;
     }
@@ -76,7 +79,9 @@ fn take_from_url(declaration: &'static Resource, known: &mut Value, url: &str) {
     };
     for (parameter, text) in location::parameters(item.path, url) {
         let name = parameter_attribute(&parameter, attributes, binding.path_parameters);
-        if let Some(attribute) = attributes.iter().find(|one| Some(one.name) == name)
+        if let Some(attribute) = attributes
+            .iter()
+            .find(|attribute| Some(attribute.name) == name)
             && is_missing(known, attribute.name)
         {
             put(known, attribute.name, from_text(&attribute.kind, &text));
@@ -90,7 +95,8 @@ fn take_from_object(
     known: &mut Value,
     result: &Json,
 ) {
-    // A result need not be the object that the hooks expect, so it is used as it is if they fail.
+    // Hooks and expressions convert the result as they would a read. It need not be the object that they expect, so it
+    // is used as it is if they fail.
     let transformed = exchange
         .beyond_basic_points()
         .after_hooks(result)
@@ -99,6 +105,7 @@ fn take_from_object(
     let json = transformed.as_ref().unwrap_or(result);
     let object = response::decode(declaration.attributes, json, "").value;
     let identity = wire::identity(declaration);
+    // `fill` only replaces nulls, so unknown ids become null first.
     for name in &identity {
         if is_missing(known, name) {
             put(known, name, Value::Null);
@@ -110,7 +117,7 @@ fn take_from_object(
 /// Whether the result of an operation is an id, and no URL or message.
 fn is_plain_id(text: &str) -> bool {
     let is_flag = matches!(text, "" | "true" | "false");
-    !is_flag && !text.contains(|one: char| one == '/' || one.is_whitespace())
+    !is_flag && !text.contains(|character: char| character == '/' || character.is_whitespace())
 }
 
 fn is_missing(known: &Value, name: &str) -> bool {

@@ -4,8 +4,11 @@
 //! apply:   POST /drinks -> 202, Location: /tasks/9    Ctrl-C: the state has no id, and the private state has /tasks/9
 //! refresh: GET /tasks/9 -> {"result": "/drinks/7"}    the state gets id = 7
 //! ```
+//!
+//! A wait can end without success in four ways: Terraform is interrupted again (`Stopped`), the API reports a failure
+//! (`Failed`), time runs out (`Late`), or the status cannot be read (`Fault`).
 
-use super::{Done, results};
+use super::{Done, NO_EARLIER_STATE, results};
 use crate::declaration::{Resource, Step};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
@@ -50,6 +53,7 @@ pub(crate) async fn resume_in_refresh(
     let has_failed = matches!(resumed, Err(WaitFailure::Failed(..)));
     match resumed {
         Ok(done) => results::take_or_guess_ids(declaration, exchange, &mut known, &done).await,
+        // The create has failed because the name was taken, so the object with this id is somebody else's.
         Err(error) if underway.step == Step::Create && error.is_conflict() => {
             let summary = format!("{} was not created", declaration.type_name);
             let text = error.failure().advise(
@@ -60,7 +64,8 @@ pub(crate) async fn resume_in_refresh(
             return Ok(None);
         }
         Err(error @ WaitFailure::Stopped) => return Err(error.failure()),
-        // Without an id, dropping the operation would orphan the object.
+        // Only the operation can supply the id, so the refresh fails and the wait stays saved. Otherwise the object
+        // would be lost.
         Err(WaitFailure::Late(failure) | WaitFailure::Fault(failure))
             if !identity::is_complete(declaration, &known) =>
         {
@@ -78,6 +83,7 @@ pub(crate) async fn resume_in_refresh(
             diagnostics.warning(summary, text.to_string());
         }
     }
+    // A create that has failed has left no object to search for.
     if !has_failed && !identity::is_complete(declaration, &known) {
         find_ids(declaration, exchange, &mut known, diagnostics).await?;
     }
@@ -96,7 +102,7 @@ async fn wait_within_timeout(
         .time_left()
         .unwrap_or(LIMIT)
         .saturating_sub(MARGIN);
-    let waiting = waiting::wait(resource, exchange, underway, known, &Value::Null);
+    let waiting = waiting::wait(resource, exchange, underway, known, NO_EARLIER_STATE);
     match tokio::time::timeout(limit, waiting).await {
         Ok(outcome) => outcome,
         Err(_) => Err(WaitFailure::Late(Failure::new(format!(
@@ -130,8 +136,8 @@ async fn find_ids(
     Ok(())
 }
 
-/// `prior` with its ids, which may have to come from an unfinished create. `None` if that has failed, and there is
-/// nothing to delete.
+/// `prior` with its ids, which may have to come from an unfinished create. `None` if that create has failed, so that
+/// there is nothing to delete.
 pub(crate) async fn with_ids_for_delete(
     resource: &RestResource,
     exchange: &Exchange<'_>,

@@ -6,6 +6,8 @@
 //! | `"ready"` | Done | Pending |
 //! | `"error"` | Failed | Failed, unless that was the status before |
 //! | 404 | Pending while reads may lag, and then an error | Done |
+//!
+//! A wait without an attribute (`Sign::Gone`) is pending for as long as the read finds the object.
 
 use crate::declaration::{Resource, Sign, Step, Wait};
 use crate::exchange::Exchange;
@@ -20,12 +22,12 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 
 /// How long a new object may be missing from reads, unless the resource declares a time.
-const NOT_FOUND: Duration = Duration::from_secs(30);
+const DEFAULT_LAG: Duration = Duration::from_secs(30);
 
 pub(super) struct StatusWait {
     wait: &'static Wait,
     step: Step,
-    /// A failure from before a delete is not a failure of the delete.
+    /// The status before the step. If it was `error` already, that is no failure of a delete.
     status_before: Option<String>,
 }
 
@@ -52,9 +54,9 @@ impl StatusWait {
         let lag = declaration
             .binding
             .consistency
-            .map_or(NOT_FOUND, |consistency| consistency.read_retry);
+            .map_or(DEFAULT_LAG, |consistency| consistency.read_retry);
         let is_delete = self.step == Step::Delete;
-        let watched = self.watched_attribute().unwrap_or_default();
+        let watched = self.watched_attribute().unwrap_or(read::NO_ATTRIBUTE);
         let poll_once = || async {
             match Box::pin(read::fetch_with(declaration, exchange, known, watched)).await {
                 Ok(Some(object)) => self.outcome(exchange, object),
@@ -67,6 +69,7 @@ impl StatusWait {
                      exist. Check in the API whether it failed or was deleted, and then run \
                      `terraform plan`.",
                 ))),
+                // Some APIs return 403 for a deleted object.
                 Err(failure)
                     if is_delete
                         && Box::pin(absence::means_gone(resource, exchange, &failure, known))
@@ -120,6 +123,7 @@ impl StatusWait {
             if look_up(object, name).is_some_and(|value| !is_empty(value)) {
                 return Verdict::Pending(format!("`{name}` has a value"));
             }
+            // With `done: [null]`, the wait ends when the attribute is empty.
             if !is_delete && judge::awaits_absence(self.wait) {
                 return Verdict::Done;
             }
@@ -130,7 +134,7 @@ impl StatusWait {
             address => look_up(object, address).and_then(argument),
         };
         match judge::of_state(self.wait, &status, message) {
-            // A deleted object is done when it is gone.
+            // A delete is only done when the object is gone, whatever its status.
             Verdict::Done if is_delete => Verdict::Pending(status),
             Verdict::Failed(..) if is_delete && self.status_before.as_ref() == Some(&status) => {
                 Verdict::Pending(status)

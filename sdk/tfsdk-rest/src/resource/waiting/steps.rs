@@ -4,11 +4,12 @@
 //! | --- | --- | --- |
 //! | Terraform is interrupted (`Stopped`) | A warning, and the wait is saved for the next run | The same |
 //! | The API reports a failure (`Failed`) | An error, and the object is tainted | An error, with the object as last read |
-//! | Time runs out (`Late`), or the status is unreadable (`Fault`) | The same | The same |
+//! | Time runs out (`Late`), or the status is unreadable (`Fault`) | An error, and the object is tainted | An error, with the object as a new read shows it |
 //!
-//! A create that has no id yet always fails, and saves its operation unless that has failed.
+//! If the object has no id yet, the create fails in all these cases. Its operation is then saved for the next run, unless
+//! the API has reported its failure. `underway` has the operations that the request has started.
 
-use super::{Done, results, saved};
+use super::{Done, NO_EARLIER_STATE, results, saved};
 use crate::convergence::{Against, compare};
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
@@ -35,6 +36,7 @@ pub(crate) async fn identified_by_operation(
     state: &mut Value,
     response: &mut CreateResponse,
 ) -> Result<Vec<Json>, Failure> {
+    // After Ctrl-C, this exchange goes on polling for a grace period, because the id may be about to arrive.
     let confirming = exchange.confirming();
     let error = match waiting::wait_for_operations(resource, &confirming, underway, state).await {
         Ok(done) => {
@@ -60,7 +62,8 @@ pub(crate) async fn identified_by_operation(
     Err(failure.describing_state())
 }
 
-/// Handles the `error` of a wait for a new object whose `state` is already saved.
+/// Handles the `error` of a wait for a new object whose `state` is already saved. Returns `Ok` only after an interrupt,
+/// which must not taint the object.
 pub(crate) fn keep_unfinished(
     resource: &RestResource,
     error: WaitFailure,
@@ -76,6 +79,7 @@ pub(crate) fn keep_unfinished(
             Ok(())
         }
         WaitFailure::Failed(failure, object) => {
+            // If the object's own status has reported the failure, the state gets the values of that read.
             if let Some(mut object) = object {
                 fill(&mut object.value, &wire::identity(declaration), state);
                 let attributes = declaration.attributes;
@@ -88,7 +92,7 @@ pub(crate) fn keep_unfinished(
     }
 }
 
-/// Waits after an update; `None` if interrupted.
+/// Waits after an update; `None` if interrupted. `known` has the object's ids after the update.
 pub(crate) async fn wait_after_update(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -115,13 +119,14 @@ pub(crate) async fn wait_after_update(
         Some(object) => Some(*object),
         None => read::fetch(declaration, exchange, known)
             .await
-            .unwrap_or_default(),
+            .unwrap_or(None),
     };
     response.state = match object {
         Some(mut object) => {
             fill(&mut object.value, &wire::identity(declaration), known);
             settle::refreshed(resource, prior, object.value)
         }
+        // The object cannot be read, and nothing shows that the asynchronous update has changed it.
         None if underway.has_operations() => prior.clone(),
         // The update has been applied, and may have given the object another id.
         None => with_ids_of(declaration, prior, known),
@@ -148,7 +153,7 @@ pub(crate) async fn finish_saved_wait(
     let Some(underway) = saved::load(resource) else {
         return Ok(());
     };
-    match waiting::wait(resource, exchange, &underway, known, &Value::Null).await {
+    match waiting::wait(resource, exchange, &underway, known, NO_EARLIER_STATE).await {
         Ok(_) | Err(WaitFailure::Failed(..)) => {
             saved::clear(resource);
             Ok(())
