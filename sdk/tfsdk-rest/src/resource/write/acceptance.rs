@@ -21,8 +21,8 @@ use crate::value::{is_empty, member, put};
 use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 
-/// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing. `has_more`: further changes are
-/// left for a later batch.
+/// Adds `write` to the ledger, unless its `reply` shows that it has changed nothing. `has_more` says that the update is
+/// split into `batches`, and that this one is not the last.
 pub(super) fn record_write(write: Write<'_>, reply: &Result<Reply, Failure>, has_more: bool) {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let Some(outcome) = Outcome::of(exchange, reply) else {
@@ -42,6 +42,8 @@ pub(super) fn record_write(write: Write<'_>, reply: &Result<Reply, Failure>, has
     if accepted.response.status == 202 {
         exchange.ledger().mark_processing();
     }
+    // The response may be the only place that shows a newly generated secret, so the ledger keeps it. The write of an
+    // element returns the parent, which is not this resource's object.
     let returns_parent = declaration.binding.element.is_some();
     if !returns_parent && Kind::Object(declaration.attributes).has(is_generated_secret) {
         let objects = objects_in_response(write, accepted);
@@ -58,7 +60,8 @@ pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<
         let Some(object) = response::unwrap(&json, operation.unwraps) else {
             continue;
         };
-        // A hook may fail, because this response need not have the shape of a read.
+        // The response hooks convert the object if the crate runs them on such responses. Their errors are ignored,
+        // because this response need not have the shape of a read.
         let exchange = write.exchange.beyond_basic_points();
         let transformed = exchange.after_hooks(object).ok().flatten();
         let object = transformed.as_ref().unwrap_or(object);
@@ -72,8 +75,10 @@ pub(crate) fn awaits_status(declaration: &'static Resource) -> bool {
     waiting::is_waited_for(declaration, &Underway::after(Step::Update))
 }
 
-/// Reads again while `found` lacks the writes. The server may begin to apply them only after the first poll has shown
-/// the status `ready`, so the waits run again before each of these reads.
+/// Reads the object again, for a limited time, while it `lacks_writes`. Returns the last read, starting from `found`.
+///
+/// A server may still report the status `ready` before it begins to apply a write. The wait has then ended too early,
+/// so it runs again before each of these reads.
 pub(crate) async fn read_until_shown(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -83,17 +88,20 @@ pub(crate) async fn read_until_shown(
 ) -> Result<Decoded, WaitFailure> {
     let declaration = resource.declaration;
     let mut retries = consistency::read_retries(declaration, exchange);
+    // A 202 has said that the write is still being processed, so the reads get more time.
     if awaits_status(declaration) && exchange.ledger().is_processing() {
         retries = Retries::new(exchange, Some(consistency::lag(declaration, exchange)));
     }
     let underway = Underway::after(Step::Update);
     while lacks_writes(&found.value) && retries.pause().await {
-        let wait = waiting::wait(resource, exchange, &underway, known, &Value::Null);
+        let no_earlier_state = &Value::Null;
+        let wait = waiting::wait(resource, exchange, &underway, known, no_earlier_state);
         let polled = match Box::pin(wait).await {
             Ok(done) => done.object,
             Err(WaitFailure::Stopped) => None,
             Err(error) => return Err(error),
         };
+        // The polled object saves a read, unless some attributes come from further reads.
         let newer = match polled {
             Some(object) if !read::has_further_reads(declaration) => Some(object),
             _ => Box::pin(read::fetch(declaration, exchange, known))
@@ -105,8 +113,8 @@ pub(crate) async fn read_until_shown(
     Ok(found)
 }
 
-/// Puts into `state` the secrets that a response has renewed and that reads do not show. Returns their top-level
-/// attributes.
+/// Puts into `state` the secrets that a response has renewed, and that the read before the write omitted or masked.
+/// Returns the names of the top-level attributes that this has changed.
 pub(crate) fn take_renewed_secrets(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,

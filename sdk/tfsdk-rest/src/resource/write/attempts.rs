@@ -1,6 +1,8 @@
 //! The loop that sends every update-like request (the main one, a follow-up, a repair, or the request for a member) until
 //! the server accepts it, or no other body is left. Each accepted or doubtful request goes into the ledger.
 //!
+//! A *way* is one body that expresses the decision. The *plainest* body has all arguments and no unmanaged property.
+//!
 //! ```text
 //! {"note": null, "created": 1}  400 "created is read-only"  1. the same way, without the named property (`rejection`)
 //! {"note": null}                400 "invalid"               2. the next of the `ways`
@@ -27,10 +29,12 @@ use std::sync::Arc;
 
 /// What a write is for. That decides how one attempt is sent, and what happens when the server has rejected every way.
 pub(crate) enum Target<'t, 'm> {
-    /// A planned request. At last, all ways are tried again with the plainest body, which may lose the values of others.
+    /// A planned request. As a last resort, all ways are tried again with the plainest body, which may erase unmanaged
+    /// properties.
     Planned,
-    /// A repair or a reset, which is not worth such a loss.
+    /// A repair, or the reset of values by a destroy. Neither is worth erasing unmanaged properties.
     Correction,
+    /// The request for one element of a collection under `members`, which builds and sends its own attempts.
     Member(&'t mut MemberWrite<'m>),
 }
 
@@ -45,7 +49,7 @@ struct Attempt<'a> {
     sent: Vec<&'static Attribute>,
     /// The objects that a JSON Patch must add around its values.
     parents: Parents,
-    /// The other settings of the sub-object that the request replaces.
+    /// The unmanaged properties of the sub-object that a follow-up replaces, as `PUT /repos/1/protection` does.
     other_settings: PreRead,
     /// The pauses while the server does not know a new object that the request refers to.
     reference_pauses: Option<Retries<'a>>,
@@ -62,13 +66,16 @@ impl Attempt<'_> {
 pub(crate) async fn send_planned(write: Write<'_>) -> Result<Reply, Failure> {
     let ways = ways::ways_to_send(write);
     let reply = send_attempts(write, &ways, Target::Planned).await;
+    // After a 5xx or no response, the server may have stored values that no comparison has seen. The memory records
+    // that, so that the next comparison does not trust the state.
     if Outcome::of(write.exchange, &reply) == Some(Outcome::Doubtful) {
         Arc::make_mut(&mut write.resource.private.get().memory).mark_missed_write();
     }
     reply
 }
 
-/// Sends the update by which a destroy resets some values. It repeats the others if the server would reset those too.
+/// Sends the update by which a destroy resets some values (`on_destroy: {reset: …}`). The decision marks all other
+/// arguments as ignored. They are repeated if the server is known to reset what a partial body omits.
 pub(crate) async fn send_reset(write: Write<'_>) -> Result<Reply, Failure> {
     let (declaration, decision) = (write.resource.declaration, write.decision);
     let mut way = Way::new(decision.clone(), []);
@@ -111,16 +118,19 @@ pub(crate) async fn send_attempts<'a>(
             }
             _ => attempt_object(in_this_way, &mut attempt).await?,
         };
+        // Without a reply, the same way needs another request: a retry, or the next batch.
         let Some(mut reply) = last_reply_to_way else {
             continue;
         };
 
         let is_last_way = attempt.way_index + 1 == ways.len();
+        // A JSON Patch may have failed in every way because an object around its value does not exist.
         if is_last_way && attempt.parents.assume_missing(&reply) {
             write.exchange.adapt(Adaptation::AddParent);
             attempt.switch_to_way(0);
             continue;
         }
+        // Another way cannot mend a conflict or a 5xx, so only other rejections move on to it.
         if matches!(reply, Reply::Refused(_, Refusal::Other)) {
             if !is_last_way {
                 attempt.first_rejection.get_or_insert(reply);
@@ -158,7 +168,8 @@ fn simplify_body(
     }
 }
 
-/// Sends one request for the object itself. `None` if this way needs another request, which `attempt` then describes.
+/// Sends one request for the object itself, and returns the final reply to this `way`. Returns `None` if the way needs
+/// another request, and changes `attempt` to describe that.
 async fn attempt_object<'a>(
     way: Write<'a>,
     attempt: &mut Attempt<'a>,
@@ -171,6 +182,7 @@ async fn attempt_object<'a>(
     let reply = send_and_record(write, attempt.fallbacks, has_more).await?;
 
     let rejection = exchange.last_rejection();
+    // The server may not know yet of an object that this run has just created, and that the body refers to.
     let (rejected, pauses) = ((&reply, &*rejection), &mut attempt.reference_pauses);
     if references::pause_for_reference(resource.declaration, exchange, &decision, rejected, pauses)
         .await
@@ -192,6 +204,7 @@ async fn attempt_object<'a>(
     if !has_more {
         return Ok(Some(reply));
     }
+    // This batch is accepted. The next one is sent once the server has finished it.
     let waited = follow_ups::await_follow_up(resource, exchange, Step::Update, accepted, arguments);
     waited.await.map_err(|error| error.failure())?;
     attempt.sent.extend(batch.now);
@@ -227,15 +240,18 @@ fn decision_for_request(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribu
     decision
 }
 
+/// Sends the request with its ETag, treats an error in a 200 as a refusal, and records the result.
 async fn send_and_record(
     write: Write<'_>,
     fallbacks: Fallbacks,
     has_more: bool,
 ) -> Result<Reply, Failure> {
     let exchange = write.exchange;
-    let may_replace_more_than_first =
+    // The read before the update was made for its first body. A further request, or one with all arguments, may replace
+    // other unmanaged properties.
+    let may_need_new_read =
         exchange.ledger().has_accepted(write.operation) || fallbacks.sends_all_arguments;
-    if may_replace_more_than_first && !exchange.pre_read().is_current() {
+    if may_need_new_read && !exchange.pre_read().is_current() {
         Box::pin(unmanaged::read_before_write(write)).await?;
     }
     let reply = match etag::send_write(write).await {

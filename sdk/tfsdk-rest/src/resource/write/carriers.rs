@@ -1,10 +1,14 @@
-//! Says from the declaration which attributes an operation carries, in its body or as parameters.
+//! Says from the declaration which attributes an operation carries, in its body or as parameters. Updates use that to
+//! pick their requests, and the checks to find a change that no request sends.
 //!
-//! | Follow-up | `in_body` | `attributes_set_by_follow_up` |
-//! | --- | --- | --- |
-//! | `PUT /pets/{id}/owner` with `{"owner": …}` | `owner` | `owner` |
-//! | `POST /pets/{id}/size/{size}` | Nothing | `size`, if no update's body has it |
-//! | `POST /pets/{id}/rename?to={name.new-value}` | Nothing | `name` |
+//! | Follow-up | `attributes_set_by_follow_up` |
+//! | --- | --- |
+//! | `PUT /pets/{id}/owner` with `{"owner": …}` | `owner` |
+//! | `POST /pets/{id}/size/{size}` | `size`, if no update's body has it |
+//! | `POST /pets/{id}/rename?to={name.new-value}` | `name` |
+//! | `POST /pets/{id}/reload`, with `Body::None` | All that the main update can send, so it follows a change of any |
+//!
+//! A `chain` is an attribute after those that contain it, such as `[login, password]`.
 
 use crate::declaration::{Attribute, Body, Operation, Resource, Sent};
 use crate::exchange::ledger::Entry;
@@ -12,7 +16,8 @@ use crate::wire;
 use crate::wire::request::{Phase, address, carries, carries_nested, kind, parameter_addresses};
 use tfsdk_conventions::placeholder::Side;
 
-/// The top-level attributes that the body of an update or a follow-up can have.
+/// The top-level attributes that the body of an update or a follow-up can have. For an operation with `Body::None`,
+/// they are those that the main update can send.
 pub(crate) fn in_body(
     declaration: &'static Resource,
     operation: &Operation,
@@ -21,8 +26,7 @@ pub(crate) fn in_body(
     attributes.filter(|attribute| carries(operation, attribute, Phase::Update))
 }
 
-/// The attributes that a follow-up sets, in its body or as parameters. One that sends no value completes the main
-/// request, and so stands for the attributes of that.
+/// The attributes that a follow-up sets, in its body or as parameters, as in the table above.
 pub(crate) fn attributes_set_by_follow_up(
     declaration: &'static Resource,
     follow_up: &Operation,
@@ -31,6 +35,7 @@ pub(crate) fn attributes_set_by_follow_up(
     attributes.retain(|attribute| sets_by_parameter(declaration, follow_up, attribute));
     let has_only_parameters = kind(follow_up) == Body::None && !attributes.is_empty();
     if !has_only_parameters {
+        // An attribute that is both a parameter and in the body is listed once.
         attributes.retain(|attribute| !carries(follow_up, attribute, Phase::Update));
         attributes.extend(in_body(declaration, follow_up));
     }
@@ -45,6 +50,7 @@ pub(crate) fn sets_by_parameter(
 ) -> bool {
     let is_settable = is_settable_only_by_parameter(declaration, attribute);
     parameters(declaration, operation).any(|address| match Side::New.of(address) {
+        // `{name.new-value}` always stands for a new value. A plain `{size}` may only address the object.
         Some(name) => name == attribute.name,
         None => is_settable && address == attribute.name,
     })
@@ -53,7 +59,7 @@ pub(crate) fn sets_by_parameter(
 /// Whether `attribute` can change in place, although no update's body has it, and is no part of the object's URL.
 fn is_settable_only_by_parameter(declaration: &'static Resource, attribute: &Attribute) -> bool {
     let binding = declaration.binding;
-    let mut operations = binding
+    let mut addressing_operations = binding
         .read
         .iter()
         .chain(&binding.update)
@@ -63,7 +69,8 @@ fn is_settable_only_by_parameter(declaration: &'static Resource, attribute: &Att
         && !attribute.replaces
         && matches!(attribute.sent, Sent::OnCreate | Sent::Never)
         && !wire::identity(declaration).contains(&attribute.name)
-        && !operations.any(|operation| is_parameter(declaration, operation, &[attribute]))
+        && !addressing_operations
+            .any(|operation| is_parameter(declaration, operation, &[attribute]))
 }
 
 /// Whether `operation` can send the last attribute of `chain`, in its body or as a parameter.
@@ -77,13 +84,15 @@ pub(crate) fn takes(
 }
 
 fn takes_in_body(operation: &Operation, chain: &[&Attribute], phase: Phase) -> bool {
+    // The body may be the value of one attribute, as in the upload of a file.
     let is_whole_body = operation
         .content
         .is_some_and(|content| content.attribute() == chain[0].name);
     kind(operation) != Body::None && (is_whole_body || carries_nested(operation, chain, phase))
 }
 
-/// Whether the request of the ledger's `entry` really had the last attribute of `chain`. An expression may drop it.
+/// Whether the request that the ledger's `entry` records really had the last attribute of `chain`. Unlike `takes`, this
+/// knows what a partial body has omitted, and what an expression in the mapping has dropped.
 pub(crate) fn had(declaration: &'static Resource, entry: &Entry, chain: &[&Attribute]) -> bool {
     if is_parameter(declaration, entry.operation, chain) {
         return true;
@@ -102,6 +111,7 @@ pub(crate) fn is_parameter(
     chain: &[&Attribute],
 ) -> bool {
     parameters(declaration, operation).any(|address| {
+        // `zip` stops at the shorter side, so `login` and `login.user` match in both directions.
         let mut steps = address.split('.').zip(chain);
         steps.all(|(name, attribute)| name == attribute.name)
     })

@@ -16,7 +16,8 @@ use crate::wire::request::Phase;
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
-/// Sends `write` once. With an `echoed` object, the body is that object with the changes applied.
+/// Sends `write` once. `echoed` is given only for `body: echo`: it is the object as just read, to which the body
+/// applies the changes.
 pub(crate) async fn send_with_current(
     write: Write<'_>,
     echoed: Option<&Json>,
@@ -46,12 +47,14 @@ async fn read_current(write: Write<'_>) -> Result<Option<Json>, Failure> {
     if !identity::missing_identity(declaration, write.arguments).is_empty() {
         return Ok(None);
     }
-    let found = Box::pin(reads::read_fresh(write, Awaited::Revision)).await?;
-    let Some(ObjectRead { value, captured }) = found else {
+    let read = Box::pin(reads::read_fresh(write, Awaited::Revision)).await?;
+    let Some(ObjectRead { value, captured }) = read else {
         return Ok(None);
     };
     exchange.mask_secrets_of(&value);
+    // `original` is the JSON before hooks and expressions, and is unset if the resource has none.
     let mut current = captured.original.unwrap_or(captured.json);
+    // `$current` also gets the values of further reads, such as `GET /pets/1/owner`.
     let known = [write.arguments, &value];
     further_reads::complete_current(declaration, exchange, known, &mut current).await?;
     exchange.mask_secrets_of(&response::decode(exchange.attributes, &current, "").value);

@@ -1,5 +1,6 @@
-//! Sends one attempt of an update. With a [`Body::Echo`], that is a read-modify-write: the body is the object as the
-//! API returns it, with the planned changes applied.
+//! Sends one attempt of an update, by one of three routes: the resource is an `element` of a parent, the body is built
+//! from the decision alone, or it is an *echo* (`body: echo` in the mapping). An echo is a read-modify-write: the
+//! object as the API returns it, with the planned changes applied.
 //!
 //! ```text
 //! plan         name = "a" -> "b"
@@ -50,7 +51,8 @@ pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure>
     }
 }
 
-/// The decision with the elements that others have in shared collections; `None` if `write` sends no such collection.
+/// The decision with the elements that others have added to shared collections (`own: listed`), which takes a read.
+/// `None` if `write` sends no such collection.
 async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Failure> {
     // Keep the ETag from the plan: this read may find a newer version, on which the body is not based.
     let planned_etag = write.resource.private.etag();
@@ -61,6 +63,7 @@ async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Fai
     decision
 }
 
+/// Reads the object, again while it has an older revision than the state, and echoes it.
 async fn read_and_echo(write: Write<'_>, read: &'static Operation) -> Result<Reply, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let mut retries = consistency::read_retries(declaration, exchange);
@@ -103,6 +106,7 @@ fn object_in_response(
 async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     let (resource, exchange) = (write.resource, write.exchange);
     let attributes = resource.declaration.attributes;
+    // The read may lag behind what other resources of this run have written to the object.
     exchange.catch_up(&shared_object::recent_edits(write), &mut object);
     exchange.note_json_before_write(&object)?;
     let object = shared_object::without_secrets_of_elements(write, exchange.writable(&object)?);
@@ -113,6 +117,7 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     let decision = decision_for_echo(write);
     let masks = Masks::of(attributes, decision.content(), &stored);
     let mut body = unmanaged::unmasked(exchange, &masks, &object);
+    // A list under `members` is changed by requests of its own, so the body must keep its current elements.
     for list in in_parent::lists_in_update(resource.declaration) {
         let elements = in_parent::list_to_send_back(resource, exchange, &decision, &list, &object);
         if let Some(elements) = elements {
@@ -127,6 +132,7 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
 /// and the configuration have 2, the decision sets `size` although the plan does not change it.
 pub(super) fn decision_for_echo(write: Write<'_>) -> Decision {
     let mut decision = read_first::keeping_changes_of_others(write);
+    // This is the RPC's prior state, which is null in a create.
     let prior = write.exchange.concurrent_changes().prior().clone();
     let Some(read) = write.exchange.pre_read().latest() else {
         return decision;
@@ -142,22 +148,24 @@ pub(super) fn decision_for_echo(write: Write<'_>) -> Decision {
         }
         let address = address(chain);
         let read_differs_from = |value| changed(attribute, value, at(&refreshed, &address));
-        if is_set_by_configuration_alone(write.with(&decision), chain)
+        let is_read_outdated = is_set_by_configuration_alone(write.with(&decision), chain)
             && step.effect(attribute) == Effect::Keep
             && read_differs_from(step.wanted)
-            && read_differs_from(at(&prior, &address))
-        {
+            && read_differs_from(at(&prior, &address));
+        if is_read_outdated {
             outdated.push(address);
         }
         SKIP_MEMBERS
     });
     for address in &outdated {
-        // Against null, the wanted value is a change.
+        // Taking the object to have null makes the configured value a change, so the body gets it.
         decision.assume(address, Value::Null);
     }
     decision
 }
 
+/// Whether the configured value may overwrite the read one. That is not so under `ignore_changes`, for a key, for a
+/// collection that is shared with others, or for one that has requests of its own.
 fn is_set_by_configuration_alone(write: Write<'_>, chain: &[&'static Attribute]) -> bool {
     let (declaration, address) = (write.resource.declaration, address(chain));
     !at(write.decision.content().config, &address).is_null()

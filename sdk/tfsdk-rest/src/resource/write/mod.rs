@@ -13,6 +13,11 @@
 //! | Mask | What a response has in place of a secret | `"****"` |
 //! | Unmanaged | A property for which the resource has no argument | An undocumented `"owner"` |
 //! | Adaptation | A logged departure from the planned request | `""` for a rejected null |
+//! | Doubtful | Possibly applied, although no response confirms it | A request that got a 5xx, or no response |
+//! | Members | A collection whose elements have requests of their own | `POST /pets/1/toys` adds one toy |
+//! | Shared collection | One in which Terraform manages only the configured elements. The others are *foreign* | `own: listed` in the mapping |
+//! | `known` | The state so far, which has the values for the object's URL | `{id = 1}` |
+//! | `stored` | The object as the server has returned it | The result of `GET /pets/1` |
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -90,6 +95,7 @@ impl<'a> Write<'a> {
         }
     }
 
+    /// The same request, built from another decision.
     pub(crate) fn with(self, decision: &'a Decision) -> Self {
         Self { decision, ..self }
     }

@@ -1,4 +1,5 @@
-//! Adds advice to two refusals that no corrected value would mend, from their status and the words of their message.
+//! Adds advice to the error for two refused requests that no corrected value would mend. They are recognised by the
+//! status and by the words of the server's message. A *variant* is one alternative of a `oneOf`.
 //!
 //! | Request | Response | Advice |
 //! | --- | --- | --- |
@@ -22,6 +23,7 @@ const ACTIVITY_WORDS: &str = "active inactive deactivate deactivated enabled dis
 /// Adds advice to a refused update that changes a variant, unless the API blames another changed value.
 pub(crate) fn with_variant_advice(write: Write<'_>, failure: Failure) -> Failure {
     let declaration = write.resource.declaration;
+    // These are the statuses with which APIs reject a value.
     if !matches!(failure.status(), Some(400 | 409 | 422)) {
         return failure;
     }
@@ -46,6 +48,7 @@ pub(crate) fn with_variant_advice(write: Write<'_>, failure: Failure) -> Failure
                 Trait::FixedDiscriminator,
             ));
         } else if is_change && attribute.is_shown() && attribute.kind.members().is_empty() {
+            // Any other changed value that the message names is the likelier cause.
             blames_other_value |= rejection.mentions(attribute.name);
         }
         if is_change { DESCEND } else { SKIP_MEMBERS }
@@ -60,6 +63,7 @@ pub(crate) fn with_variant_advice(write: Write<'_>, failure: Failure) -> Failure
         .suggest(declaration.type_name, variant_change)
 }
 
+/// Whether a sibling is valid only with certain values of `attribute`, as `iban` is with `type = "sepa"`.
 fn is_discriminator(attribute: &Attribute, siblings: &[Attribute]) -> bool {
     let mut validators = siblings.iter().flat_map(|sibling| sibling.validators);
     validators.any(
@@ -100,14 +104,15 @@ fn asks_for_deactivation(
     rejection: &Rejection,
 ) -> bool {
     let mentions_any = |words: &str| words.split(' ').any(|word| rejection.mentions(word));
-    if !matches!(
+    let is_refusal = matches!(
         failure.status(),
         Some(400 | 403 | 405 | 409 | 412 | 422 | 423)
-    ) || failure.is_in_use()
-    {
+    );
+    // Deactivating does not help an object that others still use.
+    if !is_refusal || failure.is_in_use() {
         return false;
     }
-    // A denial may be about an inactive account or token.
+    // "403 account is inactive" is about the credentials, so a denial counts only if it speaks of deleting.
     if failure.is_forbidden() && !mentions_any("delete deleted deleting deletion") {
         return false;
     }
@@ -124,9 +129,11 @@ struct Deactivation {
     observation: Option<Observation>,
 }
 
+/// The most specific instruction: the API's own operation, else an argument such as `enabled`, else a general one.
 fn way_to_deactivate(resource: &RestResource, prior: &Value) -> Deactivation {
     if let Some(operation) = resource.options.deactivation {
-        let operation = plain_text::one_line(operation, 300);
+        const MAX_LENGTH: usize = 300;
+        let operation = plain_text::one_line(operation, MAX_LENGTH);
         return Deactivation {
             instruction: format!("Deactivate this one with {operation}"),
             observation: Some(Observation::DeletedOnlyInactive(operation, None)),
@@ -149,7 +156,8 @@ fn way_to_deactivate(resource: &RestResource, prior: &Value) -> Deactivation {
     }
 }
 
-/// `None` unless a `PATCH` without an envelope has `flag` as a top-level property.
+/// The evidence for a suggested follow-up such as `PATCH /rules/{id}` with `{"active": false}`. `None` unless the
+/// update is a `PATCH` without an envelope, and has `flag` as a top-level property.
 fn deactivation_by_patch(declaration: &'static Resource, flag: &Attribute) -> Option<Observation> {
     let update = declaration.binding.update?;
     let place = pointer::in_request(flag);

@@ -29,7 +29,8 @@ pub(crate) struct Fallbacks {
 }
 
 impl Fallbacks {
-    /// Those with which the server has accepted an earlier request of the operation.
+    /// The fallbacks with which the server has accepted an earlier request of the operation in this RPC. A repair
+    /// starts from them, so that it is not rejected for the same reason.
     pub(super) fn as_accepted(write: Write<'_>) -> Self {
         let ledger = write.exchange.ledger();
         let sends_all_arguments = ledger.accepted().any(|entry| {
@@ -53,17 +54,19 @@ pub(super) async fn follow_rejection(
         return None;
     };
     let is_conflict = *refusal == Refusal::Conflict;
+    // For a follow-up, only a conflict drops a property. For the main request, any rejection does.
     let may_drop = is_conflict || write.is_main();
     if may_drop && write.exchange.pre_read().withhold_mentioned(rejection) {
         return Some(Adaptation::DropNamedProperty);
     }
+    // Only a rejection of the body, such as a 400 or a 422, can mean that a value is missing.
     if is_conflict || !failure.is_invalid_request() {
         return None;
     }
-    let names_omitted = omitted_arguments(write)
+    let mentions_omitted_argument = omitted_arguments(write)
         .iter()
         .any(|argument| is_mentioned(rejection, argument));
-    if names_omitted && !fallbacks.sends_all_arguments {
+    if mentions_omitted_argument && !fallbacks.sends_all_arguments {
         fallbacks.sends_all_arguments = true;
         return Some(Adaptation::AllArguments);
     }
@@ -77,13 +80,14 @@ async fn add_demanded(write: Write<'_>, rejection: &Rejection) -> bool {
     let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
     let (arguments, decision) = (write.arguments, write.decision);
     let sent = decision.sent_by(operation);
-    let named = resource.declaration.attributes.iter().filter(|attribute| {
+    let mentioned = resource.declaration.attributes.iter().filter(|attribute| {
         can_copy_from_read(attribute)
             && carries(operation, attribute, Phase::Update)
             && !sent.contains(&attribute.name)
             && is_mentioned(rejection, attribute)
     });
-    let mut pointers = Vec::from_iter(named.map(pointer::in_request));
+    let mut pointers = Vec::from_iter(mentioned.map(pointer::in_request));
+    // Each property is added once. If the server still names it, sending it again cannot help.
     pointers.retain(|pointer| !exchange.pre_read().was_demanded(pointer));
     if pointers.is_empty() || kind(operation) != Body::Changed {
         return false;
@@ -99,6 +103,7 @@ async fn add_demanded(write: Write<'_>, rejection: &Rejection) -> bool {
             demanded.push(Kept::new(pointer, value.clone(), Reason::Demanded));
         }
     }
+    // A mask that is sent back would become the secret.
     demanded.retain(|property| !property.is_masked());
     let has_any = !demanded.is_empty();
     exchange.pre_read().keep(demanded);
@@ -121,9 +126,11 @@ pub(crate) fn simplify_body(
     let Reply::Refused(failure, refusal) = reply else {
         return false;
     };
+    // The body of a follow-up is as the mapping states it.
     if !write.is_main() {
         return false;
     }
+    // A rejection that names a sent argument is about that value, so more arguments would not help.
     let may_lack_arguments = failure.is_invalid_request()
         && !omitted_arguments(write).is_empty()
         && !names_sent_argument(write, rejection);
@@ -137,6 +144,7 @@ pub(crate) fn simplify_body(
         return true;
     }
 
+    // A conflict, a temporary error or a 401 would happen with any body.
     let is_about_body =
         *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
     let drops_unmanaged =
@@ -152,7 +160,8 @@ pub(crate) fn simplify_body(
     drops_unmanaged || adds_arguments
 }
 
-/// The arguments with a value that a partial update omits. None if the document limits the properties of a request.
+/// The arguments with a value that a partial update omits. Empty if the document limits the properties of a request
+/// (`maxProperties`), since the body has no room for them.
 pub(super) fn omitted_arguments(write: Write<'_>) -> Vec<&'static Attribute> {
     let (update, content) = (write.operation, write.decision.content());
     let is_partial_update = kind(update) == Body::Changed && content.phase == Phase::Update;
@@ -160,19 +169,15 @@ pub(super) fn omitted_arguments(write: Write<'_>) -> Vec<&'static Attribute> {
         return Vec::new();
     }
     let sent = write.decision.sent_by(update);
-    let omitted = write
-        .resource
-        .declaration
-        .attributes
-        .iter()
-        .filter(|attribute| {
-            attribute.is_argument()
-                && !attribute.write_only
-                && repeat::has_value(content, attribute)
-                && !member(content.plan, attribute.name).is_unknown()
-                && carries(update, attribute, Phase::Update)
-                && !sent.contains(&attribute.name)
-        });
+    let attributes = write.resource.declaration.attributes.iter();
+    let omitted = attributes.filter(|attribute| {
+        attribute.is_argument()
+            && !attribute.write_only
+            && repeat::has_value(content, attribute)
+            && !member(content.plan, attribute.name).is_unknown()
+            && carries(update, attribute, Phase::Update)
+            && !sent.contains(&attribute.name)
+    });
     omitted.collect()
 }
 

@@ -31,7 +31,8 @@ pub(super) async fn unless_refused(write: Write<'_>, reply: Reply) -> Reply {
     refusal_unless(resource, exchange, arguments, reply, is_applied).await
 }
 
-/// `reply`, or a refusal if it reports an error, unless `is_applied` holds for a read of the object `known`.
+/// Turns `reply` into a refusal if its body reports an error. It stays accepted if reads of the object have that error
+/// too, or if `is_applied` holds for such a read. `known` has the values for the object's URL.
 pub(crate) async fn refusal_unless(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -65,33 +66,35 @@ pub(crate) async fn refusal_unless(
 
 /// Whether `write` changes a value that no read can confirm, such as a password.
 fn has_unreadable_change(write: Write<'_>) -> bool {
-    let mut is_found = false;
+    let mut is_unreadable = false;
     write.decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change()
             || !carries(write.operation, chain[0], write.decision.phase)
         {
             return SKIP_MEMBERS;
         }
-        is_found |= !attribute.returned || may_be_secret(attribute);
+        is_unreadable |= !attribute.returned || may_be_secret(attribute);
         DESCEND
     });
-    is_found
+    is_unreadable
 }
 
 /// The body of the response, if it reports an error.
 fn error_report(declaration: &'static Resource, accepted: &Accepted) -> Option<Json> {
     let mut body = parse_quietly(accepted.response.report())?;
+    // A 202 only starts the work, and an explicit success, such as `"success": true`, outweighs an error property.
     if accepted.response.status == 202 || reports_success(&body) || !reports_error(&body) {
         return None;
     }
-    let mut returned = Vec::from_iter(declaration.attributes);
-    returned.retain(|attribute| !attribute.inline && projection::read(attribute, &body).is_some());
-    let (error_properties, others): (Vec<String>, Vec<String>) = returned
+    let mut attributes_in_body = Vec::from_iter(declaration.attributes);
+    attributes_in_body
+        .retain(|attribute| !attribute.inline && projection::read(attribute, &body).is_some());
+    let (error_properties, other_attributes): (Vec<String>, Vec<String>) = attributes_in_body
         .into_iter()
         .map(pointer::of_attribute)
         .partition(|place| is_error_property(&body, place));
     // With other attributes beside it, an attribute such as `status` describes the object and not the request.
-    if !others.is_empty() {
+    if !other_attributes.is_empty() {
         for place in &error_properties {
             pointer::remove(&mut body, place);
         }
@@ -99,7 +102,8 @@ fn error_report(declaration: &'static Resource, accepted: &Accepted) -> Option<J
     reports_error(&body).then_some(body)
 }
 
-/// Whether a read has all the error properties of `report` too.
+/// Whether a read has all the error properties of `report` too. They then describe the object, as the result of its
+/// last run does, and not this request.
 async fn is_error_of_object(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -113,6 +117,7 @@ async fn is_error_of_object(
         return false;
     };
     let body = parse_quietly(accepted.response.report()).unwrap_or_default();
+    // The error may be in the object or in the envelope around it.
     for object in unwrap(&body, read.unwraps).into_iter().chain([&body]) {
         for (name, _) in object.as_object().into_iter().flatten() {
             let place = format!("/{}", pointer::escape(name));
@@ -124,6 +129,7 @@ async fn is_error_of_object(
     !reports_error(&report)
 }
 
+/// Whether an object with nothing but the property at the pointer `place` would report an error.
 fn is_error_property(object: &Json, place: &str) -> bool {
     let value = object.pointer(place).cloned().unwrap_or_default();
     reports_error(&pointer::wrap(place, value))

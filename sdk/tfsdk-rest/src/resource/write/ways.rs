@@ -34,7 +34,7 @@ impl Way {
     }
 }
 
-/// At least one way.
+/// The planned way, and then those of the other rows that give a different request.
 pub(super) fn ways_to_send(write: Write<'_>) -> Vec<Way> {
     let (update, memory) = (write.operation, write.resource.memory());
     let mut base = with_values_to_preserve(write, &memory);
@@ -42,34 +42,37 @@ pub(super) fn ways_to_send(write: Write<'_>) -> Vec<Way> {
     let first = first_way(write, &memory, &base);
 
     let mut ways = ways_with_other_values(write, &memory, &base.decision, &first.decision);
-    // Another attempt must change this request, and not another of the same update.
+    // A way that differs only in an attribute of another request, such as a follow-up, would repeat the rejected body.
     ways.retain(|way| {
         let (plan, first_plan) = (way.decision.content().plan, first.decision.content().plan);
         in_body(write.resource.declaration, update)
             .any(|attribute| member(plan, attribute.name) != member(first_plan, attribute.name))
     });
     let with_unchanged = first.decision.unsparing();
-    if with_unchanged.sent_by(update) != first.decision.sent_by(update)
-        || with_unchanged.secrets_sent_by(update) != first.decision.secrets_sent_by(update)
-    {
+    let has_spared_values = with_unchanged.sent_by(update) != first.decision.sent_by(update)
+        || with_unchanged.secrets_sent_by(update) != first.decision.secrets_sent_by(update);
+    if has_spared_values {
         ways.push(Way::new(with_unchanged, [Adaptation::AllArguments]));
     }
     ways.insert(0, first);
     ways
 }
 
-/// The decision with the values that the request could erase: those that the server has filled in, and the unchanged
-/// ones if it is known to reset what a body omits.
+/// The planned decision, plus the values that the request could otherwise erase. `memory` is what earlier writes have
+/// shown about the server.
 fn with_values_to_preserve(write: Write<'_>, memory: &Memory) -> Way {
     let (update, content) = (write.operation, write.decision.content());
     let mut way = Way::new(write.decision.clone(), []);
     if memory.has_values() {
+        // The server has filled in values that are not configured, such as a default `region`.
         way.decision.keep_filled(memory, content.prior);
         if differs_in_body(update, &way.decision, content.plan) {
             way.adaptations.push(Adaptation::KeepFilled);
         }
     }
+    // A version such as `revision` is unknown in the plan, but the body needs its prior value.
     way.decision.send_versions(content.prior);
+    // An earlier update has shown that this server resets what a body omits.
     if memory.blanks_omitted() && write.is_main() {
         let repeated = repeat::unchanged_arguments(write.with(&way.decision));
         if !repeated.is_empty() && kind(update) != Body::Full {
@@ -101,9 +104,11 @@ fn first_way(write: Write<'_>, memory: &Memory, base: &Way) -> Way {
         base.decision.clearing(cleared_plan(memory)),
         base.adaptations.clone(),
     );
-    if update.mask.is_some() {
+    let has_update_mask = update.mask.is_some();
+    if has_update_mask {
         keep_changes(&base.decision, &mut way.decision);
     }
+    // A default that the server was seen to choose takes the place of the documented way to clear. That is logged.
     if memory.has_values() {
         let as_documented = cleared_plan(&Memory::default());
         if differs_in_body(update, &way.decision, &as_documented) {
@@ -113,7 +118,8 @@ fn first_way(write: Write<'_>, memory: &Memory, base: &Way) -> Way {
     way
 }
 
-/// The second to fourth row of the table above.
+/// The ways that clear by another value, that omit unconfigured zero values, and that have the old derived values.
+/// `base` is the decision before any value to clear was chosen, and `first` that of the first way.
 fn ways_with_other_values(
     write: Write<'_>,
     memory: &Memory,

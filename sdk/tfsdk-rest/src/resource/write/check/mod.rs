@@ -23,7 +23,8 @@ use crate::wire::request::{Content, Decision};
 use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
-/// Warns of what the update cannot do, and plans the secrets that a follow-up may renew as unknown.
+/// Runs in the plan of an existing object. Warns of what the update cannot do, and plans the secrets that a follow-up
+/// may renew as unknown.
 pub(crate) fn check_planned_update(
     resource: &RestResource,
     request: &ModifyPlanRequest<'_>,
@@ -35,11 +36,15 @@ pub(crate) fn check_planned_update(
         unchanged: &unchanged,
         ..Content::update(request.config, &response.plan, request.prior)
     };
-    let mut decision = decide::decide(resource, planned, Default::default());
+    // A plan cannot see which arguments are under `ignore_changes`.
+    let nothing_ignored = Default::default();
+    let mut decision = decide::decide(resource, planned, nothing_ignored);
+    // A value that a failed update may have changed is reported even by a plan without changes.
     unconfirmed::warn_of_unconfirmed_values(resource, &decision, diagnostics);
     if response.plan == *request.prior {
         return;
     }
+    // The update will send those values again, so the following checks include them.
     decide::add_unconfirmed(resource, &mut decision);
     uncarried::warn_of_fixed_changes(resource, &decision, diagnostics);
     omitted_secrets::warn_of_secrets_at_risk(resource, &decision, planned, diagnostics);
@@ -59,7 +64,8 @@ fn may_renew_secrets(resource: &RestResource, decision: &Decision, config: &Valu
         })
 }
 
-/// A request that merely sets a readable value issues no secret. Planning one as unknown would update all who use it.
+/// Whether `follow_up` may issue a secret: it is a `POST`, or sends nothing that reads return. Any other request merely
+/// sets a value, and planning a secret as unknown for it would update every resource that uses the secret.
 fn is_action(declaration: &'static Resource, follow_up: &Operation) -> bool {
     follow_up.method == Method::Post
         || in_body(declaration, follow_up).all(|attribute| !attribute.returned)
@@ -72,13 +78,14 @@ fn may_be_sent(
     due: &[FollowUp],
     config: &Value,
 ) -> bool {
-    if due
+    let is_due = due
         .iter()
-        .any(|request| std::ptr::eq(request.operation, follow_up))
-    {
+        .any(|request| std::ptr::eq(request.operation, follow_up));
+    if is_due {
         return true;
     }
     let attributes = Vec::from_iter(in_body(declaration, follow_up));
+    // A follow-up without attributes follows every main request, which any unknown value may cause.
     if attributes.is_empty() {
         return !config.is_wholly_known();
     }

@@ -22,6 +22,7 @@ use crate::wire::request::{Content, Decision, View, address};
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
+/// In a plan, warns of each of the `secrets_at_risk`, with the reason why the request lacks it.
 pub(super) fn warn_of_secrets_at_risk(
     resource: &RestResource,
     decision: &Decision,
@@ -47,7 +48,8 @@ pub(crate) fn secrets_at_risk(resource: &RestResource, decision: &Decision) -> V
     let content = decision.content();
     let record = resource.private.get().clone();
     let is_imported = record.was_imported();
-    if !is_imported && content.unchanged.is_empty() {
+    let has_unchanged_write_only = !content.unchanged.is_empty();
+    if !is_imported && !has_unchanged_write_only {
         return Vec::new();
     }
     let mut secrets = omitted_secrets(resource, decision);
@@ -55,7 +57,9 @@ pub(crate) fn secrets_at_risk(resource: &RestResource, decision: &Decision) -> V
         let is_configured = !at(content.config, secret).is_null();
         let is_lost_already = record.left_out.contains(secret);
         match unchanged_version_of(content, secret) {
+            // A write-only secret is at risk in each update while it is configured, and once after its removal.
             Some(_) => is_configured || !is_lost_already,
+            // Any other omitted secret can only be one that the object had before its import.
             None => is_imported && !is_lost_already,
         }
     });
@@ -79,7 +83,7 @@ fn omitted_secrets(resource: &RestResource, decision: &Decision) -> Vec<String> 
     let mut secrets = Vec::new();
     for operation in requests.operations() {
         let view = match View::of(operation) {
-            // The mapping says that this `PUT` works like a `PATCH`.
+            // This `PUT` keeps what it omits, so like a `PATCH` it replaces only the top-level values that it has.
             View::Whole if is_main(operation) && resource.options.keeps_omitted => View::Top,
             view => view,
         };
@@ -100,6 +104,8 @@ fn omitted_secrets(resource: &RestResource, decision: &Decision) -> Vec<String> 
     secrets
 }
 
+/// In a plan, warns of each unchanged map entry for which the state has only a mask, if a request replaces that map. A
+/// merge patch is safe, since it has only the changed keys.
 pub(super) fn warn_of_masked_entries(
     resource: &RestResource,
     decision: &Decision,
@@ -116,6 +122,7 @@ pub(super) fn warn_of_masked_entries(
             return SKIP_MEMBERS;
         }
         for (key, entry) in step.wanted.as_map().into_iter().flatten() {
+            // Without a property name, only a text that is a mask in any property counts.
             let is_mask = entry.as_str().is_some_and(|text| mask::stands_in("", text));
             if !is_mask || entry != member(step.prior, key) {
                 continue;
@@ -171,7 +178,8 @@ pub(crate) fn note_left_out(private: &Private, config: &Value, secrets: Vec<Stri
     left_out.retain(|secret| is_unset(config, &Vec::from_iter(secret.split('.'))));
 }
 
-/// Whether nothing is set at `path`, in `value` or in one element of a collection on the way.
+/// Whether nothing is set at `path`. An address such as `users.password` stands for all elements of `users`, and counts
+/// as unset if any of them lacks the value.
 fn is_unset(value: &Value, path: &[&str]) -> bool {
     let [name, rest @ ..] = path else {
         return value.is_null();

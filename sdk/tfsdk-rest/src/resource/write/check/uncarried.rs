@@ -22,8 +22,10 @@ use crate::wire;
 use crate::wire::request::{Decision, Phase, address, misses_change};
 use tfsdk::{AttributePath, Diagnostics, Value};
 
+/// An attribute after those that contain it, such as `[login, password]`.
 type Chain = Vec<&'static Attribute>;
 
+/// In a plan, warns of each change that no operation can send: the value is *fixed*.
 pub(super) fn warn_of_fixed_changes(
     resource: &RestResource,
     decision: &Decision,
@@ -67,9 +69,9 @@ pub(crate) fn warn_of_uncarried(
     let is_hidden_argument = |attribute: &Attribute| {
         attribute.is_argument() && (attribute.sensitive || is_unreadable(&[attribute]))
     };
-    if declaration.binding.read.is_some()
-        && !Kind::Object(declaration.attributes).has(is_hidden_argument)
-    {
+    let reads_show_every_argument = declaration.binding.read.is_some()
+        && !Kind::Object(declaration.attributes).has(is_hidden_argument);
+    if reads_show_every_argument {
         return;
     }
     let ledger = exchange.ledger().clone();
@@ -88,6 +90,7 @@ pub(crate) fn warn_of_uncarried(
     }
 }
 
+/// Whether the read after the write would reveal that the value was not sent.
 fn is_checked_by_read(resource: &RestResource, ledger: &Ledger, chain: &[&Attribute]) -> bool {
     // A mask in the read would hide that an expression has dropped a secret.
     let is_dropped = ledger
@@ -96,7 +99,8 @@ fn is_checked_by_read(resource: &RestResource, ledger: &Ledger, chain: &[&Attrib
     resource.declaration.binding.read.is_some() && !is_unreadable(chain) && !is_dropped
 }
 
-/// A value such as the month of a key's rotation triggers an action when it changes. A create need not send it.
+/// Whether a create has a *trigger*: an argument such as `rotation_month`, whose change sends `POST /keys/1/rotate`.
+/// Its first value triggers nothing, so no request needs to have it.
 fn is_first_value_of_trigger(resource: &RestResource, chain: &[&Attribute], phase: Phase) -> bool {
     let is_triggered = |operation: &Operation| {
         operation.method == Method::Post
@@ -138,12 +142,13 @@ fn uncarried_changes(
     decision: &Decision,
     is_carried: impl Fn(&[&Attribute]) -> bool,
 ) -> Vec<Chain> {
-    let mut found: Vec<Chain> = Vec::new();
+    let mut uncarried: Vec<Chain> = Vec::new();
     decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change() {
             return SKIP_MEMBERS;
         }
-        // A body may have only the first element of a list, while the second changes.
+        // A body template may have only the first element of a list, while the second changes. If reads return the list,
+        // the comparison after the write reports that.
         let is_carried_in_part = || {
             let carriers = carriers(resource, chain, step.phase);
             !carriers.is_empty()
@@ -151,21 +156,22 @@ fn uncarried_changes(
                     .iter()
                     .all(|carrier| misses_change(carrier, &address(chain), step))
         };
-        if is_carried(chain) && !(is_unreadable(chain) && is_carried_in_part()) {
+        let is_missed_unnoticed = || is_unreadable(chain) && is_carried_in_part();
+        if is_carried(chain) && !is_missed_unnoticed() {
             return DESCEND;
         }
         let needs_no_request = step.phase == Phase::Update
             && changes_only_state(resource, chain, step.prior, step.wanted);
         // The elements of a collection share an address.
-        let is_found_already = found
+        let is_listed_already = uncarried
             .iter()
             .any(|earlier| address(earlier) == address(chain));
-        if !is_found_already && !needs_no_request && is_for_the_api(resource, chain) {
-            found.push(chain.to_vec());
+        if !is_listed_already && !needs_no_request && is_for_the_api(resource, chain) {
+            uncarried.push(chain.to_vec());
         }
         SKIP_MEMBERS
     });
-    found
+    uncarried
 }
 
 /// Whether an update from `prior` to `wanted` may leave the object as it is.
@@ -175,18 +181,21 @@ fn changes_only_state(
     prior: &Value,
     wanted: &Value,
 ) -> bool {
-    // The plan has found that a create-only value does not really change, and cannot see a write-only one.
+    // A real change of a create-only value would have replaced the object, so this one is only another spelling.
+    // A write-only value is not in the state, so it may well be the same as before.
     if chain
         .iter()
         .any(|attribute| attribute.replaces || attribute.write_only)
     {
         return true;
     }
+    // Removing `""`, 0 or `false` leaves the same empty value on the server.
     let is_zero_removed = wanted.is_null() && is_zero(prior);
     if is_zero_removed || is_option_of_create(resource, chain) {
         return true;
     }
-    // If Terraform has not created the object, that may have the configured value already.
+    // An imported object may already have the configured value, which the import could not read, or read only as a
+    // mask.
     let record = resource.private.get();
     let was_never_known = !record.created && prior.is_null() && is_unreadable(chain);
     let attribute = chain[chain.len() - 1];
@@ -195,8 +204,8 @@ fn changes_only_state(
     was_never_known || was_imported_as_mask
 }
 
-/// Whether it only says how to create the object, as `auto_init` does for a repository, so that a later change means
-/// nothing. Such an argument replaces the object unless the mapping says otherwise.
+/// Whether the argument only says how to create the object, as `auto_init` does for a repository, so that a later
+/// change means nothing. A secret does not count, since users expect a new one to take effect.
 fn is_option_of_create(resource: &RestResource, chain: &[&Attribute]) -> bool {
     let declaration = resource.declaration;
     let mut query = declaration
@@ -224,6 +233,7 @@ fn is_for_the_api(resource: &RestResource, chain: &[&Attribute]) -> bool {
         .iter()
         .chain(follow_ups(resource, When::Create))
         .chain(follow_ups(resource, When::Update));
+    // No request has it and no response returns it, so only hooks and expressions can use it.
     let is_only_for_hooks = chain.iter().any(|attribute| attribute.sent == Sent::Never)
         && is_unreadable(chain)
         && !writes.any(|operation| write::takes(declaration, operation, chain, Phase::Update));
@@ -233,6 +243,7 @@ fn is_for_the_api(resource: &RestResource, chain: &[&Attribute]) -> bool {
         .iter()
         .chain(&binding.delete)
         .any(|operation| write::is_parameter(declaration, operation, chain));
+    // `update::rename` checks a changed key, and the requests for `members` confirm their own results.
     !is_only_for_hooks
         && !is_for_read_or_delete
         && !wire::identity(declaration).contains(&address(chain).as_str())

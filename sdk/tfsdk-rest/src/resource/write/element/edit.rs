@@ -6,7 +6,7 @@
 //! | List of keys | `["a"]` | `["a", "b"]` |
 //! | Map | `{"a": 1}` | `{"a": 1, "b": 2}` |
 //!
-//! A create fails if the key is taken. An update or a removal reports the element as missing if it is not.
+//! A create fails if an element already has the key. An update or a removal reports a missing element if none has it.
 
 use super::Intent;
 use super::parent::{Parent, converted};
@@ -22,6 +22,7 @@ use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::request::{Content, Phase, argument, is_merge_patch};
 use tfsdk::value::json::Json;
 
+/// The parent with the change, or the error for an element that no longer exists.
 pub(super) enum Edited {
     Parent(Json),
     ElementMissing(Failure),
@@ -43,10 +44,12 @@ struct Editor<'a> {
     key: &'a str,
 }
 
+/// Applies `intent` to a copy of `parent`. Fails if the collection has another JSON type than the mapping states.
 pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result<Edited, Failure> {
     let (collection, call) = (parent.collection, &parent.read.call);
     let (read, place) = (collection.read, collection.pointer());
     let mut edited = parent.without_masks.clone();
+    // A parent without elements may omit the collection, or have null for it.
     if edited.pointer(&place).is_none_or(Json::is_null) {
         let empty = if collection.is_map() {
             Json::object()
@@ -66,6 +69,7 @@ pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result
         key,
     };
 
+    // `entries` is unset for a list of objects. `among` has the parts of the key, each as (property, attribute).
     let outcome = match (edited.pointer_mut(&place), read.entries, read.among) {
         (Some(Json::Array(elements)), None, _) => editor.edit_objects(elements)?,
         (Some(Json::Array(keys)), Some(property), _) if collection.is_list_of_keys() => {
@@ -121,8 +125,8 @@ struct Entry {
 
 impl Editor<'_> {
     fn edit_objects(&self, elements: &mut Vec<Json>) -> Result<Outcome, Failure> {
-        let mut own = (0..elements.len()).filter(|index| self.is_own(&elements[*index]));
-        match (own.next(), own.next()) {
+        let mut positions = (0..elements.len()).filter(|index| self.is_managed(&elements[*index]));
+        match (positions.next(), positions.next()) {
             (None, _) if self.is_create() => elements.extend(self.new_element(None)?),
             (None, _) => return Ok(Outcome::Missing),
             (Some(index), None) => {
@@ -141,17 +145,18 @@ impl Editor<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Each key is seen as an element with the one `property`.
+    /// Edits a list such as `["a", "b"]`. To compare it with the key, `"a"` is wrapped as `{property: "a"}`. An update
+    /// changes nothing, since such an element has no other value.
     fn edit_keys(&self, keys: &mut Vec<Json>, property: &str) -> Result<Outcome, Failure> {
-        let is_own = |key: &Json| self.is_own(&entries::element(key.clone(), property));
-        let current = keys.iter().find(|key| is_own(key));
+        let is_managed = |key: &Json| self.is_managed(&entries::element(key.clone(), property));
+        let current = keys.iter().find(|key| is_managed(key));
         if self.is_create() {
             let added = self.new_element(current)?.unwrap_or_default();
             keys.extend(added.pointer(&pointer::of(property)).cloned());
         } else if current.is_none() {
             return Ok(Outcome::Missing);
         } else if self.intent == Intent::Remove {
-            keys.retain(|key| !is_own(key));
+            keys.retain(|key| !is_managed(key));
         }
         Ok(Outcome::Done)
     }
@@ -162,17 +167,18 @@ impl Editor<'_> {
         mut map: impl Iterator<Item = (&'m String, &'m Json)>,
         layout: MapLayout,
     ) -> Result<Option<Entry>, Failure> {
-        let own = map.find(|(key, value)| {
+        let existing = map.find(|(key, value)| {
             !value.is_null()
                 && (self.has_key)(&entries::element(key.as_str().into(), layout.key_property))
         });
         let configured_key = look_up(self.write.arguments, layout.key_attribute).and_then(argument);
-        let key = match (own, configured_key) {
+        let key = match (existing, configured_key) {
             (Some((key, _)), _) => key.clone(),
             (None, Some(key)) if self.is_create() => key,
             (None, _) => return Ok(None),
         };
-        let current = own.map(|(_, value)| entries::element(value.clone(), layout.value_property));
+        let current =
+            existing.map(|(_, value)| entries::element(value.clone(), layout.value_property));
         let mut element = self.new_element(current.as_ref())?;
         if let Some(element) = &mut element
             && !self.is_create()
@@ -184,15 +190,12 @@ impl Editor<'_> {
         Ok(Some(Entry { key, value }))
     }
 
-    /// A merge patch keeps a removed value unless it has null there. Only the prior state has those that no read shows.
+    /// Adds null to `element` for each value that the plan removes, since a merge patch keeps what it omits. They are
+    /// found in the prior state, because the read lacks values such as passwords.
     fn null_removed_values(&self, element: &mut Json) -> Result<(), Failure> {
         let declaration = self.write.resource.declaration;
-        if declaration
-            .binding
-            .update
-            .as_ref()
-            .is_some_and(is_merge_patch)
-        {
+        let update = declaration.binding.update.as_ref();
+        if update.is_some_and(is_merge_patch) {
             let prior = Content::unchanged(self.write.decision.content().prior);
             let before = self
                 .write
@@ -222,10 +225,11 @@ impl Editor<'_> {
             return Ok(None);
         }
         if let Some(current) = current {
-            // A secret that someone has rotated is stripped like a mask, but the comparison after the write needs it.
+            // The comparison after the write needs the element as it was read. `current` lacks its masks, and with them
+            // any secret that someone has rotated.
             write
                 .exchange
-                .note_json_before_write(self.own_object_with_masks().unwrap_or(current))?;
+                .note_json_before_write(self.managed_object_with_masks().unwrap_or(current))?;
         }
         let decision = echo::decision_for_echo(write);
         write
@@ -234,17 +238,20 @@ impl Editor<'_> {
             .map(Some)
     }
 
-    /// `None` unless the collection is a list of objects.
-    fn own_object_with_masks(&self) -> Option<&Json> {
+    /// The resource's element as it was read. `None` unless the collection is a list of objects.
+    fn managed_object_with_masks(&self) -> Option<&Json> {
         let collection = self.parent.collection;
         if collection.read.entries.is_some() {
             return None;
         }
         let elements = collection.elements(&self.parent.with_masks);
-        elements.into_iter().find(|element| self.is_own(element))
+        elements
+            .into_iter()
+            .find(|element| self.is_managed(element))
     }
 
-    fn is_own(&self, element: &Json) -> bool {
+    /// Whether `element` is the one that this resource manages.
+    fn is_managed(&self, element: &Json) -> bool {
         (self.has_key)(&converted(self.write.exchange, element))
     }
 
@@ -253,7 +260,8 @@ impl Editor<'_> {
     }
 }
 
-/// Whether `element` has another id and other values than the prior state. The write of a sibling may renew an id alone.
+/// Whether someone has put another element under the same key: `element` has another id and other values than the prior
+/// state. A new id alone proves nothing, since some servers renew all ids in each write of the parent.
 fn is_replaced_since_plan(write: Write<'_>, element: &Json) -> bool {
     let (declaration, prior) = (write.resource.declaration, write.decision.content().prior);
     let object = Kind::Object(declaration.attributes);

@@ -62,7 +62,8 @@ pub(crate) async fn send_or_edit_parent(
     }
 }
 
-/// Starts over from the read once if the parent has changed meanwhile, and after each rejection of its other properties.
+/// Reads, edits and writes the parent. Starts over from the read after a conflict (once), and after each rejection of
+/// the parent's other properties.
 async fn write_element(
     write: Write<'_>,
     collection: Collection,
@@ -76,6 +77,7 @@ async fn write_element(
     let mut omitted = Omitted::default();
     loop {
         let parent = match exchange.call(collection.read, arguments, None).await? {
+            // Without its parent, the element is gone too.
             gone @ Reply::Gone(_) if intent == Intent::Remove => return Ok(gone),
             reply => Parent::from_reply(write, collection, reply)?,
         };
@@ -86,13 +88,18 @@ async fn write_element(
         let body = body_of(write, &parent, &edited, &omitted);
         match send_parent(write, &parent, &body).await? {
             Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
-                // A read that lags has the old ETag too, so this conflict is no sign of another client.
+                // If the read lagged behind a write of this run, it had an old ETag too. Such a conflict is no sign of
+                // another client, and does not use up the one retry.
                 let awaits_read = parent.was_stale && pauses.pause().await;
-                if !awaits_read && std::mem::replace(&mut has_retried_conflict, true) {
-                    return Err(explain_second_conflict(failure, &parent));
+                if !awaits_read {
+                    if has_retried_conflict {
+                        return Err(explain_second_conflict(failure, &parent));
+                    }
+                    has_retried_conflict = true;
                 }
                 exchange.adapt(Adaptation::NewVersion);
             }
+            // The server may reject a property that was sent back, such as `id`. Only a `PATCH` may omit it.
             Reply::Refused(failure, Refusal::Other)
                 if operation.method == Method::Patch && failure.is_invalid_request() =>
             {
@@ -116,6 +123,7 @@ async fn write_element(
                 Box::pin(neighbours::note_losses(write, &written, returned)).await;
                 return Ok(Reply::Accepted(accepted));
             }
+            // A server that fails with a 5xx may have stored the body first.
             may_be_applied @ Reply::Refused(_, Refusal::Fault) => {
                 secrets::note_erased(write, &parent, intent, &body, None);
                 return Ok(may_be_applied);
@@ -125,6 +133,7 @@ async fn write_element(
     }
 }
 
+/// The `edited` parent without the `omitted` properties. A merge patch also gets null for each removed key.
 fn body_of(write: Write<'_>, parent: &Parent, edited: &Json, omitted: &Omitted) -> Json {
     let mut body = edited.clone();
     if is_merge_patch(write.operation) {

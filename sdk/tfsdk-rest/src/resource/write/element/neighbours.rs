@@ -1,5 +1,6 @@
-//! Compares the parent before and after the write of an element, and records in the ledger what the rest of it has lost.
-//! Also says whether that parent confirms the removal of the element.
+//! Runs after the accepted write of an element, which has sent its whole parent. Compares the parent before and after
+//! that write, and records in the ledger what its other properties and elements (*siblings*) have lost. The apply warns
+//! of those later. The same parent also shows whether a removed element is gone, which saves a destroy further reads.
 //!
 //! ```text
 //! before  {"note": "keep", "rules": [{"port": 22, "log": true}]}
@@ -24,25 +25,25 @@ pub(super) struct ParentWrite<'a> {
     pub parent: &'a Parent,
     /// The parent without its masks, after the element was changed in it.
     pub edited: &'a Json,
+    /// The properties that the body has left out, because the server rejected them.
     pub omitted: &'a Omitted,
 }
 
-/// Reads the parent, unless the response has `returned` it without a loss. That must happen before another resource of
-/// this run may write it.
+/// Records the losses. If the parent that the write has `returned` is missing or suggests a loss, a read decides. The
+/// caller still holds the parent's lock, so no other resource of this run can have caused the loss.
 pub(super) async fn note_losses(
     write: Write<'_>,
     written: &ParentWrite<'_>,
     returned: Option<&Json>,
 ) {
     let declaration = write.resource.declaration;
-    if written
-        .losses(declaration, returned.unwrap_or(&Json::Null))
-        .is_empty()
-    {
+    let suspected_losses = written.losses(declaration, returned.unwrap_or(&Json::Null));
+    if suspected_losses.is_empty() {
         return;
     }
     let mut retries = consistency::read_retries(declaration, write.exchange);
     let mut after = read_again(write, written.parent).await;
+    // A failed or stale read is retried only if the body has omitted properties that the server may have reset.
     let is_loss_likely = !written.omitted.unnamed.is_empty();
     while after.is_none() && is_loss_likely && retries.pause().await {
         after = read_again(write, written.parent).await;
@@ -87,7 +88,7 @@ async fn read_again(write: Write<'_>, parent: &Parent) -> Option<Json> {
     Some(after)
 }
 
-/// An edit applies only to a parent that lacks it.
+/// Whether `parent` is older than a write of this run. Applying a recorded edit succeeds only if `parent` lacks it.
 fn lacks_recent_edits(write: Write<'_>, parent: &mut Json) -> bool {
     let edits = shared_object::recent_edits(write);
     edits.iter().any(|recorded| recorded.edit.apply(parent))
@@ -98,11 +99,14 @@ impl ParentWrite<'_> {
     fn losses(&self, declaration: &'static Resource, after: &Json) -> BTreeSet<String> {
         let before = &self.parent.without_masks;
         let mut losses = Losses::beside(before, self.edited);
+        // If an element is removed, a counter in the parent may fall by one without being a loss.
         losses.removes_element = self.by_key(self.edited).len() < self.by_key(before).len();
         // A stale parent has values as they were sent, which the server may have normalised since.
         let is_comparable = !self.parent.was_stale;
         let rest = self.rest_of_parent();
         for (name, _) in rest.as_object().into_iter().flatten() {
+            // Any change of an omitted property is a loss. One that was sent back is lost only if it is emptied or
+            // switched off, since it may be a status.
             if self.omitted.unnamed.contains(name) {
                 losses.property("", name, [&rest, after], Evidence::MayBeReset);
             } else if is_comparable {
@@ -126,6 +130,7 @@ impl ParentWrite<'_> {
         rest
     }
 
+    /// Adds to `losses` the properties that untouched elements have lost, and the elements that have disappeared.
     fn compare_siblings(&self, declaration: &'static Resource, after: &Json, losses: &mut Losses) {
         let path = format!("{}/*", self.parent.collection.element.at);
         let path = path.trim_start_matches('/');
@@ -136,6 +141,7 @@ impl ParentWrite<'_> {
                 continue;
             }
             let new = after.get(key).map_or(&[][..], Vec::as_slice);
+            // Elements that share a key cannot be paired, so they are only counted.
             if let (&[old], &[new]) = (old.as_slice(), new) {
                 losses.sibling(&format!("{path}/"), declaration.attributes, [old, new]);
             } else if new.len() < old.len() {
@@ -153,25 +159,27 @@ impl ParentWrite<'_> {
             .any(|key| !edited.contains_key(key) && !after.contains_key(key))
     }
 
-    /// The elements of `parent`. Those that Terraform does not manage may share a key, or have none.
+    /// The elements of `parent`, grouped by key. Those that Terraform does not manage may share a key, or have none.
     fn by_key<'j>(&self, parent: &'j Json) -> BTreeMap<String, Vec<&'j Json>> {
         let collection = self.parent.collection;
-        let json = parent.pointer(&collection.pointer()).unwrap_or(&Json::Null);
-        let mut found = BTreeMap::<String, Vec<&Json>>::new();
-        for (key, entry) in json.as_object().into_iter().flatten() {
+        let entries_or_list = parent.pointer(&collection.pointer()).unwrap_or(&Json::Null);
+        let mut groups = BTreeMap::<String, Vec<&Json>>::new();
+        for (key, entry) in entries_or_list.as_object().into_iter().flatten() {
             if !entry.is_null() {
-                found.insert(key.clone(), vec![entry]);
+                groups.insert(key.clone(), vec![entry]);
             }
         }
-        for element in json.as_array().unwrap_or_default() {
+        for element in entries_or_list.as_array().unwrap_or_default() {
+            // The key of an object is the values that identify it in the list, such as `[443]`. A scalar is its own
+            // key.
             let key_properties = collection.read.among.iter();
             let parts = key_properties
                 .filter_map(|(property, _)| element.pointer(&pointer::of(property)).cloned());
             let key = element
                 .scalar_text()
                 .unwrap_or_else(|| Json::Array(parts.collect()).to_string());
-            found.entry(key).or_default().push(element);
+            groups.entry(key).or_default().push(element);
         }
-        found
+        groups
     }
 }

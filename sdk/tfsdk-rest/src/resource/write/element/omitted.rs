@@ -29,14 +29,15 @@ impl Omitted {
         self.named.contains(name) || self.unnamed.contains(name)
     }
 
-    /// Omits more of the parent's `properties` beside the collection. `None` if that cannot help.
+    /// Chooses which of the properties beside the collection the next attempt omits. `None` if omitting more
+    /// cannot help.
     pub(super) fn follow(
         &mut self,
         rejection: &Rejection,
-        mut properties: Vec<String>,
+        mut still_sent: Vec<String>,
     ) -> Option<Adaptation> {
-        properties.retain(|name| !self.contains(name));
-        let mut named = properties.clone();
+        still_sent.retain(|name| !self.contains(name));
+        let mut named = still_sent.clone();
         named.retain(|name| rejection.mentions(name));
         if !named.is_empty() && self.rejections < MAX_REJECTIONS {
             self.named.extend(named);
@@ -44,10 +45,10 @@ impl Omitted {
             return Some(Adaptation::DropNamedProperty);
         }
         // If the server has never named such a property, it probably rejects the element itself.
-        if self.rejections == 0 || properties.is_empty() {
+        if self.rejections == 0 || still_sent.is_empty() {
             return None;
         }
-        self.unnamed.extend(properties);
+        self.unnamed.extend(still_sent);
         Some(Adaptation::OnlyCollection)
     }
 }

@@ -1,4 +1,5 @@
-//! Takes the parent of an element from a response, and prepares it to be written back.
+//! Takes the parent of an element from a response, and prepares it to be written back. The mapping's `element` has two
+//! pointers: `parent` leads from the response to the parent, and `at` from there to the collection.
 //!
 //! ```text
 //! response       {"data": {"users": [{"name": "ann", "key": "****"}]}}    `parent` is `/data`, and `at` is `/users`
@@ -33,12 +34,15 @@ pub(super) struct Parent {
     pub with_masks: Json,
     /// What the write starts from, since a mask that is sent back would become the secret.
     pub without_masks: Json,
+    /// Recognises the masks in a parent, and compares two parents for lost secrets.
     pub masks: Masks,
-    /// Whether the read lacked such edits. Those values are then as they were sent, and not as the server stored them.
+    /// Whether the read lacked edits of this run, which were then applied to it. Those values are as they were sent,
+    /// and not as the server has stored them.
     pub was_stale: bool,
 }
 
 impl Parent {
+    /// Builds the parent from the `reply` to its read, and records what others have changed in the resource's element.
     pub(super) fn from_reply(
         write: Write<'_>,
         collection: Collection,
@@ -59,7 +63,7 @@ impl Parent {
             &stored,
         );
         let mut without_masks = masks.strip(&with_masks);
-        // In a list of keys, `*` is no mask.
+        // A key such as `*` in `["*", "a"]` looks like a mask, so a list of keys is put back as it was read.
         if collection.is_list_of_keys()
             && let Some(keys) = with_masks.pointer(&collection.pointer())
         {
@@ -96,7 +100,8 @@ fn decode_own_element(
 ) -> Result<Value, Failure> {
     let attributes = write.resource.declaration.attributes;
     let key = find::criteria(attributes, collection.read, write.arguments)?;
-    let mut own = Value::Null;
+    let mut own_element = Value::Null;
+    // A secret is hidden in both spellings: as the API has it, and as an expression converts it.
     for raw in collection.elements(parent) {
         write
             .exchange
@@ -105,13 +110,14 @@ fn decode_own_element(
         let decoded = decode_quietly(&Kind::Object(attributes), &element);
         write.exchange.mask_secrets_of(&decoded);
         if key.iter().all(|part| part.is_in(&element)) {
-            own = decoded;
+            own_element = decoded;
         }
     }
-    Ok(own)
+    Ok(own_element)
 }
 
-/// An element after the mapping's expressions, which give its key Terraform's form. They may fail on a sibling.
+/// An element after the mapping's expressions, so that its key can be compared with the configured one. If they fail,
+/// as they may on a sibling of another shape, the element stays as it is.
 pub(super) fn converted(exchange: &Exchange<'_>, element: &Json) -> Json {
     let converted = exchange.after_hooks(element).ok().flatten();
     converted.unwrap_or_else(|| element.clone())
@@ -148,14 +154,18 @@ impl Collection {
         if place.is_empty() {
             return Vec::new();
         }
-        let holder = pointer::unescape(place.split('/').nth(1).unwrap_or_default());
+        let collection_property = pointer::unescape(place.split('/').nth(1).unwrap_or_default());
         let names = parent
             .as_object()
             .into_iter()
             .flat_map(|properties| properties.keys());
-        names.filter(|name| **name != holder).cloned().collect()
+        names
+            .filter(|name| **name != collection_property)
+            .cloned()
+            .collect()
     }
 
+    /// The parent in the response to its read. Fails unless that is a JSON object.
     pub(super) fn parent_in_read(
         self,
         write: Write<'_>,
@@ -165,7 +175,8 @@ impl Collection {
             write
                 .exchange
                 .json(self.read, accepted, write.resource.declaration.attributes)?;
-        // A body such as `{"message": "busy"}` must not be written back as an empty parent.
+        // A 200 such as `{"message": "busy"}` must not be written back as an empty parent. So a body without the
+        // collection must at least look like a parent that has no elements.
         if let Some(body) = &body
             && unwrap(body, self.read.unwraps).is_none()
             && !parent_omits_collection(self.read, body)

@@ -16,14 +16,16 @@ use crate::wire::edit::{Edit, Matcher};
 use std::sync::Arc;
 use tfsdk::value::json::Json;
 
-/// `edited` is the parent that was sent, and `returned` the one in the response.
+/// Records the change under the name that all resources have for the parent. `edited` is the parent that was sent, and
+/// `returned` the one in the response.
 pub(super) fn record_edit(
     write: Write<'_>,
     parent: &Parent,
     edited: &Json,
     returned: Option<&Json>,
 ) {
-    let Some(object) = shared_object::shared_name(write.resource, write.exchange, write.arguments)
+    let Some(parent_name) =
+        shared_object::shared_name(write.resource, write.exchange, write.arguments)
     else {
         return;
     };
@@ -32,9 +34,10 @@ pub(super) fn record_edit(
     } else {
         vec![edit_of_list(write, parent, edited, returned)]
     };
-    write.exchange.record_edits(&object, edits);
+    write.exchange.record_edits(&parent_name, edits);
 }
 
+/// One edit for each changed key. A missing map counts as empty, or one edit would replace the whole map.
 fn edits_of_map(parent: &Parent, edited: &Json) -> Vec<Edit> {
     let (place, empty) = (parent.collection.pointer(), Json::object());
     let map_in = |parent| match Json::pointer(parent, &place) {
@@ -55,6 +58,7 @@ fn edit_of_list(write: Write<'_>, parent: &Parent, edited: &Json, returned: Opti
     };
     let before = own_element_in(&parent.with_masks).unwrap_or_default();
     let after = match (own_element_in(edited), returned.and_then(own_element_in)) {
+        // The write has removed the element.
         (None, _) => Json::Null,
         // The response has what the server has added, unless it still shows the old element.
         (Some(_), Some(returned)) if returned != before => returned,
@@ -68,11 +72,12 @@ fn edit_of_list(write: Write<'_>, parent: &Parent, edited: &Json, returned: Opti
     }
 }
 
-/// Finds the resource's element by its key, also after this RPC has ended.
+/// A predicate that finds the resource's element by its key. It owns its data, since later RPCs use it.
 fn key_matcher(write: Write<'_>, collection: Collection) -> Matcher {
     let attributes = write.resource.declaration.attributes;
     let (read, arguments) = (collection.read, write.arguments.clone());
     Arc::new(move |json| {
+        // In a list of keys, `"a"` is compared as an object such as `{"name": "a"}`.
         let as_object =
             entries::bare_key(read).map(|property| entries::element(json.clone(), property));
         let element = as_object.as_ref().unwrap_or(json);

@@ -18,7 +18,8 @@ use crate::value::decode_quietly;
 use crate::wire::request::{Content, Masks, Phase, is_merge_patch, unseen_secrets};
 use tfsdk::value::json::Json;
 
-/// `body` was sent, and may have been applied. `returned` is the parent in the response.
+/// Records the paths of the secrets that `body`, the parent that was sent, may have erased. `returned` is the parent in
+/// the response, or `None` if the response lacks it or is a 5xx.
 pub(super) fn note_erased(
     write: Write<'_>,
     parent: &Parent,
@@ -30,7 +31,7 @@ pub(super) fn note_erased(
     let (masks, before) = (&parent.masks, &parent.with_masks);
     let mut erased = match returned {
         Some(after) => masks.erased(before, after),
-        // Any secret that was left out may be gone.
+        // Without a response to compare, every masked secret that the body has left out may be gone.
         None => masks.erased(before, &masks.strip(before)),
     };
     if replaces_siblings(write, parent, intent, body) {
@@ -42,6 +43,8 @@ pub(super) fn note_erased(
         ));
     }
     if let Some(after) = returned {
+        // A sibling's secret is also lost if the server has put a plain value, such as a default, in its place. In the
+        // resource's own element, the write may have set that value on purpose.
         let mut overwritten = masks.overwritten(before, after);
         overwritten.extend(masks_sent_as_values(write, parent, after));
         overwritten.retain(|path| {
@@ -49,6 +52,7 @@ pub(super) fn note_erased(
         });
         erased.extend(overwritten);
     }
+    // The parent may also have collections whose elements other resource types manage.
     erased.extend(shared_object::unseen_secrets_of_other_types(
         write.resource,
         body,
@@ -56,6 +60,8 @@ pub(super) fn note_erased(
     write.exchange.omitted_secrets().add_paths(erased);
 }
 
+/// Whether `body` sends other elements back whole. A merge patch merges the entries of a map, so those keep their
+/// secrets.
 fn replaces_siblings(write: Write<'_>, parent: &Parent, intent: Intent, body: &Json) -> bool {
     let own_elements = match intent {
         Intent::Put => 1,
@@ -67,10 +73,10 @@ fn replaces_siblings(write: Write<'_>, parent: &Parent, intent: Intent, body: &J
     has_siblings && !merges_entries
 }
 
-/// If a new element's secret `s3cret` is returned as `x9f2`, such strings in its siblings were masks too, although they
-/// looked like values and were sent back. Returns their paths.
+/// The paths of the siblings' secrets that were sent back as masks, because they looked like real values. A create
+/// reveals that: if its secret `s3cret` is returned as `x9f2`, then the server masks that property in every element.
 fn masks_sent_as_values(write: Write<'_>, parent: &Parent, returned: &Json) -> Vec<String> {
-    // An expression could explain the difference too.
+    // With a hook or an expression, the returned secret may differ because it was converted.
     if write.decision.phase != Phase::Create || write.exchange.transforms.is_some() {
         return Vec::new();
     }
@@ -78,12 +84,8 @@ fn masks_sent_as_values(write: Write<'_>, parent: &Parent, returned: &Json) -> V
     let key =
         find::criteria(attributes, parent.collection.read, write.arguments).unwrap_or_default();
     let has_key = |element: &&Json| !key.is_empty() && key.iter().all(|part| part.is_in(element));
-    let Some(created) = parent
-        .collection
-        .elements(returned)
-        .into_iter()
-        .find(has_key)
-    else {
+    let elements = parent.collection.elements(returned);
+    let Some(created) = elements.into_iter().find(has_key) else {
         return Vec::new();
     };
     let configured = Content::unchanged(write.decision.content().config);
@@ -92,5 +94,7 @@ fn masks_sent_as_values(write: Write<'_>, parent: &Parent, returned: &Json) -> V
         configured,
         &decode_quietly(&Kind::Object(attributes), created),
     );
-    masks.erased(&parent.without_masks, &masks.strip(&parent.without_masks))
+    // Stripping the parent again removes exactly the values that are masks by this new knowledge.
+    let stripped_again = masks.strip(&parent.without_masks);
+    masks.erased(&parent.without_masks, &stripped_again)
 }

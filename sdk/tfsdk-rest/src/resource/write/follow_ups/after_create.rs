@@ -16,6 +16,7 @@ use crate::value::{configured, with_defaults};
 use crate::wire::request::{Content, Decision, Phase, carries_nested};
 use tfsdk::Value;
 
+/// The requests after the create, in the order of the example above.
 pub(crate) fn create_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp> {
     let declaration = resource.declaration;
     let mut due = declared_follow_ups(resource, config);
@@ -26,15 +27,19 @@ pub(crate) fn create_follow_ups(resource: &RestResource, config: &Value) -> Vec<
         due.insert(0, FollowUp { operation, names });
     }
     let with_defaults = with_defaults(declaration.attributes, config);
+    // Only the switches for changed values are added. In a new object, every wanted value is a change.
+    let add_for_unchanged_values = false;
     switches::add_switches(
         resource,
         Content::of_arguments(&with_defaults),
-        false,
+        add_for_unchanged_values,
         &mut due,
     );
     due
 }
 
+/// The requests under `then` that set a configured attribute, or that set no attribute and so always follow.
+/// `write::attributes_set_by_follow_up` says which attributes a request sets.
 fn declared_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp> {
     let mut due = Vec::new();
     for operation in follow_ups(resource, When::Create) {
@@ -69,7 +74,8 @@ fn left_to_update(
     let decision = write::decision(declaration, Content::of_arguments(config));
     decision.walk(&mut |attribute, chain, step| {
         let is_top_level = chain.len() == 1;
-        let has_value = !step.wanted.is_null() || is_top_level && is_configured(attribute, config);
+        let is_configured_at_top = is_top_level && is_configured(attribute, config);
+        let has_value = !step.wanted.is_null() || is_configured_at_top;
         // If a read shows that a nested value is missing, a repair sends it.
         let is_left_to_repair = !is_top_level && !write::is_unreadable(chain);
         if !has_value || is_left_to_repair || !only_update_sends(declaration, chain, due) {
@@ -82,6 +88,7 @@ fn left_to_update(
     names
 }
 
+/// Whether the last attribute of `chain` reaches the server by no other request than the update.
 fn only_update_sends(
     declaration: &'static Resource,
     chain: &[&'static Attribute],
@@ -93,20 +100,27 @@ fn only_update_sends(
         .create
         .as_ref()
         .map_or("", |create| create.path);
+    // `PUT /pets/{name}` has set the name, and an update would rename the object to it.
+    let is_in_create_path = create_path.contains(&format!("{{{}}}", attribute.name));
     attribute.sent == Sent::OnUpdate
         && attribute.is_shown()
-        // `PUT /pets/{name}` has set the name, and an update would rename the object to it.
-        && !create_path.contains(&format!("{{{}}}", attribute.name))
+        && !is_in_create_path
         && !members::has_members(declaration, chain[0])
-        && !due.iter().any(|follow_up| carries_nested(follow_up.operation, chain, Phase::Update))
+        && !due
+            .iter()
+            .any(|follow_up| carries_nested(follow_up.operation, chain, Phase::Update))
 }
 
+/// A constant of the mapping is not in the schema (`is_shown`), and does not count as configured.
 fn is_configured(attribute: &Attribute, config: &Value) -> bool {
     attribute.is_shown() && !configured(attribute, config).is_null()
 }
 
-/// The decision for `follow_up` after the `create`. The state `created` has its values already, so they must be marked
-/// as changes. A declared follow-up sends its whole body, and the update only what was left to it.
+/// The decision for `follow_up` after the `create`. A declared follow-up sends its whole body, and the update only the
+/// attributes that were left to it.
+///
+/// The state `created` already has the planned values, so a partial body would be empty. Each attribute is therefore
+/// sent as if the server had null for it.
 pub(crate) fn completion(
     resource: &RestResource,
     create: &Decision,

@@ -16,7 +16,8 @@ use crate::resource::{RestResource, read};
 use crate::wire::request::Content;
 use tfsdk::Value;
 
-/// Sends the requests that precede a delete. Returns the prior state with the values that they have switched.
+/// Sends the requests that precede a delete. Returns the prior state with the values that switches have set, such as
+/// `state = "stopped"` after `POST /servers/1/stop`.
 pub(crate) async fn before_delete(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -67,9 +68,11 @@ pub(crate) async fn after_delete(
 
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
-    let mut reply = current::send_with_current(write, None).await?;
+    let echoed = None;
+    let mut reply = current::send_with_current(write, echoed).await?;
     if resource.options.has_exact_writes {
-        // No read can show that such a request was applied.
+        // A 200 with an error in its body is a refusal, since no read can show that such a request was applied.
+        // Older mappings rely on that error being ignored.
         let is_applied = |_: &Value| false;
         reply = Box::pin(reported_error::refusal_unless(
             resource, exchange, known, reply, is_applied,
@@ -77,7 +80,8 @@ async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
         .await;
     }
     let reply = Ok(reply);
-    acceptance::record_write(write, &reply, false);
+    let has_more_batches = false;
+    acceptance::record_write(write, &reply, has_more_batches);
     let accepted = match reply? {
         Reply::Gone(_) if is_404_success(write, when) => return Ok(()),
         Reply::Gone(failure) => return fail_unless_object_is_gone(write, failure).await,
@@ -87,8 +91,8 @@ async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     waited.await.map_err(WaitFailure::failure)
 }
 
-/// Whether a 404 means that nothing is left to do. That of `POST /disks/1/backup` may be about the backup's vault.
-/// Mappings without `exact_writes` rely on every 404 being a success.
+/// Whether a 404 means that nothing is left to do. It does after the delete, for a `DELETE` request, and if the mapping
+/// lists the request's `gone` statuses. Mappings without `exact_writes` rely on every 404 being a success.
 fn is_404_success(write: Write<'_>, when: When) -> bool {
     !write.resource.options.has_exact_writes
         || when == When::Delete
@@ -96,6 +100,8 @@ fn is_404_success(write: Write<'_>, when: When) -> bool {
         || !write.operation.gone.is_empty()
 }
 
+/// Judges any other 404 by a read. That of `POST /disks/1/backup` may be about the backup's vault and not about the
+/// disk, which must then not be deleted without its backup.
 async fn fail_unless_object_is_gone(write: Write<'_>, failure: Failure) -> Result<(), Failure> {
     let read = read::fetch_main(write.resource.declaration, write.exchange, write.arguments);
     match Box::pin(read).await? {

@@ -35,8 +35,8 @@ pub(crate) struct FollowUp {
     pub names: Vec<&'static str>,
 }
 
-/// The follow-ups and switches for `when`. `then` also lists further reads and the requests for members, which are
-/// left out.
+/// The follow-ups and switches for `when`. The mapping's `then` also lists further reads, such as `GET
+/// /pets/{id}/owner`, and the requests that add or remove one of the `members`. Those are left out.
 pub(crate) fn requests_around(
     declaration: &'static Resource,
     when: When,
@@ -44,8 +44,8 @@ pub(crate) fn requests_around(
     let declared = declaration.binding.then.iter();
     let due = declared.filter(move |then| then.when.covers(when));
     due.map(|then| &then.operation).filter(move |operation| {
-        further_reads::supplied(operation).is_empty()
-            && !members::edits_members(declaration, operation)
+        let is_further_read = !further_reads::supplied(operation).is_empty();
+        !is_further_read && !members::edits_members(declaration, operation)
     })
 }
 
@@ -58,8 +58,8 @@ pub(crate) fn follow_ups(
         .filter(|operation| switches::switch_of(resource, operation).is_none())
 }
 
-/// Gives the attributes of `pending` requests their `prior` values in `state`, and so the versions of write-only
-/// values. The next plan then shows what is still to be sent.
+/// Gives the attributes of `pending` requests their `prior` values in `state`, so that the next plan shows what is
+/// still to be sent. A write-only `password` is not in the state, so its `password_version` is restored too.
 pub(crate) fn undo(
     declaration: &'static Resource,
     pending: &[FollowUp],
@@ -67,6 +67,7 @@ pub(crate) fn undo(
     state: &mut Value,
 ) {
     let mut restore = |name: &'static str| {
+        // In a create, `prior` is null. The state must keep the key, or the object could not be found again.
         let is_key_of_new_object = prior.is_null() && wire::identity(declaration).contains(&name);
         if !is_key_of_new_object {
             put(state, name, at(prior, name).clone());

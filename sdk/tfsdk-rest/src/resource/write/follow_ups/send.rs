@@ -47,7 +47,8 @@ impl States<'_> {
     }
 }
 
-/// Sends the `due` requests. `state` begins as the state after all of them.
+/// Sends the `due` requests. `arguments` has the values for their parameters. The caller passes as `state` the state
+/// after all of them, and a failure takes the incomplete ones out of it.
 pub(crate) async fn send_follow_ups(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -62,6 +63,7 @@ pub(crate) async fn send_follow_ups(
     };
     let mut switching = Switching::new(resource, exchange, decision);
     for (index, follow_up) in due.iter().enumerate() {
+        // Until this request succeeds, the state has neither its values nor those of the later ones.
         undo(
             declaration,
             &due[index..],
@@ -70,6 +72,7 @@ pub(crate) async fn send_follow_ups(
         );
         let arguments = with_keys_of(declaration, states.current, arguments);
         let outcome = match switches::switch_of(resource, follow_up.operation) {
+            // A switch, such as `POST /pets/1/activate`, may take several requests to reach its value.
             Some(switch) => {
                 let mut object = arguments.clone();
                 let reached = Box::pin(switching.reach(switch, &mut object)).await;
@@ -94,6 +97,7 @@ pub(crate) async fn send_follow_ups(
             }
         };
         if outcome.is_err() {
+            // The state gets the values that the switches have reached so far.
             switching.keep_in(states.current);
             return outcome;
         }
@@ -117,6 +121,7 @@ async fn send_follow_up(
         Phase::Create => completion(resource, write.decision, follow_up, &states.complete),
     };
     let write = write.with(&decision);
+    // The body may replace unmanaged properties, and no read of them is current.
     if content.phase == Phase::Update && !exchange.pre_read().is_current() {
         unmanaged::read_before_write(write).await?;
     }
@@ -131,17 +136,19 @@ async fn send_follow_up(
 
     let mut state_after = states.complete.clone();
     undo(declaration, later, content.prior, &mut state_after);
-    let step = match content.phase {
+    // The update that completes a create is a main request, and has the waits of an update.
+    let waits_of = match content.phase {
         Phase::Create if !write.is_main() => Step::Create,
         _ => Step::Update,
     };
-    let underway = wait::started_by(declaration, step, exchange, &accepted, arguments);
+    let underway = wait::started_by(declaration, waits_of, exchange, &accepted, arguments);
     let known = with_keys_of(declaration, &state_after, arguments);
     match wait::await_started(resource, exchange, underway.clone(), &known).await {
         Ok(()) => Ok(()),
         Err(error @ WaitFailure::Failed(..)) => Err(explain(error.failure())),
         Err(error) => {
-            // The operation continues in the API. If it renames the object, the old name would lose it.
+            // The wait has ended early, but the operation continues in the API. So the state gets this request's values:
+            // after a rename, the old name would no longer find the object. The next run resumes the wait.
             *states.current = state_after;
             resource.private.get().underway = Some(underway);
             Err(error.failure().and(
@@ -151,7 +158,8 @@ async fn send_follow_up(
     }
 }
 
-/// `arguments` with the configured keys that `state` has, since an earlier request may have renamed the object.
+/// `arguments` with the keys that `state` has, since an earlier request may have renamed the object. Only a key that
+/// users configure can be renamed.
 fn with_keys_of(declaration: &'static Resource, state: &Value, arguments: &Value) -> Value {
     let mut arguments = arguments.clone();
     for name in wire::identity(declaration) {

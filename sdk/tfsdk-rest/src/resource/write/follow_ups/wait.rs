@@ -12,6 +12,7 @@ use crate::private_state::Underway;
 use crate::resource::{RestResource, waiting};
 use tfsdk::Value;
 
+/// Waits as the table above says. `step` is the RPC to which the `accepted` request belongs.
 pub(crate) async fn await_follow_up(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -23,7 +24,8 @@ pub(crate) async fn await_follow_up(
     await_started(resource, exchange, underway, known).await
 }
 
-/// The asynchronous operations that the `accepted` request has started.
+/// The asynchronous operations (tasks) that the `accepted` request has started. The mapping declares waits for each
+/// step, and none for a follow-up, so those of the `step` say where the response has the task.
 pub(super) fn started_by(
     declaration: &'static Resource,
     step: Step,
@@ -34,7 +36,7 @@ pub(super) fn started_by(
     let as_declared_for = |step| waiting::underway(declaration, step, exchange, accepted, known);
     let mut underway = as_declared_for(step);
     if step == Step::Create && !underway.has_operations() {
-        // If the create itself returns no task, only the waits of an update say where a response has one.
+        // A synchronous create declares no task, but its follow-up may return one as an update does.
         underway.operations = as_declared_for(Step::Update).operations;
     }
     underway
@@ -46,7 +48,8 @@ pub(super) async fn await_started(
     mut underway: Underway,
     known: &Value,
 ) -> Result<(), WaitFailure> {
-    // Only an update can resume its wait in the next run. Any other goes on for a moment after Ctrl-C.
+    // After Ctrl-C, the next run resumes the wait of an update. No run resumes another wait, so that one uses a
+    // `confirming` exchange, which goes on for a short grace period.
     let confirming = match underway.step {
         Step::Update => None,
         _ => Some(exchange.confirming()),
@@ -55,8 +58,10 @@ pub(super) async fn await_started(
     if underway.step == Step::Delete {
         waiting::wait_for_operations(resource, exchange, &underway, known).await?;
     } else {
+        // A follow-up is an update even after a create, so it ends with an update's status.
         underway.step = Step::Update;
-        waiting::wait(resource, exchange, &underway, known, &Value::Null).await?;
+        let no_earlier_state = &Value::Null;
+        waiting::wait(resource, exchange, &underway, known, no_earlier_state).await?;
     }
     Ok(())
 }
