@@ -21,7 +21,10 @@ use tfsdk::value::json::Json;
 /// Each suspect costs a write and a read.
 const MAX_SUSPECTS: usize = 4;
 
-/// Repeats the update without one suspect at a time, and returns the object afterwards.
+/// Repeats the update without one suspect at a time, until `stored` shows every change. Returns the object afterwards.
+///
+/// The exchange's `PreRead` has the unmanaged properties: requests send back those that it `keep`s, a property that it
+/// `forget`s is dropped silently, and one that it `withhold`s is dropped and later checked for its loss.
 pub(super) async fn retry_without_aliases(write: Write<'_>, stored: Decoded) -> Decoded {
     let exchange = write.exchange;
     let mut stored = read_while_suspicious(write, stored).await;
@@ -34,7 +37,7 @@ pub(super) async fn retry_without_aliases(write: Write<'_>, stored: Decoded) -> 
         }
         exchange.pre_read().forget(&suspect);
         let Ok(found) = Box::pin(repeat_update(write, &stored)).await else {
-            // Withheld properties are checked for their loss later.
+            // The repeat has failed, so both suspects may have been erased.
             exchange
                 .pre_read()
                 .withhold(to_restore.into_iter().chain([suspect]));
@@ -45,6 +48,7 @@ pub(super) async fn retry_without_aliases(write: Write<'_>, stored: Decoded) -> 
         exchange.pre_read().keep(to_restore.clone());
         stored = found;
     }
+    // The last suspect was no alias, and no later request has sent it back.
     if to_restore.is_some() {
         match Box::pin(repeat_update(write, &stored)).await {
             Ok(found) => return found,
@@ -54,7 +58,8 @@ pub(super) async fn retry_without_aliases(write: Write<'_>, stored: Decoded) -> 
     stored
 }
 
-/// A read that merely lags would make every property look like an alias.
+/// Reads again, a few times, while there are suspects. A read that merely lags would make a property look like an
+/// alias.
 async fn read_while_suspicious(write: Write<'_>, mut stored: Decoded) -> Decoded {
     let declaration = write.resource.declaration;
     let mut retries = consistency::read_retries(declaration, write.exchange);
@@ -69,6 +74,7 @@ async fn read_while_suspicious(write: Write<'_>, mut stored: Decoded) -> Decoded
 async fn repeat_update(write: Write<'_>, stored: &Decoded) -> Result<Decoded, Failure> {
     write.exchange.adapt(Adaptation::DropAlias);
     let mut decision = write.decision.clone();
+    // If the server has set an unconfigured flag such as `verified` to false, the repeat must not set it to true again.
     decision.keep_lowered(write.decision.content(), &stored.value);
     let accepted = attempts::send_planned(write.with(&decision))
         .await?
@@ -94,6 +100,8 @@ fn suspects(write: Write<'_>, stored: &Decoded) -> Vec<Kept> {
     properties
 }
 
+/// Whether `property` may be another spelling of `attribute`: both are booleans (`disabled` and `enabled`), one name
+/// contains the other (`ttl_ms` and `ttl`), or it has the attribute's old value.
 fn may_be_alias(property: &Kept, attribute: &Attribute, decision: &Decision) -> bool {
     let are_booleans = matches!(
         (&property.value, attribute.kind),

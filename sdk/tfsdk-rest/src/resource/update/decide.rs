@@ -36,19 +36,22 @@ impl Requests {
     }
 }
 
-/// The decision from which all requests of an update are built.
+/// The decision from which all requests of an update are built. `ignored` has the arguments under `ignore_changes`.
 pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ignored) -> Decision {
     let (attributes, memory) = (resource.declaration.attributes, resource.memory());
     // The plan has an unknown value for a removed argument that returns to the server's choice. Requests need null.
     let mut with_removals = planned.plan.clone();
     removal::mark(attributes, &memory, planned.prior, &mut with_removals);
     let mut wanted = with_removals.clone();
+    // A secret that is planned as unknown, because a request may renew it, still has its prior value until then.
     restore_unknown_secrets(attributes, planned.prior, &mut wanted);
 
     let prior = prior_to_change(resource.declaration, &memory, planned);
     let mut decision = Decision::between(attributes, planned, wanted, prior, ignored);
     decision.record_removals(planned.plan, &with_removals);
+    // With `exact_writes`, even a full body omits a write-only value whose version is unchanged.
     decision.spares_secrets = resource.options.has_exact_writes;
+    // A write-only value is null in the plan and in the state, so comparing those cannot show its removal.
     for secret in write_only_versions::removed_secrets(resource, planned) {
         if !decision.is_ignored(secret) {
             decision.clear(secret, explicit_null());
@@ -57,8 +60,11 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     decision
 }
 
-/// The prior state without the values of others. It has the planned value of a create-only argument that the server
-/// stores already, as after an import that could not know how the configuration spells it.
+/// The prior state against which changes are found. It differs from Terraform's in two ways:
+///
+/// - It lacks the values that the server or others have added, so that their absence from the plan is no removal.
+/// - It has the planned value of a create-only argument that the server stores already. After an import, the state may
+///   have the server's spelling of it, and the plan that of the configuration.
 fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Content<'_>) -> Value {
     let mut prior = planned.prior.clone();
     reduce_to_managed_part(declaration.attributes, memory, planned.plan, &mut prior);
@@ -79,7 +85,7 @@ fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Con
     prior
 }
 
-/// Adds the values that an earlier request may have changed, although the state does not show that.
+/// Makes `decision` send the `unconfirmed` values again, such as a password that a failed update may have changed.
 /// Returns whether there are any.
 pub(crate) fn add_unconfirmed(resource: &RestResource, decision: &mut Decision) -> bool {
     let mut values = unconfirmed::unconfirmed(resource, decision);
@@ -93,6 +99,7 @@ pub(crate) fn add_unconfirmed(resource: &RestResource, decision: &mut Decision) 
 /// The operations that carry a change. A follow-up that sets no attribute follows every main request.
 pub(crate) fn update_requests(resource: &RestResource, decision: &Decision) -> Requests {
     let declaration = resource.declaration;
+    // A value that only a switch can set, such as `status` by `POST /pets/1/activate`, is added at the end.
     let changes = Vec::from_iter(switches::without_switched(resource, decision).changes());
     let main = declaration.binding.update.as_ref().filter(|update| {
         changes.iter().any(|attribute| {
@@ -103,10 +110,8 @@ pub(crate) fn update_requests(resource: &RestResource, decision: &Decision) -> R
     let mut follow_ups = Vec::new();
     for operation in follow_ups::follow_ups(resource, When::Update) {
         let carried = changes_carried_by(resource, operation, decision, &changes);
-        let completes_main = main.is_some()
-            && write::attributes_set_by_follow_up(declaration, operation)
-                .next()
-                .is_none();
+        let mut settable = write::attributes_set_by_follow_up(declaration, operation);
+        let completes_main = main.is_some() && settable.next().is_none();
         if !carried.is_empty() || completes_main {
             follow_ups.push(follow_up(declaration, operation, carried));
         }
@@ -116,6 +121,7 @@ pub(crate) fn update_requests(resource: &RestResource, decision: &Decision) -> R
     Requests { main, follow_ups }
 }
 
+/// Those of the `changes` that `follow_up` sends, in its body or as a parameter.
 fn changes_carried_by(
     resource: &RestResource,
     follow_up: &Operation,
@@ -135,8 +141,10 @@ fn changes_carried_by(
     carried
 }
 
-/// The names of a follow-up get their prior values if it fails. A new key holds once the request that has it is
-/// accepted, so it is not among the names of a later `POST /pets/{name}/reload`.
+/// The follow-up with the names of the attributes that get their prior values back in the state if it fails.
+///
+/// A follow-up without a body, such as `POST /pets/{name}/reload`, does not list a changed key. The main request has
+/// already renamed the object, so the state must keep the new name.
 fn follow_up(
     declaration: &'static Resource,
     operation: &'static Operation,
@@ -152,7 +160,8 @@ fn follow_up(
     FollowUp { operation, names }
 }
 
-/// A key in a path, as in `/pets/{name}`, only addresses the object.
+/// Whether a parameter sends the new value of `attribute`. A key in a path, as in `/pets/{name}`, does not: it only
+/// addresses the object by its old value.
 fn is_new_value_in_parameter(
     declaration: &'static Resource,
     operation: &Operation,

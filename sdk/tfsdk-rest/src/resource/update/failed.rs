@@ -26,7 +26,8 @@ use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::resource::UpdateResponse;
 
-/// Sets the state and the warnings in `response`. Returns `failure`, with what earlier requests have achieved.
+/// Sets the state and the warnings in `response`, and returns `failure` with a sentence on what earlier requests have
+/// updated. `members` tracks the collections whose elements have requests of their own.
 pub(super) async fn complete_state(
     update: Update<'_>,
     members: &PendingMembers,
@@ -37,6 +38,7 @@ pub(super) async fn complete_state(
     let (content, decision) = (update.content, update.decision);
     let (state, diagnostics) = (&mut response.state, &mut response.diagnostics);
     let ledger = exchange.ledger().clone();
+    // A request that got a 5xx or no response may still have renamed the object.
     if ledger.has_doubtful() {
         Box::pin(rename::follow_doubtful_rename(update, state)).await;
     }
@@ -80,6 +82,7 @@ fn keep_added_elements(declaration: &'static Resource, ledger: &Ledger, state: &
     }
 }
 
+/// Brings `state` and the private state in line with the requests that were accepted, or may have been applied.
 fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value) {
     let (resource, content) = (update.resource, update.content);
     let attributes = resource.declaration.attributes;
@@ -95,7 +98,8 @@ fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value
     let sent_part_of =
         |object| Value::object(sent.iter().map(|name| (*name, at(object, name).clone())));
 
-    // If a sent argument is removed again, the next plan must return it to the server's choice.
+    // The memory records the sent arguments as configured. If users remove one again, the next plan then returns it to
+    // the server's choice, instead of keeping the value that this update may have set.
     let mut memory = resource.memory();
     mark_configured(
         attributes,
@@ -104,18 +108,21 @@ fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value
     );
     resource.private.get().memory = memory;
 
-    // In a shared collection, both the prior and the sent elements are Terraform's.
-    for own in [content.prior, &sent_part_of(&planned)] {
-        unite_subsets(attributes, own, state);
-        shared_collections::add_missing_elements(resource.declaration, own, state);
+    // In a shared collection or JSON document, the server has the prior or the sent elements. The state gets both, so
+    // that the next update can remove either.
+    for managed in [content.prior, &sent_part_of(&planned)] {
+        unite_subsets(attributes, managed, state);
+        shared_collections::add_missing_elements(resource.declaration, managed, state);
     }
     forget_unreadable_values(update, sent, state);
 }
 
+/// Takes out of `state` the old values that the `sent` attributes may have replaced, and that no read shows.
 fn forget_unreadable_values(update: Update<'_>, mut sent: Vec<&'static str>, state: &mut Value) {
     let (declaration, content) = (update.resource.declaration, update.content);
     for (secret, version) in declaration.binding.versions {
         if at(content.prior, version) != at(content.plan, version) {
+            // The digest of the value that was last sent no longer says which secret the server has.
             update.resource.private.get().write_only.remove(*secret);
             // A write-only value is in the state only by its version.
             if sent.contains(secret) {
@@ -123,11 +130,13 @@ fn forget_unreadable_values(update: Update<'_>, mut sent: Vec<&'static str>, sta
             }
         }
     }
+    // The keys stay, since the next refresh finds the object by them.
     sent.retain(|name| !wire::identity(declaration).contains(name));
     forget_unread(declaration.attributes, &sent, content.plan, state);
 }
 
-/// The attributes that the accepted batches have changed, if further ones were to follow.
+/// The attributes that the accepted batches have changed, if `maxProperties` has split the update and it has not
+/// reached its last batch.
 fn stored_by_batches(resource: &RestResource, ledger: &Ledger) -> Vec<&'static str> {
     let mut names = Vec::new();
     let Some(update) = &resource.declaration.binding.update else {
@@ -149,13 +158,15 @@ fn stored_by_batches(resource: &RestResource, ledger: &Ledger) -> Vec<&'static s
     names
 }
 
-/// Records the sent changes that no read can show, unless the server has accepted them and `state` has them as `planned`.
+/// Records as `unconfirmed` each sent change that no read can show. A change is exempt if the server has accepted it
+/// and `state` has it as `planned`.
 fn note_unconfirmed(update: Update<'_>, ledger: &Ledger, planned: &Value, state: &Value) {
     update.decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change() {
             return SKIP_MEMBERS;
         }
-        if attribute.returned && !attribute.sensitive && !attribute.write_only {
+        let is_shown_by_reads = attribute.returned && !attribute.sensitive && !attribute.write_only;
+        if is_shown_by_reads {
             return DESCEND;
         }
         let is_in_state = member(state, chain[0].name) == member(planned, chain[0].name);
@@ -164,12 +175,8 @@ fn note_unconfirmed(update: Update<'_>, ledger: &Ledger, planned: &Value, state:
             !is_settled && write::had(update.resource.declaration, entry, chain)
         };
         if ledger.entries().iter().any(leaves_doubt) {
-            update
-                .resource
-                .private
-                .get()
-                .unconfirmed
-                .insert(address(chain));
+            let mut record = update.resource.private.get();
+            record.unconfirmed.insert(address(chain));
         }
         SKIP_MEMBERS
     });

@@ -64,9 +64,9 @@ use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
 /// Why an object is updated.
 pub(crate) enum Occasion {
-    /// A plan has shown the update, without the changes of these arguments.
+    /// A plan has shown the update. Holds the arguments that `ignore_changes` has kept out of that plan.
     Planned(Ignored),
-    /// A plan has shown a create, which has found the object.
+    /// A plan has shown a create, which has found an existing object and takes it over (`on_conflict: adopt`).
     Adoption,
 }
 
@@ -76,7 +76,7 @@ struct Update<'a> {
     resource: &'a RestResource,
     exchange: &'a Exchange<'a>,
     request: &'a UpdateRequest<'a>,
-    /// The values of `request`, with the write-only ones that are unchanged.
+    /// The configuration, plan and prior state of `request`, and the write-only values whose version is unchanged.
     content: Content<'a>,
     decision: &'a Decision,
 }
@@ -88,11 +88,14 @@ pub(super) async fn update_object(
     ignored: Ignored,
     response: &mut UpdateResponse,
 ) -> Result<(), Failure> {
+    // An import has read all elements of a shared collection. Those that are not configured belong to others, so they
+    // leave the prior state, and no request removes them.
     let prior = &import::listed::without_unlisted_imports(resource, request.plan, request.prior);
     let request = UpdateRequest { prior, ..request };
     let objects = [request.prior, request.plan];
     let _locks = lock::lock(resource.declaration, request.context, &objects).await?;
     update_locked(resource, request, Occasion::Planned(ignored), response).await?;
+    // The update has found the object, so it no longer counts as newly created.
     instances::note_found(resource, resource.client()?, &response.state);
     Ok(())
 }
@@ -112,7 +115,9 @@ pub(super) async fn update_locked(
         .exchange(resource.client()?, request.context, known)
         .keeping_originals();
     let _turn = shared_object::take_turn_for_update(resource, exchange, prior).await?;
+    // Just after a create, the server may not find the object yet, so a write is repeated after a 404.
     exchange.set_patience(consistency::lag_left(resource, exchange));
+    // The first read is compared with the prior state, to find what others have changed since the plan.
     exchange.concurrent_changes().check_against(prior.clone());
     let is_planned = matches!(occasion, Occasion::Planned(_));
 
@@ -169,6 +174,7 @@ async fn send_and_verify(
     response: &mut UpdateResponse,
 ) -> Result<(), Failure> {
     let Some(finished) = send::send_requests(update, members, response).await? else {
+        // Ctrl-C has ended the wait. The state has the planned values, and the next run resumes it.
         return Ok(());
     };
     let written = Written {
@@ -186,6 +192,7 @@ async fn send_and_verify(
 fn warn_of_risks(update: Update<'_>, diagnostics: &mut Diagnostics) {
     let (resource, exchange) = (update.resource, update.exchange);
     let (content, decision) = (update.content, update.decision);
+    // If `verify` has compared the object before and after the update, it has already named the overwritten values.
     let was_compared = exchange.concurrent_changes().is_reported();
     if !was_compared {
         after_failure::warn_of_overwritten(resource, exchange, content, diagnostics);

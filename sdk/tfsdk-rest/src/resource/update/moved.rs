@@ -19,20 +19,21 @@ use crate::value::{at, declared, fill, put};
 use crate::wire;
 use tfsdk::Value;
 
-/// The object after an update that may have changed its id without returning it; `None` if the old id still reads it.
+/// The object after an update that may have changed its id without returning it. `None` if the old id still reads it,
+/// or if it cannot be found.
 pub(super) async fn locate_renamed(update: Update<'_>) -> Result<Option<Value>, Failure> {
     let (declaration, exchange) = (update.resource.declaration, update.exchange);
     let (plan, prior) = (update.request.plan, update.request.prior);
-    let may_change_id = wire::identity(declaration)
-        .pop()
-        .is_some_and(|id| at(plan, id).is_unknown());
+    // The last key is the object's own id. The plan has it as unknown if the update may change it.
+    let own_id = wire::identity(declaration).pop();
+    let may_change_id = own_id.is_some_and(|id| at(plan, id).is_unknown());
     if !may_change_id || declaration.binding.read.is_none() {
         return Ok(None);
     }
-    if read::fetch_main(declaration, exchange, prior)
+    let is_at_old_id = read::fetch_main(declaration, exchange, prior)
         .await?
-        .is_some()
-    {
+        .is_some();
+    if is_at_old_id {
         return Ok(None);
     }
     Ok(find_moved(declaration, exchange, plan, Some(prior)).await)
@@ -51,15 +52,18 @@ pub(super) async fn find_moved(
     }
     let mut listed = in_list::look_alikes(declaration, exchange, plan, Likeness::is_match).await;
     if let Some(prior) = prior {
-        listed.retain(|found| may_be_as_old(found, prior));
+        listed.retain(|found| may_be_same_object(found, prior));
     }
     match listed.len() {
         0 => find_by_slug(declaration, exchange, id, plan, prior?).await,
         1 => listed.pop(),
+        // Picking one of several could put someone else's object into the state.
         _ => None,
     }
 }
 
+/// Guesses the new id from each changed argument, and accepts it if a read finds an object with the planned values
+/// there.
 async fn find_by_slug(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -80,7 +84,7 @@ async fn find_by_slug(
         put(&mut candidate, id, Value::string(new_id));
         if let Ok(Some(mut found)) = read::fetch_main(declaration, exchange, &candidate).await
             && Likeness::of(declaration.attributes, id, plan, &found.value).is_match()
-            && may_be_as_old(&found.value, prior)
+            && may_be_same_object(&found.value, prior)
         {
             fill(&mut found.value, &wire::identity(declaration), &candidate);
             return Some(found.value);
@@ -89,7 +93,8 @@ async fn find_by_slug(
     None
 }
 
-/// `None` unless `old_id` contains the slug of `argument`, and the plan changes that.
+/// `7-new-title` for the id `7-old-title`, if the plan changes `argument` from `Old Title` to `New Title`. `None` if
+/// the id lacks the old slug, or that does not change.
 fn with_new_slug(
     old_id: &str,
     argument: &Attribute,
@@ -112,15 +117,16 @@ fn slug(name: &str) -> String {
 }
 
 /// An object with another creation time is another object.
-fn may_be_as_old(found: &Value, prior: &Value) -> bool {
+fn may_be_same_object(found: &Value, prior: &Value) -> bool {
     match (creation_time(found), creation_time(prior)) {
         (Some(found), Some(prior)) => found.time == prior.time,
         _ => true,
     }
 }
 
-/// Handles an object whose ids differ from the plan. Unless the planned ids still find it, stores the new ids and fails,
-/// because the next refresh would take the object for deleted.
+/// Checks the ids of the `returned` object against the plan. If they differ and the planned ids no longer find the
+/// object, stores the new ids and fails. Terraform has promised the old ids to other resources, and the next refresh
+/// would take the object for deleted.
 pub(super) async fn check_changed_ids(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -141,6 +147,7 @@ pub(super) async fn check_changed_ids(
         put(state, name, new.clone());
         let (planned, new) = (exchange.shown(planned), exchange.shown(new));
         changes.push(format!("`{name}` was {planned} and is now {new}"));
+        // From this observation, the error suggests a mapping line that plans the id as unknown.
         if observation.is_none() && is_assigned_by_server(declaration, name) {
             observation = Some(Observation::Attribute(name.to_string(), Trait::NewId));
         }

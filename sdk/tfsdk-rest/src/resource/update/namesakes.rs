@@ -24,7 +24,8 @@ pub(super) struct Namesake<'a> {
     pub value: &'a Json,
 }
 
-/// The first namesake in `object`. `None` if any has the configured value.
+/// The first namesake in `object` that contradicts the `unsent` value. `None` if there is none, or if any has the
+/// configured value.
 pub(super) fn contradiction<'a>(
     attributes: &[Attribute],
     unsent: &Unsent<'_>,
@@ -51,7 +52,7 @@ pub(super) fn contradiction<'a>(
     namesakes.into_iter().next()
 }
 
-/// `role` for `roles` and `roleName`, and `admin` for `is_admin`.
+/// The part of a name by which namesakes are matched: `role` for `roles` and `roleName`, and `admin` for `is_admin`.
 fn stem(name: &str) -> String {
     let name = fold(name.strip_prefix("is_").unwrap_or(name));
     let singular = name.strip_suffix('s').unwrap_or(&name);
@@ -62,27 +63,32 @@ fn stem(name: &str) -> String {
 }
 
 /// Collects the properties with one of the `stems` in `json`, which is at the pointer `base`.
-fn search<'a>(json: &'a Json, base: &str, stems: &[String], found: &mut Vec<Namesake<'a>>) {
+fn search<'a>(json: &'a Json, base: &str, stems: &[String], namesakes: &mut Vec<Namesake<'a>>) {
     for (name, value) in json.as_object().into_iter().flatten() {
         let (stem, pointer) = (stem(name), format!("{base}/{}", pointer::escape(name)));
+        // A nested object with an id is another object, so its properties are not searched. It is itself a namesake if
+        // the argument refers to it, as `role_id` does to `"role": {"id": 7}`.
         let is_other_object = id::OF_REFERENCES.iter().any(|id| value.get(id).is_some());
         let is_referenced = is_other_object && stems.contains(&format!("{stem}id"));
         if stems.contains(&stem) || is_referenced {
-            found.push(Namesake { pointer, value });
+            namesakes.push(Namesake { pointer, value });
         } else if !is_other_object && pointer.matches('/').count() < MAX_DEPTH {
-            search(value, &pointer, stems, found);
+            search(value, &pointer, stems, namesakes);
         }
     }
 }
 
-/// Whether the property at `place` can be the one for `unsent`.
+/// Whether the property at the pointer `place` can be the one for `unsent`.
 fn may_belong_to(attributes: &[Attribute], unsent: &Unsent<'_>, place: &str) -> bool {
     let (steps, name) = (unsent.path.steps(), unsent.attribute.name);
+    // The property may be a part of a declared attribute. It then counts if that attribute contains `unsent`, and not
+    // if it is another argument that reads return.
     let owner = attributes.iter().find(|attribute| {
         !attribute.inline && PropertyPath::new(place).is_within(&pointer::of_attribute(attribute))
     });
     if let Some(owner) = owner {
-        if matches!(steps, [Step::Attribute(top), ..] if top == owner.name) {
+        let contains_unsent = matches!(steps, [Step::Attribute(top), ..] if top == owner.name);
+        if contains_unsent {
             return true;
         }
         let is_other_argument = owner.is_argument() && owner.returned;
@@ -112,14 +118,11 @@ fn agrees(configured: &Json, returned: &Json) -> bool {
             .into_iter()
             .any(|scalar| contains(configured, scalar))
     };
-    scalars(configured)
+    let has_all_configured = scalars(configured)
         .into_iter()
-        .all(|scalar| contains(returned, scalar))
-        && returned
-            .as_array()
-            .unwrap_or_default()
-            .iter()
-            .all(is_configured)
+        .all(|scalar| contains(returned, scalar));
+    let returned_elements = returned.as_array().unwrap_or_default();
+    has_all_configured && returned_elements.iter().all(is_configured)
 }
 
 fn contains(json: &Json, scalar: &Json) -> bool {

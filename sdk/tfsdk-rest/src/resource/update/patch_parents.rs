@@ -33,6 +33,7 @@ impl Parents {
         if !may_be_about_missing_parent(reply) {
             return false;
         }
+        // A pointer sorts after those of its parents, so `/a/b` is taken before `/a`.
         let Some(innermost) = self.uncertain.pop_last() else {
             return false;
         };
@@ -50,6 +51,7 @@ impl Parents {
     }
 }
 
+/// Servers reject a patch that cannot be applied with a 409 (RFC 5789, 2.2), or as an invalid request.
 fn may_be_about_missing_parent(reply: &Reply) -> bool {
     match reply {
         Reply::Refused(_, Refusal::Conflict) => true,
@@ -60,6 +62,7 @@ fn may_be_about_missing_parent(reply: &Reply) -> bool {
 
 /// Reads the object if `write` is a JSON Patch that sets a value inside a parent of which the state knows nothing.
 pub(crate) async fn find_parents(write: Write<'_>) -> Result<Parents, Failure> {
+    // The write of an `element` resource is built from its parent as just read.
     if !is_json_patch(write.operation) || write.resource.declaration.binding.element.is_some() {
         return Ok(Parents::default());
     }
@@ -81,13 +84,11 @@ pub(crate) async fn find_parents(write: Write<'_>) -> Result<Parents, Failure> {
         .map_err(unread)?;
     let object = read.as_ref().map_or(&Json::Null, |read| read.json());
     let is_absent = |parent: &&String| object.pointer(parent).is_none_or(Json::is_null);
+    // One readable value inside a parent is enough for the read to prove that it is missing.
+    let only_unreadable = unreadable.difference(&readable);
     Ok(Parents {
         missing: readable.iter().filter(is_absent).cloned().collect(),
-        uncertain: unreadable
-            .difference(&readable)
-            .filter(is_absent)
-            .cloned()
-            .collect(),
+        uncertain: only_unreadable.filter(is_absent).cloned().collect(),
     })
 }
 
@@ -101,7 +102,8 @@ fn attributes_set_by(write: Write<'_>) -> impl Iterator<Item = &'static Attribut
 /// `/a` and `/a/b` for an attribute at `/a/b/c`, except those in which the prior state has a value.
 fn parents_not_in_state(write: Write<'_>, attribute: &Attribute) -> Vec<String> {
     let prior = write.decision.content().prior;
-    // Responses omit empty values, so those in the state prove nothing.
+    // A parent exists if the state has a value inside it. An empty value proves nothing, since the response may have
+    // omitted it.
     let has_value_in = |parent: &str| {
         let mut attributes = write.resource.declaration.attributes.iter();
         attributes.any(|other| {
@@ -119,7 +121,8 @@ fn parents_not_in_state(write: Write<'_>, attribute: &Attribute) -> Vec<String> 
         .collect()
 }
 
-/// Whether the main read has `parent` whenever the object does.
+/// Whether the main read has `parent` whenever the object does. That needs a read that returns `attribute` under the
+/// same parent as the request has it.
 fn would_read_show(write: Write<'_>, attribute: &Attribute, parent: &str) -> bool {
     let declaration = write.resource.declaration;
     declaration.binding.read.is_some()

@@ -41,7 +41,7 @@ pub(super) enum Waited {
     Interrupted,
 }
 
-/// Takes the object and its id from the response to `main` into `progress` and `state`.
+/// Takes the object and its id from the response to `main` into `progress` and `state`, by the rows of the table above.
 pub(super) async fn locate_updated(
     update: Update<'_>,
     main: &'static Operation,
@@ -61,16 +61,20 @@ pub(super) async fn locate_updated(
         take_new_id(update, id, progress, state);
         return Ok(());
     }
+    // The response to the write of an element is its parent, whose id is not the resource's.
     let returns_parent = declaration.binding.element.is_some();
     if !returns_parent && let Ok(Some(returned)) = exchange.object(main, accepted) {
         copy_if_unknown(&keys, plan, &returned.value, &mut progress.arguments);
         let has_keys_of =
             |object| identity::differing_ids(declaration, object, &returned.value).is_empty();
-        // A response with the old name is judged after the wait, by `rename::confirm_rename`.
-        if has_keys_of(&progress.arguments) && !has_keys_of(plan) {
+        // The rename may be asynchronous, so a response with the old name is no error yet. `rename::confirm_rename`
+        // checks it after the wait.
+        let has_old_name = has_keys_of(&progress.arguments) && !has_keys_of(plan);
+        if has_old_name {
             return Ok(());
         }
         moved::check_changed_ids(declaration, exchange, plan, &returned.value, state).await?;
+        // The last key is the object's own id. Those before it belong to its parents.
         let has_id = keys
             .last()
             .is_some_and(|id| !at(&returned.value, id).is_null());
@@ -85,6 +89,7 @@ pub(super) async fn locate_updated(
     Ok(())
 }
 
+/// Copies the keys of `object` that the plan leaves unknown into the later requests and into `state`.
 fn take_new_id(update: Update<'_>, object: Value, progress: &mut Progress, state: &mut Value) {
     let keys = wire::identity(update.resource.declaration);
     copy_if_unknown(&keys, update.request.plan, &object, &mut progress.arguments);
@@ -122,7 +127,8 @@ pub(super) async fn await_update(
     let Some(waited) = waited.await? else {
         return Ok(Waited::Interrupted);
     };
-    // If reads must agree with each other, the response to the write cannot take their place.
+    // An object that the wait has read is newer than the response. If the mapping demands several equal reads in a row
+    // (`consistency`), the response is dropped even without one, so that the object is read.
     if waited.object.is_some() || consistency::reads_must_agree(declaration) {
         progress.returned = waited.object;
     }
@@ -143,7 +149,9 @@ pub(super) fn known_after(update: Update<'_>, progress: &Progress, state: &Value
     for source in newest_first.into_iter().flatten() {
         fill_unknown(&mut known, source);
     }
+    // A key that no response had stays as it was.
     fill(&mut known, &wire::identity(declaration), request.prior);
+    // A follow-up may have renewed a secret, which only `state` has so far.
     if progress.has_follow_ups {
         renew_secrets(declaration, [request.config, state], &mut known);
     }

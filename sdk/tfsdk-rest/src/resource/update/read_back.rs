@@ -20,14 +20,16 @@ use crate::wire;
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 
-/// `None` if the resource has no read, and no response had the object. After an error, `state` has what was found.
+/// The object after the update. `None` if the resource has no read, and no response had the object. `state` changes
+/// only with an error: it then gets the new id, or the object as a failed wait has found it.
 pub(super) async fn updated_object(
     written: Written<'_>,
     progress: Progress,
     state: &mut Value,
 ) -> Result<Option<Decoded>, Failure> {
     let (declaration, exchange) = (written.resource.declaration, written.exchange);
-    // The requests for members have confirmed their own results, but may still change the status.
+    // The read may lag behind a main request or a follow-up. The requests for members have confirmed their own results,
+    // so after those only the status may still change.
     let may_change_status =
         acceptance::awaits_status(declaration) && exchange.ledger().has_written();
     let may_lag = progress.main.is_some() || progress.has_follow_ups || may_change_status;
@@ -45,9 +47,11 @@ pub(super) async fn updated_object(
     }
 }
 
+/// Whether the `returned` object can take the place of a read.
 fn is_final(written: Written<'_>, returned: &Decoded) -> bool {
     let declaration = written.resource.declaration;
-    let is_like_read = returned.lacks.is_empty()
+    let has_all_attributes = returned.lacks.is_empty();
+    let is_like_read = has_all_attributes
         && !lacks_parent(declaration, &returned.value)
         && !has_more_than_reads(
             &Kind::Object(declaration.attributes),
@@ -57,12 +61,14 @@ fn is_final(written: Written<'_>, returned: &Decoded) -> bool {
     if !is_like_read {
         return false;
     }
+    // An asynchronous update may return the object as it was before.
     let may_be_early =
         acceptance::awaits_status(declaration) && shown::lacks_update(written, &returned.value);
     !may_be_early
 }
 
-/// The response to an update may leave out a parent, such as `project`, that a read expands.
+/// Whether the response lacks a required argument that no body has and that reads return, such as the `project` to
+/// which the object belongs.
 fn lacks_parent(declaration: &'static Resource, returned: &Value) -> bool {
     declaration.attributes.iter().any(|attribute| {
         attribute.returned
@@ -73,7 +79,8 @@ fn lacks_parent(declaration: &'static Resource, returned: &Value) -> bool {
     })
 }
 
-/// Whether `returned` has a computed value that is planned as null. The last read lacked it, so only writes may return it.
+/// Whether `returned` has a computed value that is planned as null. The plan has null because the last read lacked the
+/// value. If the state took it from this response, the next refresh would show its loss as drift.
 fn has_more_than_reads(kind: &Kind, planned: &Value, returned: &Value) -> bool {
     match (kind, planned) {
         (Kind::Object(attributes), Value::Object(_)) => attributes.iter().any(|attribute| {
@@ -118,6 +125,8 @@ async fn read_until_settled(
         Ok(found) => {
             consistency::read_until_stable(resource.declaration, exchange, known, found).await
         }
+        // The object has reached a failed status. The state gets it as it is, so that the next plan shows what is
+        // missing.
         Err(WaitFailure::Failed(failure, Some(mut failed_object))) => {
             identity::keep_identity(resource.declaration, &mut failed_object.value, known);
             *state = settle::refreshed(resource, written.content.prior, failed_object.value);
@@ -134,7 +143,9 @@ async fn explain_missing(written: Written<'_>, state: &mut Value) -> Failure {
         written.exchange,
         written.known,
     );
-    if let Some(moved) = Box::pin(moved::find_moved(declaration, exchange, known, None)).await
+    // Without a prior state, only the list is searched, and no id is guessed from a new name.
+    let prior = None;
+    if let Some(moved) = Box::pin(moved::find_moved(declaration, exchange, known, prior)).await
         && let Err(id_changed) =
             moved::check_changed_ids(declaration, exchange, known, &moved, state).await
     {

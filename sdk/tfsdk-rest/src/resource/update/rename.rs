@@ -21,18 +21,20 @@ pub(super) async fn check_new_name(update: Update<'_>) -> Result<(), Failure> {
     let Some(name) = renamed_key(update) else {
         return Ok(());
     };
-    let found = occupant::occupant(
+    let lookup = occupant::occupant(
         update.resource.declaration,
         update.exchange,
         update.request.plan,
     )
     .await;
-    let Ok(Some(occupant)) = found else {
+    // If the lookup fails, the update is sent, and the server decides.
+    let Ok(Some(occupant)) = lookup else {
         return Ok(());
     };
-    // A server that ignores case, or redirects a former name, returns the object itself.
-    let object = read_by_old_name(update).await?;
-    if object.is_none_or(|object| object.value == occupant.value) {
+    // A server that ignores case, or redirects a former name, returns the object itself under the new name. If the old
+    // name finds nothing, the object may have been renamed already.
+    let own_object = read_by_old_name(update).await?;
+    if own_object.is_none_or(|own_object| own_object.value == occupant.value) {
         return Ok(());
     }
     Err(Failure::new(format!(
@@ -74,6 +76,8 @@ pub(super) async fn follow_doubtful_rename(update: Update<'_>, state: &mut Value
             put(state, name, at(plan, name).clone());
         }
     } else if let Ok(Some(moved)) = moved::locate_renamed(update).await {
+        // No configured key changes, but the server may have derived a new id, such as a slug. The plan has that as
+        // unknown.
         for name in wire::identity(declaration) {
             if at(plan, name).is_unknown() && !at(&moved, name).is_null() {
                 put(state, name, at(&moved, name).clone());

@@ -31,7 +31,8 @@ pub(super) struct Finished {
     pub progress: Progress,
 }
 
-/// `None` if Ctrl-C has ended the wait for the main request, and no other is left.
+/// Sends all requests of the update. Returns `None` if Ctrl-C has ended the wait for the main request. That is an error
+/// instead if follow-ups or requests for members are still due.
 pub(super) async fn send_requests(
     update: Update<'_>,
     members: &mut PendingMembers,
@@ -60,6 +61,7 @@ pub(super) async fn send_requests(
             return Ok(None);
         }
     } else if let Some(first) = due.first() {
+        // Without a main request, the read before the update precedes the first follow-up.
         let write = Write::new(
             resource,
             exchange,
@@ -77,6 +79,7 @@ pub(super) async fn send_requests(
 
     let mut known = progress::known_after(update, &progress, &response.state);
     let has_member_requests = send_members(update, members, &mut known).await?;
+    // The response to the main request is outdated, or lacks the attributes of further reads, so `verify` must read.
     if has_member_requests || read::has_further_reads(declaration) {
         progress.returned = None;
     }
@@ -91,6 +94,8 @@ fn omitted_secrets(update: Update<'_>, diagnostics: &mut Diagnostics) -> Vec<Str
     [announced, ignored].concat()
 }
 
+/// The steps before the first write: finishes a wait that an earlier run has left, gets the ETag, checks that a new
+/// name is free, and decides whether the read before the update needs the further reads.
 async fn prepare(update: Update<'_>, arguments: &Value, due: &[FollowUp]) -> Result<(), Failure> {
     let (resource, exchange) = (update.resource, update.exchange);
     let (request, decision) = (update.request, update.decision);
@@ -127,6 +132,7 @@ async fn send_and_await_main(
     .await?;
     // The update has been accepted, so the state must show it even if a later step fails.
     response.state = plan_or_prior(resource.declaration.attributes, request.plan, request.prior);
+    // The values of the follow-ups are not sent yet, so they stay as in the prior state.
     write::undo(
         resource.declaration,
         due,
@@ -150,7 +156,8 @@ async fn send_main(write: Write<'_>) -> Result<Accepted, Failure> {
     }
 }
 
-/// The slug that the server has derived from the old name is no default for an object with a new name.
+/// Forgets the remembered defaults that this update makes wrong. If the server once chose the slug `old-name`, that is
+/// no default for the object after a rename.
 fn forget_outdated_defaults(write: Write<'_>) {
     let memory = write.resource.memory();
     let derived = decide::derived_attributes(
@@ -185,7 +192,7 @@ async fn send_follow_ups(
     Ok(())
 }
 
-/// Returns whether there were any requests for members.
+/// Adds and removes single elements of the collections under `members`. Returns whether that took any request.
 async fn send_members(
     update: Update<'_>,
     members: &mut PendingMembers,
@@ -200,7 +207,7 @@ async fn send_members(
     .await?;
     if has_requests {
         members.keep_in(known);
-        // A repair must not send the former members back.
+        // The read before the update has the former members. A repair must read again, or it would send them back.
         exchange.pre_read().expire();
     }
     Ok(has_requests)

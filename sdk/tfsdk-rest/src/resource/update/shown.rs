@@ -25,7 +25,8 @@ pub(crate) fn shows_update(resource: &RestResource, decision: &Decision, stored:
         .any(|attribute| !agree_in(attribute, &refreshed, prior))
 }
 
-/// Whether `stored` has none of the readable changes.
+/// Whether `stored` has none of the changes, so that it is worth reading again. Secrets do not count, since a mask
+/// looks the same before and after.
 pub(super) fn lacks_update(written: Written<'_>, stored: &Value) -> bool {
     let changes = written.decision.changes_from(written.content.prior);
     let changes =
@@ -39,15 +40,14 @@ pub(super) fn lacks_update(written: Written<'_>, stored: &Value) -> bool {
             .all(|attribute| agree_in(attribute, left, right))
     };
     let is_like = |expected| {
-        agree(
-            &settle::refreshed(written.resource, expected, stored.clone()),
-            expected,
-        )
+        let refreshed = settle::refreshed(written.resource, expected, stored.clone());
+        agree(&refreshed, expected)
     };
-    // The read before the update may have lagged behind the prior state too.
+    // A lagging server may still return a value that is older than the prior state, as it did before the update.
     let read_before = written.exchange.pre_read().baseline();
     let is_as_read_before = read_before.is_some_and(|read| agree(&read.value, stored));
     let is_unchanged = is_as_read_before || is_like(written.content.prior);
+    // If the plan only respells a value, the object is like both, and there is nothing to wait for.
     is_unchanged && !is_like(written.content.plan)
 }
 

@@ -29,13 +29,13 @@ pub(super) struct Unconfirmed {
     pub can_be_sent: bool,
 }
 
-/// The unconfirmed values for which `decision` has no change.
+/// The unconfirmed values for which `decision` has no change. A planned change is sent anyway, and so ends the doubt.
 pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<Unconfirmed> {
     let addresses = resource.private.get().unconfirmed.clone();
     if addresses.is_empty() {
         return Vec::new();
     }
-    // A value that an import could not read may be somebody else's, and must not be cleared.
+    // After an import, a value that is not configured may be somebody else's, and must not be cleared.
     let is_imported = resource.private.get().was_imported();
     let mut changed = BTreeSet::new();
     let mut unchanged = BTreeMap::new();
@@ -49,8 +49,10 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
             changed.insert(address);
             return SKIP_MEMBERS;
         }
+        // Without a change, the effect is `Keep` if the attribute has a value to send.
         let is_configured = effect == Effect::Keep;
         let can_be_cleared = !is_imported && is_cleared_on_removal(attribute);
+        // An address inside a list or map does not say which element is meant, so that value cannot be sent alone.
         let is_outside_collections = declared(resource.declaration.attributes, &address).is_some();
         let has_request = is_outside_collections && check::can_update(resource, chain);
         let can_be_sent = has_request && (is_configured || can_be_cleared);
@@ -66,7 +68,10 @@ pub(super) fn unconfirmed(resource: &RestResource, decision: &Decision) -> Vec<U
     unchanged.into_values().collect()
 }
 
+/// Whether removing the argument from the configuration makes an update clear it on the server. With `clear: omit`, no
+/// request does.
 fn is_cleared_on_removal(attribute: &Attribute) -> bool {
+    // Terraform keeps the last value of an optional and computed argument, unless its removal is declared to reset it.
     let keeps_last_value =
         attribute.presence == Presence::OptionalComputed && !attribute.is_reset();
     attribute.is_argument()
@@ -106,7 +111,8 @@ pub(crate) fn warn_of_unconfirmed_values(
     }
 }
 
-/// Records as unconfirmed the values that a write has sent, and of which the response has no trace.
+/// After a write, records as unconfirmed the sent values that the response lacks altogether. The server may have stored
+/// them without returning them. `differences` are those between the plan and `stored`.
 pub(crate) fn note_omitted(written: Written<'_>, differences: &[Difference], stored: &Value) {
     let missing = differences.iter().filter(|difference| {
         difference.mismatch == Mismatch::Missing
@@ -136,8 +142,8 @@ pub(crate) fn confirmed_by(resource: &RestResource, stored: &Value) -> BTreeSet<
     }
     let (mut visible, mut hidden) = (BTreeSet::new(), BTreeSet::new());
     // This decision only serves to visit the values of `stored`.
-    let read = write::decision(resource.declaration, Content::unchanged(stored));
-    read.walk(&mut |attribute, chain, step| {
+    let visitor = write::decision(resource.declaration, Content::unchanged(stored));
+    visitor.walk(&mut |attribute, chain, step| {
         if is_real_value(attribute, step.prior) {
             visible.insert(address(chain));
         } else {
@@ -149,6 +155,7 @@ pub(crate) fn confirmed_by(resource: &RestResource, stored: &Value) -> BTreeSet<
     addresses
 }
 
+/// Whether `value` shows what the server has for `attribute`, and is neither empty nor masked, even in part.
 fn is_real_value(attribute: &Attribute, value: &Value) -> bool {
     let is_unreadable = |attribute: &Attribute| write::is_unreadable(&[attribute]);
     !is_unreadable(attribute)

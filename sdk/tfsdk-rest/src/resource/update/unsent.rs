@@ -30,6 +30,8 @@ pub(super) struct Unsent<'a> {
     is_secret: bool,
 }
 
+/// Runs after an accepted update. Warns of each unsent secret, and reads the object once to check the other unsent
+/// values.
 pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagnostics) {
     let (secrets, comparable): (Vec<_>, Vec<_>) = unsent_values(written)
         .into_iter()
@@ -53,18 +55,19 @@ pub(super) async fn warn_of_unsent(written: Written<'_>, diagnostics: &mut Diagn
     }
 }
 
+/// The configured values that the prior state lacked, or had as a mask, and that no request has set.
 fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
     let declaration = written.resource.declaration;
-    let mut found = Vec::new();
-    if !Kind::Object(declaration.attributes)
-        .has(|attribute| !attribute.returned || may_be_secret(attribute))
-    {
-        return found;
+    let mut unsent = Vec::new();
+    let may_be_unreadable = |attribute: &Attribute| !attribute.returned || may_be_secret(attribute);
+    if !Kind::Object(declaration.attributes).has(may_be_unreadable) {
+        return unsent;
     }
     let ledger = written.exchange.ledger().clone();
     written.decision.walk(&mut |attribute, chain, step| {
         let address = address(chain);
         let value = at(written.content.config, &address);
+        // The state never gets a write-only secret. `plan::write_only_versions` handles those.
         let is_write_only_secret = attribute.write_only && may_be_secret(attribute);
         if value.is_null() || is_write_only_secret {
             return SKIP_MEMBERS;
@@ -72,24 +75,26 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
         if matches!(attribute.kind, Kind::Object(_)) {
             return DESCEND;
         }
-        let is_secret = chain.iter().any(|link| may_be_secret(link));
+        let is_secret = chain.iter().any(|enclosing| may_be_secret(enclosing));
         let imported = at(written.content.prior, &address);
         let was_masked = is_secret && imported != value && is_unread(attribute, imported, value);
-        let was_not_returned = step.prior.is_null() && chain.iter().any(|link| !link.returned);
+        let was_not_returned =
+            step.prior.is_null() && chain.iter().any(|enclosing| !enclosing.returned);
+        let was_unknown = was_masked || was_not_returned;
         // The ids must be right, since the read found the object by them.
-        if !(was_masked || was_not_returned)
-            || wire::identity(declaration).contains(&address.as_str())
-        {
+        if !was_unknown || wire::identity(declaration).contains(&address.as_str()) {
             return SKIP_MEMBERS;
         }
         let is_unsent = if is_secret {
-            chain.iter().any(|link| link.replaces) && written.resource.private.get().was_imported()
+            let is_create_only = chain.iter().any(|enclosing| enclosing.replaces);
+            is_create_only && written.resource.private.get().was_imported()
         } else {
+            // The warning prints the value, so a collection that contains a secret is left out.
             !attribute.kind.has(may_be_secret) && !was_sent(written, &ledger, chain)
         };
         if is_unsent {
             let path = write_only_versions::path(&address);
-            found.push(Unsent {
+            unsent.push(Unsent {
                 path,
                 attribute,
                 value,
@@ -98,10 +103,11 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
         }
         SKIP_MEMBERS
     });
-    found
+    unsent
 }
 
-/// A full body may have a create-only argument, but the server does not change that.
+/// Whether an accepted request has set the value. A full body may have a create-only argument, but the server does not
+/// change that.
 fn was_sent(written: Written<'_>, ledger: &Ledger, chain: &[&Attribute]) -> bool {
     let is_create_only = chain[chain.len() - 1].replaces;
     !is_create_only

@@ -34,6 +34,8 @@ struct Problems {
     has_leftovers: bool,
 }
 
+/// Sets the new state in `response`. Fails if removed values may remain, if a repair has left the object in a failed
+/// status, or if a secret was renewed against the plan.
 pub(super) async fn verify(
     written: Written<'_>,
     progress: Progress,
@@ -41,10 +43,11 @@ pub(super) async fn verify(
 ) -> Result<(), Failure> {
     let (resource, exchange, decision) = (written.resource, written.exchange, written.decision);
     let prior_memory = resource.memory();
-    // All requests were accepted, so the doubts of earlier updates end here.
+    // All requests were accepted, so the values that earlier updates left unconfirmed are settled.
     resource.private.get().unconfirmed.clear();
     let problems = compare_with_plan(written, progress, response).await?;
     if problems.has_leftovers {
+        // The next apply must try the removal again, so nothing is learned from this one.
         resource.private.get().memory = prior_memory;
         return Err(Failure::new(
             "The update was accepted, but removed values may remain. The state keeps them, so plan and apply again.",
@@ -70,6 +73,8 @@ async fn compare_with_plan(
         ..
     } = progress;
     let read = read_back::updated_object(written, progress, &mut response.state).await;
+    // Ctrl-C has ended the read. The server has accepted every write, so the state gets the planned values, with a
+    // warning.
     if read.is_err() && exchange.is_cut_short() {
         response.state = plan_or_prior(attributes, known, content.prior);
         interrupted::warn_of_unconfirmed(resource, "updated", diagnostics);
@@ -78,6 +83,7 @@ async fn compare_with_plan(
     // The source of the values that no read returns. The response to a follow-up may have had new secrets.
     let last_known = if has_follow_ups { known } else { content.prior };
     let Some(mut stored) = read? else {
+        // The resource has no read, so the plan is all that is known.
         response.state = plan_or_prior(attributes, content.plan, last_known);
         return Ok(Problems::default());
     };
@@ -119,8 +125,9 @@ fn plan_with_unreturned_values(written: Written<'_>, last_known: &Value) -> Valu
     plan
 }
 
-/// Puts the secrets that a follow-up has renewed into `plan`, and returns their names. If a read shows neither the old
-/// nor the new one, only the state can keep it, also against the plan.
+/// Puts into `plan` the secrets that a follow-up has renewed although they were planned as unchanged, and returns their
+/// names. This applies only if the read shows neither value, as with a mask: the response had the only copy of the new
+/// secret, so the state must keep it.
 fn take_unplanned_secrets(
     written: Written<'_>,
     stored: &Value,
@@ -129,22 +136,23 @@ fn take_unplanned_secrets(
     let mut names = Vec::new();
     for attribute in written.resource.declaration.attributes {
         let name = attribute.name;
-        let (planned, new, read) = (
+        let (planned, latest, read) = (
             member(plan, name),
             member(written.known, name),
             member(stored, name),
         );
-        let is_renewed = planned.is_wholly_known() && planned != new;
-        if is_renewed && read != planned && read != new {
-            put(plan, name, new.clone());
+        let is_renewed = planned.is_wholly_known() && planned != latest;
+        if is_renewed && read != planned && read != latest {
+            put(plan, name, latest.clone());
             names.push(name);
         }
     }
     names
 }
 
-/// The attributes that the requests of this write have sent so far. Only from those does the provider learn how
-/// the server rewrites values.
+/// The attributes that the requests of this write have sent so far. Only from those does the provider learn how the
+/// server rewrites values: if `"A"` was sent and `"a"` is read, the server lowercases it, but in a value that was not
+/// sent, the same difference may be someone else's change.
 pub(crate) fn carried_by(written: Written<'_>) -> Carried {
     let (resource, exchange) = (written.resource, written.exchange);
     let (content, decision) = (written.content, written.decision);
@@ -157,12 +165,15 @@ pub(crate) fn carried_by(written: Written<'_>) -> Carried {
             .changes_from(content.prior)
             .map(|attribute| attribute.name),
     );
+    // The unchanged values that a request also had count only if the read surely shows that request.
     if !written.may_be_stale {
         names.extend(exchange.ledger().accepted().flat_map(Entry::names));
     }
+    // Changing `name` also writes a `slug` that the server derives from it.
     names.extend(decide::derived_attributes(declaration, &resource.memory(), content).names());
 
-    // A set that is edited one member at a time keeps what someone else has added, so it was not sent in full.
+    // A *contested* attribute is one that someone else has changed since the plan. If it is a set that is edited one
+    // member at a time, it keeps what they have added, so it was not sent in full.
     let contested = exchange.concurrent_changes().contested().clone();
     let has_members = |name| {
         declared(declaration.attributes, name)
