@@ -1,5 +1,5 @@
-//! What is known of an object just before the writes of one RPC, from the reads before them. All conclusions about who has
-//! changed a value rest on it.
+//! Sums up the reads before the writes of one RPC as a [`Before`]: which arguments were read, and which were still as
+//! in the prior state. Repairs and warnings use it to tell the server's changes from someone else's.
 //!
 //! | Argument | Prior state | Read | In `read` | In `intact` |
 //! | --- | --- | --- | --- | --- |
@@ -52,7 +52,8 @@ pub(crate) fn before_writes(resource: &RestResource, exchange: &Exchange<'_>) ->
         if read.contains(argument.name) {
             has_same_content(argument, &state, &prior)
         } else {
-            // The version covers only what the main read returns.
+            // The server would have refused a conditional update after any change. But its ETag or version covers only
+            // what the main read returns.
             is_guarded && !is_from_further_read(declaration, argument)
         }
     });
@@ -64,13 +65,14 @@ pub(crate) fn before_writes(resource: &RestResource, exchange: &Exchange<'_>) ->
     }
 }
 
-/// Another order alone does not show a change of others, since some servers shuffle a list in each response.
+/// Whether the argument is the same apart from its order. Some servers shuffle a list in each response.
 fn has_same_content(argument: &Attribute, state: &Value, prior: &Value) -> bool {
     let (new, old) = (member(state, argument.name), member(prior, argument.name));
     !changed(argument, new, old) || !value_changed(&argument.kind, Equality::Unordered, new, old)
 }
 
-/// The baseline, with the collections that were read only just before their own requests.
+/// The baseline (the read before the first write), plus the collections under `members` that were read only later, just
+/// before their own requests.
 pub(crate) struct MergedReads {
     /// It starts from the prior state if there is no baseline.
     pub object: Value,
@@ -85,12 +87,14 @@ pub(crate) fn merged_reads(
 ) -> MergedReads {
     let (mut object, mut arguments) = (prior.clone(), BTreeSet::new());
     if let Some(baseline) = exchange.pre_read().baseline() {
+        // `has_parts` says whether the baseline included the further reads.
         let read = readable_arguments(declaration)
             .filter(|argument| baseline.has_parts || !is_from_further_read(declaration, argument));
         arguments.extend(read.map(|argument| argument.name));
         object.clone_from(&baseline.value);
     }
     for (name, value) in exchange.concurrent_changes().late_reads() {
+        // The baseline is earlier, so it takes precedence.
         if arguments.insert(*name) {
             put(&mut object, name, value.clone());
         }
@@ -116,7 +120,8 @@ pub(crate) fn is_from_further_read(declaration: &'static Resource, attribute: &A
         .any(|read| further_reads::supplied(read).contains(&attribute.name))
 }
 
-/// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again.
+/// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again. Once the
+/// retries are used up, the read is marked as outdated, which causes a warning.
 pub(crate) async fn awaits_newer_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -142,10 +147,12 @@ pub(super) fn predates_state(
     has_earlier_stamp(declaration.attributes, read, &prior)
 }
 
+/// Whether a computed attribute that changes with each write, such as `updated_at` or `revision`, is earlier in `read`.
 fn has_earlier_stamp(attributes: &[Attribute], read: &Value, prior: &Value) -> bool {
     attributes.iter().any(|attribute| {
         let (read, prior) = (member(read, attribute.name), member(prior, attribute.name));
-        // Any other nested object may describe another thing than before.
+        // Only these nested objects describe the object itself. Another, such as `owner`, may have a timestamp of its
+        // own.
         if matches!(attribute.name, "meta" | "metadata") {
             return has_earlier_stamp(attribute.kind.members(), read, prior);
         }

@@ -7,6 +7,10 @@
 //! | Kept, withheld | The unmanaged properties that requests send back, and those that they cannot. The exchange's `PreRead` lists both |
 //! | Baseline | The object as it was read before the first write of the RPC |
 //! | Further read | A request for attributes that the main read lacks, such as `GET /pets/1/owner`. The exchange calls its result a *part* |
+//! | Full, partial body | One with all arguments (`Body::Full`), or only the changed ones (`Body::Changed`) |
+//! | `View` | What a body replaces: the `Whole` object, the `Top`-level properties that it has, or in a `Merge` patch only the changed values |
+//! | `transforms` | The hooks and jq expressions of the resource |
+//! | `members` | A collection whose elements are added and removed by requests of their own |
 //! | `blanks_omitted` | An earlier update has shown that the server resets what a partial body omits |
 //!
 //! | Question | Module |

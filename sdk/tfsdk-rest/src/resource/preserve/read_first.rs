@@ -29,6 +29,7 @@ pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
     if is_guarded(write) {
         exchange.concurrent_changes().mark_guarded();
     }
+    // This reads only if the body must send unmanaged properties back. `read_baseline` reads otherwise.
     unmanaged::read_before_write(write).await?;
     if !needs_hidden_parts(write) && is_guarded(write) {
         return Ok(());
@@ -36,6 +37,7 @@ pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
     read_baseline(write).await;
     let was_tried = exchange.pre_read().was_tried();
     let has_failed = was_tried && exchange.pre_read().baseline().is_none();
+    // The update goes on, and `side_effects::unchecked` warns that it may have removed the elements of others.
     if has_failed && replaces_collection(write) {
         exchange.concurrent_changes().mark_unread();
     }
@@ -56,7 +58,7 @@ pub(crate) async fn read_baseline(write: Write<'_>) {
     if was_tried || reads_with_each_attempt(write) {
         return;
     }
-    // Only a read that goes into the body is worth waiting for.
+    // A read that lags is repeated only if the body is built from it. A mere comparison is not worth that wait.
     let found = if needs_hidden_parts(write) {
         Box::pin(reads::read_fresh(write, Awaited::Revision)).await
     } else {
@@ -68,13 +70,15 @@ pub(crate) async fn read_baseline(write: Write<'_>) {
     }
 }
 
-/// Whether the body must send back a part of a value that the mapping's `from` expression hides from the state.
+/// Whether the body must send back a part of a value that the mapping's `from` expression hides from the state, such as
+/// each member's `role` if the attribute has only their names.
 fn needs_hidden_parts(write: Write<'_>) -> bool {
     write
         .exchange
         .may_lose_hidden_parts(write.operation, write.decision)
 }
 
+/// Whether each attempt reads the object itself: for an element, an echo, or a shared collection (`own: listed`).
 fn reads_with_each_attempt(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
     declaration.binding.element.is_some()
@@ -82,6 +86,7 @@ fn reads_with_each_attempt(write: Write<'_>) -> bool {
         || !shared_collections::shared_in(declaration, write.operation, write.decision).is_empty()
 }
 
+/// Whether `write` is a partial update with a version, in the body or as an ETag.
 fn is_guarded(write: Write<'_>) -> bool {
     let has_version = match write.operation.if_match {
         None => false,
@@ -111,11 +116,12 @@ pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
         return;
     }
     exchange.mask_secrets_of(stored);
+    // The old values of a read that lags are no changes of others.
     if before::predates_state(resource.declaration, exchange, stored) {
         return;
     }
     let mut refreshed = settle::refreshed(resource, &prior, stored.clone());
-    // The main read lacks these without anyone having cleared them.
+    // The main read lacks the attributes of further reads, which does not mean that someone has cleared them.
     for name in further_reads::of(resource.declaration).flat_map(further_reads::supplied) {
         if member(&refreshed, name).is_null() {
             put(&mut refreshed, name, member(&prior, name).clone());
@@ -126,8 +132,8 @@ pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
         .filter(|attribute| is_left_to_server(attribute, content.plan, Some(content.prior)));
     record_contested(exchange, left_to_server, &prior, refreshed.clone());
     let is_ignored = |address: &str| decision.is_ignored(address);
-    if let Some(changes) = Theirs::find(attributes, [content.config, &prior], refreshed, is_ignored)
-    {
+    let unconfigured = Theirs::find(attributes, [content.config, &prior], refreshed, is_ignored);
+    if let Some(changes) = unconfigured {
         exchange.concurrent_changes().record_unconfigured(changes);
     }
 }
@@ -141,7 +147,8 @@ pub(crate) fn keeping_changes_of_others(write: Write<'_>) -> Decision {
     decision
 }
 
-/// The same comparison for `attributes` that have requests of their own. `stored` was read just before those.
+/// Records which of `attributes`, the collections under `members`, someone else has changed since the plan. `stored`
+/// was read just before their requests, and so counts as their baseline.
 pub(crate) fn mark_contested(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -160,7 +167,8 @@ pub(crate) fn mark_contested(
     record_contested(exchange, attributes, prior, refreshed);
 }
 
-/// Records the `attributes` that have another value in `refreshed`, the state that a refresh would give now.
+/// Records the `attributes` that have another value, and no empty one, in `refreshed`: the state that a refresh would
+/// give now.
 fn record_contested(
     exchange: &Exchange<'_>,
     attributes: impl IntoIterator<Item = &'static Attribute>,
@@ -197,7 +205,9 @@ fn is_left_to_server(attribute: &Attribute, plan: &Value, prior: Option<&Value>)
         return false;
     }
     match old {
+        // The plan removes the value.
         Some(old) => planned.is_null() && !old.is_null(),
+        // The object around it is new, and the plan gives it no value.
         None => planned.is_null() || planned.is_unknown(),
     }
 }

@@ -39,7 +39,7 @@ impl ObjectRead {
 pub(crate) enum Awaited {
     /// A timestamp or revision that is not older than the state's.
     Revision,
-    /// That, and each of the `members`.
+    /// That, and the elements that the collections under `members` should have, since the body sends them back.
     Members,
 }
 
@@ -52,17 +52,19 @@ pub(crate) async fn read_object(
     read_with_edits(resource, exchange, known, Vec::new()).await
 }
 
+/// Reads the object before `write`, and applies the edits of this run that the read lacks. The exchange records the
+/// result, and the first one becomes the baseline.
 pub(super) async fn read_caught_up(write: Write<'_>) -> Result<Option<ObjectRead>, Failure> {
     write.exchange.pre_read().mark_tried();
     let edits = shared_object::recent_edits(write);
-    let found = read_with_edits(write.resource, write.exchange, write.arguments, edits);
-    let found = found.await.map_err(unread)?;
-    if let Some(read) = &found {
+    let result = read_with_edits(write.resource, write.exchange, write.arguments, edits);
+    let result = result.await.map_err(unread)?;
+    if let Some(read) = &result {
         write
             .exchange
             .note_read_before_write(&read.value, &read.captured);
     }
-    Ok(found)
+    Ok(result)
 }
 
 /// Returns the last read if the retries end before it shows what is `awaited`.
@@ -96,6 +98,7 @@ async fn read_with_edits(
     // Keep the ETag from the plan: this read may find a newer version than the state has.
     let planned_etag = resource.private.etag();
     let needs_further_reads = exchange.pre_read().needs_parts();
+    // This copy of the exchange applies the edits to the response, and keeps its JSON.
     let reader = exchange.capturing(edits, needs_further_reads);
     let found = if needs_further_reads {
         Box::pin(read::fetch(resource.declaration, &reader, known)).await

@@ -45,8 +45,9 @@ pub(crate) fn has_value(content: Content<'_>, attribute: &Attribute) -> bool {
         || !is_zero(member(content.plan, attribute.name))
 }
 
-/// The unchanged arguments for a server that has reset omitted ones before. That record may be wrong, so a configured
-/// value that someone else has changed is left out. If the server does reset it, a repair follows.
+/// The unchanged arguments to repeat for a server that has reset omitted ones before. That conclusion may have been
+/// wrong, so a configured value that someone else has changed is not overwritten. If the server does reset it, a repair
+/// follows.
 pub(crate) fn unchanged_arguments(write: Write<'_>) -> Vec<&'static str> {
     let content = write.decision.content();
     let before = before::before_writes(write.resource, write.exchange);
@@ -58,7 +59,8 @@ pub(crate) fn unchanged_arguments(write: Write<'_>) -> Vec<&'static str> {
     names
 }
 
-/// Makes `decision` send the unconfigured values that someone else has set since the plan.
+/// Makes `decision` send the unconfigured values that someone else has set since the plan, so that a server which
+/// resets omitted values keeps them.
 pub(crate) fn resend_changes_of_others(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -75,6 +77,7 @@ pub(crate) fn resend_changes_of_others(
         let is_planned_change = member(content.plan, name) != member(content.prior, name);
         let current = member(&before.state, name);
         if !is_configured && !is_planned_change && !current.is_null() {
+            // The decision gets their value, and sends it although the plan does not change it.
             decision.undo_reset(name, current.clone());
             decision.doubt(name);
         }

@@ -1,4 +1,5 @@
-//! Keeps the other settings of a sub-object that a follow-up replaces. They come from the further read at the same path.
+//! Keeps the other settings of a sub-object that a follow-up `PUT` replaces. They come from the further read with the
+//! same path. Only resources with `exact_writes` do this.
 //!
 //! ```text
 //! GET /repos/1/protection  {"reviews": 1, "require_signed": true}    only `reviews` is an attribute
@@ -19,7 +20,8 @@ use crate::wire::request::{Decision, View, is_json_object};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{PropertyPath, Template};
 
-/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute.
+/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute. Each
+/// is *kept*, to be sent back, or *withheld* if it cannot be, as a mask cannot. Empty for any other request.
 pub(crate) async fn read_other_settings(write: Write<'_>) -> Result<PreRead, Failure> {
     let declaration = write.resource.declaration;
     let mut settings = PreRead::default();
@@ -28,6 +30,7 @@ pub(crate) async fn read_other_settings(write: Write<'_>) -> Result<PreRead, Fai
     };
     let object = read_sub_object(write, read).await.map_err(unread)?;
     write.exchange.mask_undeclared_secrets(&object);
+    // An attribute may have different pointers in the response and in the request.
     let mut managed = Vec::new();
     for attribute in write::in_body(declaration, write.operation) {
         managed.extend([
@@ -60,16 +63,18 @@ pub(crate) async fn note_lost_settings(write: Write<'_>, settings: &mut PreRead)
         let object = pointer::wrap(write.operation.wraps, object);
         lost.retain(|property| {
             let after = object.pointer(&property.pointer).unwrap_or(&Json::Null);
+            // A property that the server rejects in requests is one that it computes, and may change by itself.
             let is_computed = settings.was_rejected(&property.pointer);
             is_erased(&property.value, after, is_computed)
         });
     }
+    // `side_effects::erased` warns of these paths, which lack the leading slash of a pointer.
     let paths = lost.iter().map(|property| property.pointer[1..].to_owned());
     write.exchange.omitted_secrets().add_paths(paths);
 }
 
-/// Has the read before the update include the further reads, if `follow_up` would repeat an unconfigured value of theirs.
-/// Someone may have changed that since the plan.
+/// Makes the read before the update include the further reads, if `follow_up` replaces a whole sub-object and would
+/// repeat an unconfigured value from the state. Someone may have changed that value since the plan.
 pub(crate) fn require_further_reads_for(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -91,6 +96,7 @@ fn read_operation(write: Write<'_>) -> Option<&'static Operation> {
     if !write.resource.options.has_exact_writes || !replaces_sub_object(write) {
         return None;
     }
+    // The read must have the same path, and no envelope of its own.
     let read = further_reads::of(write.resource.declaration).find(|read| {
         read.method == Method::Get
             && read.wraps.is_empty()
@@ -105,6 +111,8 @@ fn read_operation(write: Write<'_>) -> Option<&'static Operation> {
     Some(read)
 }
 
+/// Whether `write` is a follow-up `PUT` of a JSON object with attributes. A switch, such as `PUT /pets/1/activate`, is
+/// none.
 fn replaces_sub_object(write: Write<'_>) -> bool {
     let operation = write.operation;
     operation.method == Method::Put
@@ -142,28 +150,31 @@ fn has_same_shape(left: &str, right: &str) -> bool {
     shape(left) == shape(right)
 }
 
-/// The outermost values in `json` that neither are nor contain a `managed` pointer, each after its own pointer.
+/// The unmanaged values in `json`, which is at the pointer `base`, each with its pointer. If `/a/b` is `managed`, then
+/// `{"a": {"b": 1, "c": 2}, "d": {"e": 3}}` has `/a/c` and `/d`.
 fn properties_outside<'j>(
     managed: &[String],
     base: &str,
     json: &'j Json,
 ) -> Vec<(String, &'j Json)> {
-    let mut found = Vec::new();
+    let mut unmanaged = Vec::new();
     for (name, value) in json.as_object().into_iter().flatten() {
         let place = format!("{base}/{}", pointer::escape(name));
         // The empty pointer is that of an attribute for the whole body.
-        let is_managed = managed.iter().any(|own| own.is_empty() || *own == place);
+        let is_managed = managed
+            .iter()
+            .any(|managed_place| managed_place.is_empty() || *managed_place == place);
         if is_managed || value.is_null() {
             continue;
         }
-        if managed
+        let contains_managed = managed
             .iter()
-            .any(|own| PropertyPath::new(own).is_within(&place))
-        {
-            found.extend(properties_outside(managed, &place, value));
+            .any(|managed_place| PropertyPath::new(managed_place).is_within(&place));
+        if contains_managed {
+            unmanaged.extend(properties_outside(managed, &place, value));
         } else {
-            found.push((place, value));
+            unmanaged.push((place, value));
         }
     }
-    found
+    unmanaged
 }

@@ -22,10 +22,12 @@ use crate::wire::request::{Decision, Phase, View, carries_nested, is_json_patch,
 use std::sync::Arc;
 use tfsdk_conventions::placeholder;
 
-/// The first three rows of the table above.
+/// Takes the unchanged arguments out of a `PATCH`: the first three rows of the table above.
 pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
     let names = attributes_to_spare(write.with(decision));
     if !names.is_empty() && kind(write.operation) == Body::Changed {
+        // If a changed argument shares an object with these, the body still has them. It then has their values as just
+        // read.
         let before = before::before_writes(write.resource, write.exchange);
         for name in &names {
             decision.hold(name, member(&before.state, name));
@@ -34,6 +36,7 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
     decision.spare(names);
 }
 
+/// The unchanged top-level arguments that the body would have, and can do without.
 fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
     let (resource, exchange) = (write.resource, write.exchange);
     let (operation, decision) = (write.operation, write.decision);
@@ -49,6 +52,8 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
     if changed.is_empty() || unchanged.is_empty() {
         return Vec::new();
     }
+    // A body that lists its attributes loses all unchanged ones. Any other loses only the configured values that
+    // someone else has changed.
     if !matches!(kind(operation), Body::Only(_)) {
         let before = before::before_writes(resource, exchange);
         unchanged.retain(|attribute| {
@@ -59,6 +64,8 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
     unchanged.iter().map(|attribute| attribute.name).collect()
 }
 
+/// Whether this is a partial body whose properties the provider may choose. It may not if an expression builds the
+/// whole body, or if the request is a switch, such as a `PATCH` that sets `status`.
 fn body_can_omit_values(write: Write<'_>) -> bool {
     let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
     let is_stated_by_mapping = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
@@ -73,7 +80,8 @@ fn body_can_omit_values(write: Write<'_>) -> bool {
         && switches::switch_of(resource, operation).is_none()
 }
 
-/// Not the values by which the server finds the object, or that the document requires.
+/// Whether the body may lack `attribute`. Constants, create-only values, keys and the properties that the document
+/// requires always stay.
 fn is_optional_in_body(
     declaration: &'static Resource,
     operation: &Operation,
@@ -98,6 +106,7 @@ pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision)
     let has_expression = exchange
         .transforms
         .is_some_and(|transforms| transforms.rewrites(write.operation));
+    // A hook or an expression may expect the whole value.
     if !changes_map_or_object || has_expression {
         return;
     }
@@ -106,6 +115,7 @@ pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision)
         .pre_read()
         .latest()
         .map(|read| read.captured.json.clone());
+    // The response to an earlier write of this RPC is newer than the read.
     decision.stored = exchange.last_json().or(read).map(Arc::new);
 }
 
@@ -122,22 +132,24 @@ pub(crate) fn has_changed_part(
     {
         return true;
     }
-    let mut is_found = false;
-    decision.walk(&mut |inner, chain, step| {
+    let mut has_change = false;
+    decision.walk(&mut |part, chain, step| {
         let is_sent =
             chain[0].name == attribute.name && carries_nested(follow_up, chain, Phase::Update);
-        if !is_sent || !step.effect(inner).is_change() {
+        if !is_sent || !step.effect(part).is_change() {
             return SKIP_MEMBERS;
         }
-        if matches!(inner.kind, Kind::Object(_)) && step.wanted.as_object().is_some() {
+        if matches!(part.kind, Kind::Object(_)) && step.wanted.as_object().is_some() {
             return DESCEND;
         }
-        is_found = true;
+        has_change = true;
         SKIP_MEMBERS
     });
-    is_found
+    has_change
 }
 
+/// Whether the follow-up's template names only members of the object `attribute`, as `{limits.cpu}`, and never all of
+/// it.
 fn has_only_some_members(
     declaration: &'static Resource,
     follow_up: &Operation,

@@ -27,7 +27,8 @@ use crate::wire::request::{
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Returns the object if it had to be read.
+/// Reads the object if `write` could erase unmanaged properties and can send them back, and records them in the
+/// exchange's `PreRead`. Returns the object if it was read.
 pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>, Failure> {
     let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
     if resets_omitted(write) {
@@ -51,6 +52,8 @@ pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>,
     Ok(Some(read.value))
 }
 
+/// A body that replaces the whole object may erase any property. A partial one may erase only what is inside the values
+/// that it replaces.
 fn may_erase_unmanaged(write: Write<'_>) -> bool {
     let (declaration, operation) = (write.resource.declaration, write.operation);
     if has_full_body(write) || resets_omitted(write) {
@@ -60,6 +63,7 @@ fn may_erase_unmanaged(write: Write<'_>) -> bool {
             .iter()
             .any(|attribute| carries(operation, attribute, phase));
     }
+    // An expression that is given the unchanged arguments too may put any of them into the body.
     let expression_may_send_all = write
         .exchange
         .transforms
@@ -74,6 +78,7 @@ fn may_erase_unmanaged(write: Write<'_>) -> bool {
         .any(|attribute| may_contain_unmanaged(write, attribute))
 }
 
+/// Whether the JSON that a body replaces with `attribute` may hold more than Terraform's value.
 fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> bool {
     let has_nested_objects = !attribute.kind.members().is_empty();
     if has_nested_objects || shares_property_with_computed(write.resource.declaration, attribute) {
@@ -82,16 +87,18 @@ fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> bool {
     if !kept::is_subset(attribute) {
         return false;
     }
-    // Terraform manages only a part of this JSON document. A merge patch spares the rest, except in arrays.
+    // With `equal: subset`, Terraform manages only a part of this JSON document. A merge patch spares the rest, except
+    // in arrays, which it replaces.
+    if View::of(write.operation) != View::Merge {
+        return true;
+    }
     let planned = at(write.decision.content().plan, attribute.name);
-    View::of(write.operation) != View::Merge
-        || untyped::json(planned)
-            .unwrap_or_default()
-            .to_string()
-            .contains('[')
+    let planned_text = untyped::json(planned).unwrap_or_default().to_string();
+    planned_text.contains('[')
 }
 
-/// Whether the top-level property with `attribute`, such as `spec` for `/spec/size`, also has a value that is sent back.
+/// Whether `attribute` shares its top-level property with a computed one that updates must send back. A body with
+/// `/spec/size` replaces all of `spec`, and so also a `/spec/created_by`.
 fn shares_property_with_computed(declaration: &'static Resource, attribute: &Attribute) -> bool {
     let property = |attribute: &Attribute| {
         let place = pointer::in_request(attribute);
@@ -107,25 +114,27 @@ fn needs_further_reads(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
     let is_further = |attribute: &Attribute| is_from_further_read(declaration, attribute);
     let is_unchanged = |attribute: &Attribute| decision.effect(attribute) == Effect::Keep;
+    // A collection under `members` is changed by requests of its own, and not by this body.
     let is_sent_whole = |attribute: &Attribute| !members::has_members(declaration, attribute);
     let mut further_in_body =
         write::in_body(declaration, operation).filter(|attribute| is_further(attribute));
 
+    // The server resets what a body omits, so the body repeats such an attribute.
     if resets_omitted(write) && further_in_body.next().is_some() {
         return true;
     }
-    // The body changes an object that may have unmanaged members.
-    if read::has_further_reads(declaration)
+    let may_erase_nested = read::has_further_reads(declaration)
         && is_json_object(operation)
         && decision.changes().any(|attribute| {
             is_further(attribute)
                 && is_sent_whole(attribute)
                 && may_contain_unmanaged(write, attribute)
-        })
-    {
+        });
+    if may_erase_nested {
         return true;
     }
-    // It repeats converted values, which must go back in the form in which the server has them.
+    // The body repeats a value that an expression converts. Converting it back may round it, as from 1 GB to 1000 MB
+    // where the server has 1500, so it must go back as it was read.
     for attribute in decision.replaced_by(operation) {
         let is_converted = exchange
             .transforms
@@ -136,14 +145,15 @@ fn needs_further_reads(write: Write<'_>) -> bool {
             return true;
         }
     }
-    // It repeats a value that someone may have changed. A full body needs the main read anyway, and that comparison is
-    // worth one further read, but not several.
+    // A full body repeats an unchanged value that someone may have changed since the plan. Noticing that is worth one
+    // further read, but not several.
     has_full_body(write)
         && is_json_object(operation)
         && further_reads::of(declaration).count() == 1
         && further_in_body.any(|attribute| is_sent_whole(attribute) && is_unchanged(attribute))
 }
 
+/// Whether an earlier update has shown that the server resets what this request omits.
 fn resets_omitted(write: Write<'_>) -> bool {
     write.resource.memory().blanks_omitted() && write.is_main()
 }
@@ -157,6 +167,7 @@ fn is_echo_in_create(write: Write<'_>) -> bool {
     kind(write.operation) == Body::Echo && write.decision.content().phase == Phase::Create
 }
 
+/// Whether the body's format has room for properties that are no arguments.
 fn can_send_back(write: Write<'_>) -> bool {
     is_json_object(write.operation)
         || is_echo_in_create(write)
@@ -174,6 +185,7 @@ fn is_form_with_computed_fields(write: Write<'_>) -> bool {
             .any(Attribute::is_sent_back)
 }
 
+/// The write of an element, and that of a shared collection (`own: listed`), read the object themselves.
 fn is_read_by_each_attempt(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
     let updates_shared_collection = write.decision.content().phase == Phase::Update
@@ -193,6 +205,7 @@ pub(crate) fn keep_unmanaged(
     let mut pre_read = exchange.pre_read();
     pre_read.renew();
     for property in kept::of(attributes, content, &without_read_only(resource, json)) {
+        // A property that an earlier attempt has withheld stays withheld.
         if pre_read.is_withheld(&property) {
             continue;
         }
@@ -203,16 +216,19 @@ pub(crate) fn keep_unmanaged(
         }
     }
     if content.phase == Phase::Update {
-        // A full body has the sets that the create takes as they are. Their own requests change them afterwards.
+        // A set under `members` that only the create takes is no argument of the update, but a body without it may
+        // empty it. So it goes back as it was read, and its own requests change it afterwards.
         let sets = attributes.iter().filter(|attribute| {
             attribute.sent == Sent::OnCreate
                 && members::has_members(declaration, attribute)
                 && !members::is_object_list(declaration, attribute)
         });
         pre_read.keep(sets.filter_map(|set| Kept::as_read(set, json)));
+        // A value that only switches change, such as `status`, also goes back as it was read.
         pre_read.keep(switches::switched_to_send_back(resource, json));
     }
-    // Objects with requests of their own keep their ids and all other properties, if the update takes them at all.
+    // If the update's body takes a list of objects under `members`, they go back with their ids and all other
+    // properties.
     for list in in_parent::lists_in_update(declaration) {
         let place = pointer::in_request(list.attribute);
         let elements = in_parent::list_to_send_back(resource, exchange, decision, &list, json);
@@ -229,7 +245,8 @@ pub(crate) fn without_read_only(resource: &RestResource, json: &Json) -> Json {
     writable
 }
 
-/// `json`, the object as just read, without its masks and hashes. If it had any, it is recorded, so that their loss is noticed.
+/// `json`, the object as just read, without its masks and hashes. If it had any, the exchange keeps `json`, so that
+/// `side_effects::masked` can check whether the secrets have survived the write.
 pub(crate) fn unmasked(exchange: &Exchange<'_>, masks: &Masks, json: &Json) -> Json {
     let stripped = masks.strip(json);
     if stripped != *json {
