@@ -21,7 +21,8 @@ use crate::wire::response;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
-/// Names the changes of others for which the requests had the planned values.
+/// Warns of each argument that someone else had changed since the plan, and that a request has replaced with the
+/// planned value.
 pub(crate) fn warn_of_overwritten(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -33,7 +34,8 @@ pub(crate) fn warn_of_overwritten(
     let mut arguments = Vec::from_iter(before::readable_arguments(resource.declaration));
     arguments
         .retain(|argument| before.has_drifted(argument.name) && replaced.contains(argument.name));
-    // In place of a read: the object if the server has applied the requests, which kept the unconfigured values.
+    // No read shows the object afterwards, so it is assumed to be as planned, with the unconfigured values of others
+    // that the requests have sent back.
     let mut expected = content.plan.clone();
     if let Some(changes_of_others) = exchange.concurrent_changes().unconfigured() {
         changes_of_others.put_into(&mut expected);
@@ -57,7 +59,8 @@ pub(crate) fn warn_of_overwritten(
     }
 }
 
-/// The top-level attributes in the requests so far. A merge patch has only the changes, and overwrites nothing else.
+/// The top-level attributes that the requests so far have replaced, also by edits of single members. A merge patch has
+/// only the changes, and overwrites nothing else.
 fn replaced_attributes(exchange: &Exchange<'_>) -> BTreeSet<&'static str> {
     let ledger = exchange.ledger();
     let replacing = ledger
@@ -70,7 +73,8 @@ fn replaced_attributes(exchange: &Exchange<'_>) -> BTreeSet<&'static str> {
         .collect()
 }
 
-/// Reads the object for the changes that a conversion would hide from every later plan.
+/// Reads the object, and warns of the changes that a conversion would hide from every later plan. That needs a resource
+/// with expressions or hooks (`transforms`), and a baseline to compare with.
 pub(crate) async fn warn_of_rounded(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -85,6 +89,7 @@ pub(crate) async fn warn_of_rounded(
     let etag = resource.private.etag();
     let read = read::fetch_main(resource.declaration, exchange, known).await;
     resource.private.get().etag = etag;
+    // The exchange keeps the JSON of that read, and `hidden_by_conversions` takes it from there.
     if let Ok(Some(_)) = read {
         warn_of_each(
             exchange,
@@ -110,6 +115,7 @@ pub(crate) fn warn_of_reset(
     };
     let before = before::before_writes(resource, exchange);
     let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
+    // A response that omits an argument says nothing about it, and a planned change is no side effect.
     arguments.retain(|argument| {
         let is_in_response = !before::is_from_further_read(declaration, argument)
             && projection::read(argument, &json).is_some();

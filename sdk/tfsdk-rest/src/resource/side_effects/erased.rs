@@ -24,7 +24,7 @@ use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// Gives that warning, and then those of `losses`.
+/// Runs after the writes of an RPC. Gives one warning with all erased values, and then those of `losses`.
 pub(crate) async fn warn_of_erased(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -38,6 +38,7 @@ pub(crate) async fn warn_of_erased(
         known,
         decision,
     };
+    // These two warn of values that were sent back, but may have been a mask (`***`) or the hash of a secret.
     exchange.warn_of_starred(diagnostics);
     exchange.warn_of_rehashed(diagnostics);
     let paths = erased_paths(rpc).await;
@@ -53,31 +54,38 @@ async fn erased_paths(rpc: AfterWrites<'_>) -> Vec<String> {
     let mut withheld = rpc.exchange.pre_read().take_withheld();
     // `owner` is meant to change if the plan changes `owner_id`.
     withheld.retain(|property| !property.expands_changed(attributes, content));
-    // Single requests have reported these, and no read can check them.
-    let mut others = rpc.exchange.omitted_secrets().take_paths();
+    // The writes of elements and sub-objects have recorded these paths themselves. The read below cannot check them.
+    let mut secrets_and_hidden = rpc.exchange.omitted_secrets().take_paths();
     let masked = Masked::take_unchecked(rpc);
 
     // If this read fails, every withheld property counts as lost.
     let needs_read = !withheld.is_empty() || masked.is_some();
     if needs_read && let Some(after) = Box::pin(read_written(rpc)).await {
         if let Some(masked) = &masked {
-            others.extend(masked.lost_in(&after, rpc));
+            secrets_and_hidden.extend(masked.lost_in(&after, rpc));
         }
         let unmanaged_after = kept::of(attributes, content, &after);
         withheld.retain(|property| is_lost(rpc, property, &after, &unmanaged_after));
     }
+    // A path is a JSON pointer without its leading slash.
     let path_of = |property: &Kept| property.pointer[1..].to_owned();
     let mut paths = Vec::from_iter(withheld.iter().map(path_of));
 
     let mut hidden = Box::pin(hidden_losses::hidden_losses(rpc)).await;
-    let found = Vec::from_iter(paths.iter().chain(&others).map(|path| last_step(path)));
-    hidden.retain(|path| !found.contains(&last_step(path)));
-    others.extend(hidden);
-    if !others.is_empty() {
-        forget_removed(declaration, rpc.decision, &mut others);
+    // Each property is named once, although the two checks may spell its path differently.
+    let named_properties = Vec::from_iter(
+        paths
+            .iter()
+            .chain(&secrets_and_hidden)
+            .map(|path| last_step(path)),
+    );
+    hidden.retain(|path| !named_properties.contains(&last_step(path)));
+    secrets_and_hidden.extend(hidden);
+    if !secrets_and_hidden.is_empty() {
+        forget_removed(declaration, rpc.decision, &mut secrets_and_hidden);
     }
-    others.retain(|path| !paths.contains(path));
-    paths.extend(others);
+    secrets_and_hidden.retain(|path| !paths.contains(path));
+    paths.extend(secrets_and_hidden);
     paths
 }
 
@@ -94,27 +102,32 @@ async fn read_written(rpc: AfterWrites<'_>) -> Option<Json> {
     }
 }
 
-/// Whether the object `after` the write has lost the withheld `property`.
+/// Whether the object `after` the write has lost the withheld `property`. `unmanaged_after` has the unmanaged
+/// properties of that object.
 fn is_lost(rpc: AfterWrites<'_>, property: &Kept, after: &Json, unmanaged_after: &[Kept]) -> bool {
     let (declaration, content) = (rpc.resource.declaration, rpc.decision.content());
     let raw = after.pointer(&property.pointer).unwrap_or(&Json::Null);
+    // The body had only the ids of these references, so the other properties of each, such as `role`, are compared.
     if let Reason::Reference(key) = property.reason {
+        let may_change = false;
         return key.has_lost([&property.value, raw], |[old, new]| {
-            is_erased(old, new, false)
+            is_erased(old, new, may_change)
         });
     }
-    let new = match unmanaged_after
+    let counterpart = unmanaged_after
         .iter()
-        .find(|new| new.pointer == property.pointer)
-    {
+        .find(|candidate| candidate.pointer == property.pointer);
+    let new = match counterpart {
         // The server computes a property that it rejects in requests, and still returns.
         Some(_) if rpc.exchange.pre_read().was_rejected(&property.pointer) => return false,
-        Some(new) => &new.value,
+        Some(counterpart) => &counterpart.value,
+        // It no longer counts as unmanaged, but the object still has it.
         None if *raw == property.value => return false,
         None => &Json::Null,
     };
     // An element with another key may be a new one, for which the server has chosen values of its own.
     let may_be_in_new_element = property.is_doubtful && !property.is_masked();
+    // A value that the server derives from a changed argument, such as a slug, changes on purpose too.
     let may_change = may_be_in_new_element || property.is_outdated(declaration.attributes, content);
     is_erased(&property.value, new, may_change)
 }
@@ -129,10 +142,11 @@ pub(crate) fn is_erased(before: &Json, after: &Json, may_change: bool) -> bool {
         return !is_unset(before);
     }
     match (before, after) {
-        // Counters rise with every write.
+        // A counter rises with every write, so only a lower number is a reset.
         (Json::Number(before), Json::Number(after)) => after < before,
-        // Times and ETags have digits.
+        // A string with digits may be a timestamp or an ETag, which changes with every write.
         (Json::String(before), _) => !may_change && !before.contains(char::is_numeric),
+        // An object that is not empty has survived, whatever has changed inside it.
         (Json::Object(_), _) => false,
         _ => !may_change,
     }
@@ -151,6 +165,7 @@ fn forget_removed(
             || is_dropped_write_only(declaration, content, &address(chain))
         {
             removed.push(pointer::of_attribute(attribute));
+            // The API has the members of an inline attribute directly in the parent object.
             if attribute.inline {
                 removed.extend(attribute.kind.members().iter().map(pointer::of_attribute));
             }
@@ -158,6 +173,7 @@ fn forget_removed(
         DESCEND
     });
     let is_removed = |step: &str| removed.iter().any(|place| last_step(place) == step);
+    // Removing `password` from Terraform's element does not explain its loss in someone else's.
     paths.retain(|path| {
         !path.split('/').any(is_removed) || is_in_foreign_element(declaration, path, content.prior)
     });

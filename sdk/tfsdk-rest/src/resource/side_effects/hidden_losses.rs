@@ -22,6 +22,7 @@ use tfsdk_conventions::{fold, secret, stamp};
 /// What the writes had, and so what they can be blamed for. A *folded* name has no case or separators.
 struct Writes {
     phase: Phase,
+    /// Whether one of them has replaced the whole object.
     has_full_body: bool,
     /// The names of the properties in their bodies.
     sent: BTreeSet<String>,
@@ -38,8 +39,9 @@ struct Loss {
     path: String,
 }
 
-/// The paths of the lost properties. Rounded values and lost elements go to the ledger instead, because they are named
-/// even if the plan removes their attribute.
+/// The paths of the overwritten and removed properties, for the warning of `erased`. That warning skips the attributes
+/// that the plan removes. Rounded values and lost elements are reported even then, so they go to the ledger, of which
+/// `losses` warns.
 pub(super) async fn hidden_losses(rpc: AfterWrites<'_>) -> Vec<String> {
     let Some(writes) = Writes::with_conversions(rpc) else {
         return Vec::new();
@@ -54,7 +56,8 @@ pub(super) async fn hidden_losses(rpc: AfterWrites<'_>) -> Vec<String> {
     properties
 }
 
-/// The response to a write may omit anything, so a read confirms the losses that it suggests.
+/// The losses according to a read. The read is saved if the last response shows none. If it fails, the losses that the
+/// response suggests stand, although a response may simply omit properties.
 async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<Loss> {
     let exchange = rpc.exchange;
     let mut suspected = Vec::new();
@@ -74,7 +77,8 @@ async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<Loss> {
     }
 }
 
-/// `after` is the last object that was received, before the expression of the resource.
+/// Compares the baseline with `after`, the last object that was received. Both are taken as the API sent them, before
+/// any expression.
 fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<Loss> {
     let before = exchange.pre_read().original();
     let (Some(transforms), Some(before)) = (exchange.transforms, before) else {
@@ -94,7 +98,8 @@ fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<Loss
 }
 
 impl Writes {
-    /// `None` unless an existing object with expressions was read and then written.
+    /// `None` unless an existing object was read and then written, and expressions convert its responses. A hook rules
+    /// the check out: `value::hidden` converts made-up objects, and a hook may have side effects.
     fn with_conversions(rpc: AfterWrites<'_>) -> Option<Self> {
         let (resource, exchange, decision) = (rpc.resource, rpc.exchange, rpc.decision);
         let sent = exchange.pre_read().sent_back.take_properties();
@@ -102,11 +107,10 @@ impl Writes {
         let has_baseline = exchange.pre_read().baseline().is_some();
         let is_new =
             decision.phase == Phase::Create && !adoption::always_exists(resource.declaration);
-        if is_new
-            || sent.is_empty()
-            || !has_baseline
-            || !exchange.transforms?.reads_by_expressions_alone()
-        {
+        if is_new || sent.is_empty() || !has_baseline {
+            return None;
+        }
+        if !exchange.transforms?.reads_by_expressions_alone() {
             return None;
         }
         let changed = decision
@@ -131,8 +135,10 @@ impl Writes {
         })
     }
 
+    /// Whether the writes are to blame for `difference`, and no other warning names it.
     fn have_caused(&self, difference: &Difference<'_>) -> bool {
         let (place, steps) = (difference.place, &difference.place.steps);
+        // `steps` are the property names on the way to the difference, such as `members` and `role`.
         let is_replaced = self.has_full_body || steps.iter().any(|step| self.sent.contains(step));
         let is_reported = steps.iter().any(|step| self.reported.contains(&fold(step)));
         if !is_replaced || is_reported || steps.iter().any(|step| self.is_set_by_server(step)) {
@@ -142,7 +148,9 @@ impl Writes {
         let is_top_level = steps.len() == 1;
         let may_be_in_new_element = place.is_doubtful;
         match difference.change {
-            // A create shows no prior values, and the stored form of a secret may change with every write.
+            // The body had the value, and converting it to the attribute and back has changed it. That does not count
+            // in a create, whose plan shows the value as new, or for a secret, whose stored form may change with every
+            // write.
             Change::Rounded => {
                 is_sent
                     && !may_be_in_new_element
@@ -165,13 +173,15 @@ impl Writes {
     }
 
     fn is_set_by_server(&self, name: &String) -> bool {
+        // Nothing declares the type of a hidden property.
+        let is_date_time = false;
         stamp::is_of_server(name)
-            || stamp::is_set_by_changes(name, false)
+            || stamp::is_set_by_changes(name, is_date_time)
             || matches!(fold(name).as_str(), "status" | "state")
             || self.read_only.contains(name)
     }
 
-    /// As `owner_name` follows `owner_id`.
+    /// Whether the server derives `property` from an attribute that the plan changes, as `owner_name` from `owner_id`.
     fn follows_changed_attribute(&self, property: &str) -> bool {
         self.changed
             .iter()

@@ -1,4 +1,5 @@
-//! Warns of what a write has cost outside the resource's arguments, by comparing the baseline with the object afterwards.
+//! Warns of what a write has changed outside the resource's arguments, by comparing the baseline with the object
+//! afterwards. `own: listed` in the mapping means that Terraform manages only the configured elements of a collection.
 //!
 //! | Loss | Before | After |
 //! | --- | --- | --- |
@@ -40,12 +41,13 @@ pub(super) async fn warn_of_losses(
 ) {
     let exchange = rpc.exchange;
     let mut paths = exchange.ledger().take_side_effects();
-    let is_read = exchange.pre_read().is_read_since_write();
-    let last = exchange.last_json().unwrap_or_default();
-    if is_read {
-        paths.extend(lost_unmanaged(rpc, &last, Source::Read));
+    let is_from_read = exchange.pre_read().is_read_since_write();
+    let last_object = exchange.last_json().unwrap_or_default();
+    if is_from_read {
+        paths.extend(lost_unmanaged(rpc, &last_object, Source::Read));
     } else {
-        let suspected = lost_unmanaged(rpc, &last, Source::ResponseToWrite);
+        // The response to a write may omit anything, so a read must confirm the losses that it suggests.
+        let suspected = lost_unmanaged(rpc, &last_object, Source::ResponseToWrite);
         if suspected.iter().any(|path| !is_named(path, named))
             && let Ok(Some(read)) = reads::read_object(rpc.resource, exchange, rpc.known).await
         {
@@ -58,12 +60,14 @@ pub(super) async fn warn_of_losses(
     warn_of_takeovers(exchange, diagnostics);
 }
 
-/// Whether a step of `path` is the last step of a `named` one. Warnings spell the steps before it in different ways.
+/// Whether another warning has named a property on `path`. Only property names are compared, since one warning may say
+/// `rules/*/note` and another `rules/0/note`.
 fn is_named(path: &str, named: &BTreeSet<String>) -> bool {
     let mut properties = named.iter().filter_map(|other| other.rsplit('/').next());
     properties.any(|property| path.split('/').any(|step| step == property))
 }
 
+/// The paths of the unmanaged properties that the baseline had, and `after` has lost.
 fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSet<String> {
     let (resource, exchange, decision) = (rpc.resource, rpc.exchange, rpc.decision);
     let attributes = resource.declaration.attributes;
@@ -75,10 +79,13 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     };
     let as_json = |object| untyped::json(object).unwrap_or_default();
     let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);
+    // `Losses` gets the planned changes, so that a property which merely follows one, as a slug follows a name, is no
+    // loss.
     let mut losses = Losses::beside(&as_json(&baseline.value), &as_json(&planned));
     losses.may_be_partial = source == Source::ResponseToWrite;
     let before = unmanaged::without_read_only(resource, &baseline.captured.json);
-    losses.unmanaged("", attributes, [&before, after], evidence);
+    let root_path = "";
+    losses.unmanaged(root_path, attributes, [&before, after], evidence);
     losses.paths
 }
 
@@ -89,7 +96,8 @@ fn evidence_of_resets(
     decision: &Decision,
 ) -> Option<Evidence> {
     let ledger = exchange.ledger();
-    // Such a baseline has values as this run has sent them, and not as the server has stored them.
+    // If this run's edits were applied to a lagging baseline, it has values as they were sent, and not as the server
+    // has stored them.
     let is_baseline_patched = ledger.has_adapted(Adaptation::RecentEdits);
     if is_new_object(declaration, decision.phase) || is_baseline_patched {
         return None;
@@ -121,6 +129,7 @@ fn may_clear_others(decision: &Decision) -> bool {
     may_clear
 }
 
+/// A create has no earlier values to lose, unless the object always exists, as an account's settings do.
 fn is_new_object(declaration: &'static Resource, phase: Phase) -> bool {
     phase == Phase::Create && !adoption::always_exists(declaration)
 }
@@ -138,19 +147,20 @@ pub(crate) fn note_lost_foreign(written: Written<'_>, after: &Value) {
         let Some(attribute) = declared(declaration.attributes, address) else {
             continue;
         };
-        let own = [at(content.plan, address), at(content.prior, address)];
+        // An element is Terraform's if the plan or the prior state has it. All others are foreign.
+        let managed = [at(content.plan, address), at(content.prior, address)];
         let foreign_in = |object| {
             let (_own, foreign) = shared_collections::split(
                 declaration,
                 (address, attribute),
-                &own,
+                &managed,
                 at(object, address),
             );
             foreign
         };
         let (old, new) = (foreign_in(&before), foreign_in(after));
         let has_lost = match attribute.kind {
-            // Servers add and remove single keys of their own.
+            // Servers add and remove single keys of their own, so only the loss of all foreign keys counts.
             Kind::Map(_) => !is_zero(&old) && is_zero(&new),
             _ => elements(&new).len() < elements(&old).len(),
         };
@@ -170,7 +180,8 @@ fn plan_removes_collection(content: Content<'_>, address: &str, collection: &Att
     is_parent_removed || is_of_another_variant(collection, planned)
 }
 
-/// Says what was sent, and not what has changed: reads may hide a secret, or a part of an object.
+/// Warns of each planned new element whose key existed already, so that the provider has updated that element. The
+/// warning lists what was sent, and not what has changed, since reads may hide a secret or a part of an object.
 fn warn_of_takeovers(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
     let takeovers = exchange.ledger().take_takeovers();
     for Takeover { list, key, sent } in takeovers {

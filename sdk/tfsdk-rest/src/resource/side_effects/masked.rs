@@ -11,15 +11,17 @@ use crate::value::member;
 use crate::wire::request::Masks;
 use tfsdk::value::json::Json;
 
-/// An object with masks, as it was read before the write.
+/// An object as it was read before the write, and the means to recognise its masks.
 pub(super) struct Masked {
     masks: Masks,
     object: Json,
 }
 
 impl Masked {
-    /// The object if a read must check its masks. The last response saves that read if it still has them all.
+    /// The object whose masks a read must check. `None` if the write has left out no mask, or if the last response
+    /// still has them all.
     pub(super) fn take_unchecked(rpc: AfterWrites<'_>) -> Option<Self> {
+        // A write that was built from a read has recorded that read if it had to strip masks from it.
         let recorded = rpc.exchange.omitted_secrets().take_masked();
         let masked = match recorded {
             Some((masks, object)) => Self { masks, object },
@@ -33,7 +35,8 @@ impl Masked {
         Some(masked)
     }
 
-    /// `None` unless a request has replaced a secret for which the state has only a mask, as after an import.
+    /// The read before the write, if a request has replaced a secret for which the state has only a mask, as after an
+    /// import. The body has then omitted that secret.
     fn baseline_if_state_has_masks(rpc: AfterWrites<'_>) -> Option<Self> {
         let (declaration, content) = (rpc.resource.declaration, rpc.decision.content());
         // The write of an element checks all masks of its parent.
@@ -41,6 +44,7 @@ impl Masked {
             return None;
         }
         let baseline = rpc.exchange.pre_read().baseline()?;
+        // An attribute has a mask if omitting the masks changes its planned value.
         let mut without_masks = rpc.decision.clone();
         without_masks.omit_masks(content.config);
         let has_mask =
@@ -60,9 +64,10 @@ impl Masked {
     /// The paths of the masks that `after` has lost.
     pub(super) fn lost_in(&self, after: &Json, rpc: AfterWrites<'_>) -> Vec<String> {
         let (declaration, prior) = (rpc.resource.declaration, rpc.decision.content().prior);
+        // The paths of all masks in `json` are those that stripping it would lose.
         let masked_paths = |json: Json| self.masks.erased(&json, &self.masks.strip(&json));
-        // The edits of this run may have added secrets of the resource itself to the read. That a later read lacks
-        // those too proves nothing.
+        // If the read lagged, this run's earlier edits were applied to it, and may have added secrets of the resource
+        // itself. A later read may lag and lack them too, so those do not count as lost.
         let caught_up = rpc.exchange.omitted_secrets().take_caught_up();
         let [as_read, with_edits] = caught_up.unwrap_or_default().map(masked_paths);
         let is_own_edit = |path: &String| {

@@ -5,6 +5,9 @@
 //! An *address* leads to an attribute, as `rules.note`, and a *path* to a JSON property, as `rules/*/note`. A
 //! *conversion* is an expression in the mapping that turns a property into an attribute, and may hide a part of it.
 //!
+//! A *mask* is what a response has in place of a secret, such as `"****"`. An *unmanaged* property is one for which the
+//! resource has no argument. It is *withheld* if a request could not send it back.
+//!
 //! | Question | Module |
 //! | --- | --- |
 //! | Which arguments have changed without a plan? | `unplanned` |

@@ -23,6 +23,7 @@ use crate::wire::response;
 use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Step, Value};
 
+/// Runs at the end of an update, whether it has succeeded or not, and gives the warnings of the table above.
 pub(crate) fn warn_of_resent_secrets(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -32,6 +33,7 @@ pub(crate) fn warn_of_resent_secrets(
     if !Kind::Object(resource.declaration.attributes).has(is_secret) {
         return;
     }
+    // The update of an element has recorded these.
     let reset = exchange.omitted_secrets().take_reset();
     for address in reset {
         let detail = format!(
@@ -52,7 +54,8 @@ pub(crate) fn warn_of_resent_secrets(
     }
 }
 
-/// The addresses of the unchanged secrets that were sent, although the planned requests do not have them.
+/// The addresses of the unchanged secrets that a retry or a repair has sent, although the planned requests do not have
+/// them.
 fn resent_by_adaptations(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -63,6 +66,7 @@ fn resent_by_adaptations(
         .entries()
         .iter()
         .flat_map(|entry| entry.decision.secrets_sent_by(entry.operation));
+    // These are sets of (address, value): those that were sent and are unchanged, less those of the planned requests.
     let mut resent = &SecretValues::from_iter(sent) & &decision.unchanged_secrets();
     for operation in decide::update_requests(resource, decision).operations() {
         resent = &resent - &decision.secrets_sent_by(operation);
@@ -77,11 +81,14 @@ fn resent_by_adaptations(
     let addresses = resent
         .difference(&readable)
         .map(|(address, _)| address.clone());
+    // Sending a secret that the server had erased overwrites nothing.
     addresses
         .filter(|address| !ledger.lost().contains(address))
         .collect()
 }
 
+/// Warns of the unchanged secrets that an expression in the mapping has added to a body, or has left out of one that
+/// replaces them.
 fn warn_of_expressions(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -106,7 +113,9 @@ fn warn_of_expressions(
         values.retain(|value| !is_empty(value));
         values
     };
+    // An added secret is harmless if responses show its real value, since a refresh would have noticed a rotation.
     added.retain(|address: &&String| returned_at(address).into_iter().all(is_mask));
+    // An omitted secret has survived if the response still has it, even as a mask.
     omitted.retain(|address| returned_at(address).is_empty());
     for address in added {
         let detail = format!(
@@ -124,6 +133,7 @@ fn warn_of_expressions(
     }
 }
 
+/// Whether `operation` erases the top-level values that its body omits.
 fn replaces_object(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -138,13 +148,16 @@ fn replaces_object(
 }
 
 fn is_mask(value: &Value) -> bool {
+    // Under a name like this, a hash counts as a mask too.
+    let property_name = "secret";
     value
         .as_str()
-        .is_some_and(|text| mask::stands_in("secret", text))
+        .is_some_and(|text| mask::stands_in(property_name, text))
 }
 
-/// Whether a repair can leave out `attribute`, because it has secrets that the update has omitted without harm.
-/// `resets_omitted`: the server has reset other values that an update omitted.
+/// Whether a repair can leave out `attribute`, so that it does not undo the rotation of a secret in it. That holds if
+/// the update has omitted the secret too, and has not erased it. `resets_omitted` says that the server has reset other
+/// values that an update omitted.
 pub(crate) fn can_omit_from_repair(
     written: Written<'_>,
     attribute: &Attribute,
@@ -165,7 +178,8 @@ pub(crate) fn can_omit_from_repair(
     is_secret(attribute) && !is_empty(member(&returned, attribute.name))
 }
 
-/// Records the values outside of collections that a read shows to be lost, so that a repair may send them silently.
+/// Records the planned values that a read shows as missing. A repair that sends such a secret overwrites nothing, and
+/// needs no warning. Values inside collections are skipped, since their address stands for all elements.
 pub(crate) fn note_lost(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,

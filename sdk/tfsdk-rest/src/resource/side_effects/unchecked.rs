@@ -29,6 +29,8 @@ pub(super) fn warn_of_failed_read(
     }
 }
 
+/// Warns of the unchanged arguments that a partial update has repeated, for a server that resets omitted values,
+/// without a read to show that nobody had changed them.
 pub(super) fn warn_of_blind_repeats(written: Written<'_>, diagnostics: &mut Diagnostics) {
     let (exchange, content) = (written.exchange, written.content);
     let has_baseline = exchange.pre_read().baseline().is_some();
@@ -56,7 +58,8 @@ pub(super) fn warn_of_blind_repeats(written: Written<'_>, diagnostics: &mut Diag
     );
 }
 
-/// The reads before and after such an update agree in the values that it has reverted.
+/// Warns that the body was built from an old revision. No comparison can find the values that it has reverted, since
+/// the reads before and after the update both have the old ones.
 pub(crate) fn warn_of_outdated_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,

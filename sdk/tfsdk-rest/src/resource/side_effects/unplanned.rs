@@ -20,7 +20,8 @@ use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// Leaves out the addresses that other warnings have `named`, or will name as differences from the plan.
+/// Runs after an accepted create or update, with the object that was `observed` afterwards. Skips the addresses that
+/// other warnings have `named`, or will name as differences from the plan.
 pub(crate) fn warn_of_unplanned(
     written: Written<'_>,
     observed: &Observed,
@@ -29,12 +30,8 @@ pub(crate) fn warn_of_unplanned(
 ) {
     let (exchange, content) = (written.exchange, written.content);
     let declaration = written.resource.declaration;
-    for difference in observed
-        .compared
-        .differences
-        .iter()
-        .chain(&observed.compared.similar)
-    {
+    let compared = &observed.compared;
+    for difference in compared.differences.iter().chain(&compared.similar) {
         named.insert(observations::address(declaration, &difference.path));
     }
     let mut changes = hidden_by_conversions(declaration, exchange);
@@ -47,9 +44,11 @@ pub(crate) fn warn_of_unplanned(
     warn_of_each(exchange, changes, diagnostics);
     unchecked::warn_of_blind_repeats(written, diagnostics);
     unchecked::warn_of_failed_read(declaration, exchange, diagnostics);
+    // This keeps `after_failure` from repeating the warnings.
     exchange.concurrent_changes().mark_reported();
 }
 
+/// The arguments that differ between the read before the writes and `after`, although the plan keeps them.
 fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     let (resource, exchange, content) = (written.resource, written.exchange, written.content);
     let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
@@ -60,7 +59,8 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     let is_adoption = exchange.concurrent_changes().is_adoption();
     let creates_singleton = content.phase == Phase::Create && adoption::always_exists(declaration);
     let mut changes = Unplanned::new();
-    // No plan has shown the values that such an object had.
+    // The create has taken over an existing object (`on_conflict: adopt`), or has written one that always exists, such
+    // as an account's settings. No plan has shown its earlier values, so every unconfigured one is compared.
     if is_adoption || creates_singleton {
         changes = unconfigured::find(
             attributes,
@@ -68,7 +68,8 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
             [content.plan, &before.stored, after],
         );
     }
-    // The prior state of an adoption lacks the members that it updates.
+    // The prior state of an adoption lacks the collections under `members`, so it cannot show which of their changes
+    // are planned.
     if is_adoption {
         arguments.retain(|argument| !members::has_members(declaration, argument));
     }
@@ -83,24 +84,25 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     changes
 }
 
-/// For a destroy that resets some arguments to the values `wanted`, warns of the others that it has changed.
+/// For `on_destroy: {reset: …}`, warns of the other arguments that the reset has changed. `wanted` has the values of
+/// the reset, and `before` and `after` are the reads around it.
 pub(crate) fn warn_of_reset_on_destroy(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     [wanted, before, after]: [&Value; 3],
     diagnostics: &mut Diagnostics,
 ) {
-    let mut others = Vec::from_iter(before::readable_arguments(declaration));
-    others.retain(|argument| wanted.attribute(argument.name).is_none());
+    let mut not_reset = Vec::from_iter(before::readable_arguments(declaration));
+    not_reset.retain(|argument| wanted.attribute(argument.name).is_none());
     let mut changes = hidden_by_conversions(declaration, exchange);
     changes.retain(|address, _| {
-        others
+        not_reset
             .iter()
             .any(|argument| is_within(address, argument.name))
     });
     changes.extend(unconfigured::find(
         declaration.attributes,
-        &others,
+        &not_reset,
         [wanted, before, after],
     ));
     warn_of_each(exchange, changes, diagnostics);
@@ -115,6 +117,7 @@ pub(super) fn hidden_by_conversions(
     let (Some(before), Some(after)) = (baseline, exchange.last_captured()) else {
         return Unplanned::new();
     };
+    // Without hooks or expressions, there is no original beside the converted JSON, and nothing is hidden.
     let Some(raw_after) = &after.original else {
         return Unplanned::new();
     };
@@ -130,7 +133,8 @@ pub(super) fn hidden_by_conversions(
         unplanned::find_raw(declaration.attributes, [before, after])
     };
     let mut changes = compare(before.raw(), raw_after);
-    // The expression of an operation runs even earlier, and may hide a change too.
+    // The mapping may also give an operation an expression for its whole response. That runs before the conversions of
+    // attributes, and may hide a change too.
     let [received_before, received_after] = exchange.pre_read().as_received();
     if let Some(received_before) = &received_before {
         changes.extend(compare(
@@ -152,6 +156,7 @@ fn is_within(address: &str, outer: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
+/// Each change has its values before and after the write, or none if they may be secret.
 pub(super) fn warn_of_each(
     exchange: &Exchange<'_>,
     changes: Unplanned,
