@@ -91,18 +91,16 @@ fn sent_or_changed(written: Written<'_>) -> BTreeSet<&'static str> {
 }
 
 impl Case<'_> {
+    /// The cause for a value that a request had. The server is to blame, unless the request has deliberately kept an
+    /// unconfigured value that someone else has set.
     fn cause_for_sent(&self, name: &str, operation: &Operation) -> Cause {
-        let changes_of_others = self
-            .written
-            .exchange
-            .concurrent_changes()
-            .unconfigured()
-            .cloned();
-        if changes_of_others
+        let exchange = self.written.exchange;
+        let changes_of_others = exchange.concurrent_changes().unconfigured().cloned();
+        let is_set_by_others = changes_of_others
             .iter()
             .flat_map(Theirs::names)
-            .any(|changed| changed == name)
-        {
+            .any(|changed| changed == name);
+        if is_set_by_others {
             return Cause::Others;
         }
         if View::of(operation) == View::Merge && self.has_member_changed_by_others(name) {
@@ -111,7 +109,9 @@ impl Case<'_> {
         Cause::NotStored
     }
 
-    /// A merge patch that has `limits.cpu` omits an unchanged `limits.memory`, and is not to blame for that.
+    /// Whether the difference is in a member that a merge patch has omitted. A patch of `limits.cpu` does not touch
+    /// `limits.memory`, so another value there is someone else's. So is a missing value, if the read before the write
+    /// already differed from the state.
     fn has_member_changed_by_others(&self, name: &str) -> bool {
         let content = self.written.content;
         self.goal.differences.iter().any(|difference| {
@@ -126,6 +126,7 @@ impl Case<'_> {
         })
     }
 
+    /// The cause for a value that no request had, by the last four rows of the table above.
     fn cause_for_omitted(&self, attribute: &Attribute) -> Cause {
         let (name, memory) = (attribute.name, self.written.resource.memory());
         let (old, new) = (
@@ -139,8 +140,10 @@ impl Case<'_> {
         }
         let is_empty = self.goal.has_lost_filled(name)
             || is_default(attribute, &memory, member(&self.goal.refreshed, name));
+        // Someone else had changed the value before the write, or no read shows what it was.
         if !self.was_intact(name) {
-            // On a server that resets omitted values, the update has left it out because someone else had changed it.
+            // The server is known to reset omitted values, and the update has omitted this one to keep someone else's
+            // change. Its new value is then the server's, even if it is not empty.
             let was_spared = memory.blanks_omitted() && self.before.has_drifted(name);
             return if is_empty || was_spared {
                 Cause::Empty
@@ -151,7 +154,7 @@ impl Case<'_> {
         if is_empty {
             return Cause::Reset;
         }
-        if self.do_omitted_values_stay_by_standard() {
+        if self.is_standard_patch() {
             return Cause::Others;
         }
         let has_lost_elements = elements(old)
@@ -171,7 +174,9 @@ impl Case<'_> {
         has_updated && self.before.intact.contains(name)
     }
 
-    fn do_omitted_values_stay_by_standard(&self) -> bool {
+    /// A merge patch (RFC 7396) and a JSON Patch (RFC 6902) keep what they omit, so a new value there is someone
+    /// else's.
+    fn is_standard_patch(&self) -> bool {
         let update = self.written.resource.declaration.binding.update.as_ref();
         update.is_some_and(|update| is_merge_patch(update) || is_json_patch(update))
     }

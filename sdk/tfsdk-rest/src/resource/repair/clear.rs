@@ -29,6 +29,8 @@ struct Values<'a> {
     stored: &'a Value,
 }
 
+/// A repair that clears the kept values. Its `kept` list is empty if there are none, or no other way to clear them is
+/// left.
 pub(super) fn clear_kept(
     written: Written<'_>,
     observed: &Observed,
@@ -40,18 +42,22 @@ pub(super) fn clear_kept(
     let (content, memory) = (written.content, written.resource.memory());
     let removal = decide::removal_by(declaration, operation, &memory, content.prior);
     let wanted = with_emptied_shared_maps(written, goal, operation);
+    // Each removed argument has a first choice of a value that clears it, such as null, and a second, such as `""`. The
+    // update has tried the first, and the first round of repairs the second.
     let second_choice = removal.second(&wanted, &goal.refreshed);
     let tried = match round {
         Round::First => removal.first(&wanted),
         Round::Second => second_choice.clone(),
     };
+    // The keys that the server or others have added are not Terraform's to remove.
     let mut prior = content.prior.clone();
     reduce_to_managed_part(declaration.attributes, &memory, content.plan, &mut prior);
 
     let mut repair = Repair::new(operation, written.decision.keeping(second_choice));
     for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
     {
-        // If Terraform manages only a subset of a JSON document, a refresh hides the keys that the plan lacks.
+        // With `equal: subset`, a refresh hides the keys that the plan lacks, so only the raw object shows that one was
+        // kept.
         let has_subset = is_subset(attribute) || attribute.kind.has(is_subset);
         let stored = if has_subset {
             &observed.stored
@@ -71,15 +77,17 @@ pub(super) fn clear_kept(
 /// Adds `attribute` to the repair if a way to clear it is left that differs from the one that was tried.
 fn clear_again(repair: &mut Repair, attribute: &Attribute, values: Values<'_>) {
     let second_choice = member(repair.decision.content().plan, attribute.name).clone();
+    // The third choice has null for each removed key of a map, as in `{"b": null}`.
     let with_null_keys = with_nulls(
         &attribute.kind,
         [&second_choice, values.prior, values.stored],
     );
-    // A merge patch has such nulls by itself.
+    // A merge patch has sent such nulls already.
     let can_null_keys =
         View::of(repair.operation) != View::Merge && with_null_keys != second_choice;
     let (value, adaptation) = if second_choice != *values.tried {
-        // A server that replaces values would store the nulls, so it must first have kept the keys without them.
+        // A server that replaces maps would store the nulls as values. So they wait for the second round, when the
+        // server has shown that it keeps the keys.
         repair.may_need_nulls |= can_null_keys;
         (second_choice, Adaptation::ClearKept)
     } else if can_null_keys {
@@ -88,12 +96,13 @@ fn clear_again(repair: &mut Repair, attribute: &Attribute, values: Values<'_>) {
         return;
     };
     repair.decision.clear(attribute.name, value);
+    // Against the prior value, the new one is a change, so a partial body has it.
     repair.decision.assume(attribute.name, values.prior.clone());
     repair.kept.push(attribute.name);
     repair.adaptations.insert(adaptation);
 }
 
-/// The goal with an empty map for each removed one that is shared, since null would also remove the keys of others.
+/// The goal with an empty map for each removed map under `own: listed`. Null would also remove the keys of others.
 fn with_emptied_shared_maps(written: Written<'_>, goal: &Goal, operation: &Operation) -> Value {
     let declaration = written.resource.declaration;
     let mut wanted = goal.restored.clone();

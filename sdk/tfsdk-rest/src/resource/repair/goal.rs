@@ -1,5 +1,5 @@
-//! Works out what the object should have after a write, from the plan and from the object itself. That is not quite the
-//! plan, because the server chooses some values.
+//! Works out what the object should have after a write, from the plan and from the object itself. A repair is sent only
+//! if the object misses that [`Goal`]. The goal is not quite the plan, because the server chooses some values.
 //!
 //! | Attribute | Plan | Object | `target` | `restored` |
 //! | --- | --- | --- | --- | --- |
@@ -25,6 +25,7 @@ pub(super) struct Goal {
     pub restored: Value,
     /// Between the target and the refreshed state.
     pub differences: Vec<Difference>,
+    /// Whether the server has set an unconfigured boolean from true to false, as `verified` after a change of address.
     pub has_lowered_flag: bool,
 }
 
@@ -35,19 +36,28 @@ impl Goal {
         let (attributes, memory) = (declaration.attributes, written.resource.memory());
         let derived = decide::derived_attributes(declaration, &memory, content);
         let is_as_planned = observed.compared.differences.is_empty();
+        // An object that is as planned may still have lost a value that the plan does not show: one that the server
+        // once filled in, or one that it derives, such as a slug.
         let has_servers_values = memory.has_values() || derived.names().next().is_some();
         if is_as_planned && !has_servers_values {
             return None;
         }
         let refreshed = settle::next_refresh(declaration, content.plan, observed);
+        // The plan may have an unknown value for a removed argument. The comparison needs null there.
         let with_removals = written.decision.with_removals(content.plan);
         let compared = compare(attributes, &with_removals, &refreshed, Against::Plan);
 
         let mut target = compared.value;
         accept_added_elements(written, observed, &refreshed, &mut target);
         take_server_choices(attributes, [content.config, &refreshed], &mut target);
-        let write = (content, &observed.stored);
-        let mut lowered = replace_lowered(attributes, write, &Value::Bool(false), &mut target);
+        // A repair must not set a lowered flag to true again: that could undo a check of the server.
+        let write_and_result = (content, &observed.stored);
+        let mut lowered = replace_lowered(
+            attributes,
+            write_and_result,
+            &Value::Bool(false),
+            &mut target,
+        );
 
         let mut restored = target.clone();
         restore_blanked(
@@ -56,9 +66,10 @@ impl Goal {
             [content.prior, &observed.stored],
             &mut restored,
         );
+        // That may have restored a lowered flag as true, so it is taken out again.
         lowered.extend(replace_lowered(
             attributes,
-            write,
+            write_and_result,
             &Value::Null,
             &mut restored,
         ));
@@ -85,7 +96,8 @@ impl Goal {
                 .any(|difference| difference.is_in(name))
     }
 
-    /// Whether it has lost a value that the server once filled in.
+    /// Whether the top-level attribute has lost a value that the server once filled in, as `region` has in the table
+    /// above.
     pub(super) fn has_lost_filled(&self, name: &str) -> bool {
         member(&self.restored, name) != member(&self.target, name)
     }
@@ -96,7 +108,8 @@ impl Goal {
     }
 }
 
-/// Only a plan that shows them may remove the elements that the server has added.
+/// Puts the elements that the server has added into `target`. A repair must not remove them, since no plan has shown
+/// that.
 fn accept_added_elements(
     written: Written<'_>,
     observed: &Observed,

@@ -58,9 +58,10 @@ pub(crate) struct Repair {
     pub kept: Vec<&'static str>,
     /// Attributes with planned values that the server does not have.
     pub lost: Vec<&'static str>,
-    /// The lost ones that someone else may have changed, so that the repair must be reported.
+    /// The lost attributes that someone else may have changed instead of the server. The apply warns of restoring
+    /// those.
     pub doubtful: Vec<&'static str>,
-    /// Whether a server that merges would need a second round.
+    /// Whether a second round may be needed: a server that merges maps keeps a removed key until it gets null for it.
     pub may_need_nulls: bool,
 }
 
@@ -84,17 +85,15 @@ pub(super) async fn repair(written: Written<'_>, repair: &Repair) -> Result<Valu
     Ok(found.value)
 }
 
-/// After a create, no read has found the unmanaged properties yet that the repair must send back.
+/// Whether the object must be read for the unmanaged properties that the repair sends back. An update has read them
+/// before its own request, but a create has not.
 fn needs_first_read(written: Written<'_>, repair: &Repair) -> bool {
-    // A response that lacks a required argument may be an unknown envelope, which must not be sent back.
-    let may_be_envelope = written
-        .resource
-        .declaration
-        .attributes
-        .iter()
-        .any(|attribute| {
-            attribute.presence == Presence::Required && repair.lost.contains(&attribute.name)
-        });
+    // A response that lacks a required argument may wrap the object, as in `{"data": {…}}`. `data` would then look like
+    // an unmanaged property, and must not be sent back.
+    let mut attributes = written.resource.declaration.attributes.iter();
+    let may_be_envelope = attributes.any(|attribute| {
+        attribute.presence == Presence::Required && repair.lost.contains(&attribute.name)
+    });
     written.content.phase == Phase::Create
         && !may_be_envelope
         && !written.exchange.pre_read().was_tried()
@@ -110,6 +109,7 @@ pub(super) async fn await_and_read(
     let declaration = resource.declaration;
     let underway = waiting::underway(declaration, Step::Update, exchange, accepted, known);
     let waited = waiting::wait(resource, exchange, &underway, known, known).await;
+    // A refused repair is only a warning, but one that leaves the object in a failed status makes the apply fail.
     if let Err(WaitFailure::Failed(failure, _)) = &waited {
         exchange.ledger().add_failed_wait(failure.clone());
     }
@@ -163,7 +163,8 @@ impl Repair {
         ways
     }
 
-    /// The repair with null for each member of a removed object that has no empty value, if there is one.
+    /// The repair with explicit nulls inside a removed object, for the members whose type has no empty value such as
+    /// `""`. A server that merges objects would keep those otherwise. `None` if there are no such members.
     fn with_null_members(&self, written: Written<'_>) -> Option<Decision> {
         let content = self.decision.content();
         let wanted = written.decision.with_removals(written.content.plan);
@@ -179,20 +180,21 @@ impl Repair {
         Some(self.decision.clearing(plan))
     }
 
-    /// The repair without its explicit nulls, which servers often reject, if it has other values to send too.
+    /// The repair without its explicit nulls, which servers often reject. `None` if it has no nulls, or nothing else to
+    /// send.
     fn without_nulls(&self) -> Option<Decision> {
         let content = self.decision.content();
-        let (nulled, others): (Vec<&str>, Vec<&str>) = self
+        let (nulled, cleared_otherwise): (Vec<&str>, Vec<&str>) = self
             .kept
             .iter()
             .partition(|name| member(content.plan, name) == &explicit_null());
-        let has_other_values = !others.is_empty() || !self.lost.is_empty();
+        let has_other_values = !cleared_otherwise.is_empty() || !self.lost.is_empty();
         if nulled.is_empty() || !has_other_values {
             return None;
         }
         let mut decision = self.decision.clone();
         for name in nulled {
-            // With its prior value, it is no change.
+            // With its prior value, the attribute is no change, so a partial body omits it.
             decision.clear(name, member(content.prior, name).clone());
         }
         Some(decision)

@@ -57,17 +57,20 @@ pub(crate) fn plan_repair(
     Some(repair)
 }
 
+/// A repair needs a read to confirm it. It is not sent for an element of a parent, or by an operation whose response
+/// may assign a new id (`told` says where).
 fn can_repair_by(declaration: &'static Resource, operation: &Operation) -> bool {
     let may_change_id = operation.told.is_some();
     !may_change_id && declaration.binding.element.is_none() && declaration.binding.read.is_some()
 }
 
-/// Adds the values that the server has not stored or has reset, each with its adaptation.
+/// Adds the values that the server has not stored or has reset, each with the adaptation under which it is logged.
 fn restore_lost(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut Repair) {
     let (declaration, memory) = (written.resource.declaration, written.resource.memory());
     let operation = repair.operation;
     let derived =
         Vec::from_iter(decide::derived_attributes(declaration, &memory, written.content).names());
+    // Sending the same request again would have the same result.
     let is_new_request = differs_from_sent_requests(written, operation);
     let has_certain_reset = causes.values().any(|cause| *cause == Cause::Reset);
     for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
@@ -78,7 +81,8 @@ fn restore_lost(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut
         };
         let is_blank = goal.has_mismatch(name, Mismatch::Missing) || goal.has_lost_filled(name);
         let is_lost = is_blank || goal.has_mismatch(name, Mismatch::Changed);
-        // Even a full body lacks a slug, so that the server derives it again. It may have blanked it instead.
+        // The exception is a derived value such as a slug. Even a full body omits it, so that the server derives it
+        // again. If the server has emptied it instead, a body with the old slug is a new request.
         let is_blank_slug = is_blank && derived.contains(&name);
         let can_help = is_new_request || is_blank_slug;
         if !is_lost || !can_help {
@@ -95,6 +99,7 @@ fn restore_lost(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut
         };
         repair.adaptations.insert(adaptation);
         repair.lost.push(name);
+        // If the server has certainly reset one value, it has probably replaced the others too.
         let may_be_change_of_others = match cause {
             Cause::Empty => true,
             Cause::Replaced => !has_certain_reset,
@@ -109,30 +114,33 @@ fn restore_lost(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut
 /// Whether `operation` with all values would be another request than those that were sent.
 fn differs_from_sent_requests(written: Written<'_>, operation: &Operation) -> bool {
     let ledger = written.exchange.ledger();
-    let first = ledger
+    let first_sent = ledger
         .accepted()
         .next()
         .map_or(operation, |entry| entry.operation);
     let is_main = written.exchange.is_main(operation);
     match written.content.phase {
-        // One `PUT` may both create and update.
+        // Only the update repairs a create, and not if one `PUT` both creates and updates.
         Phase::Create => {
-            is_main && (first.method, first.path) != (operation.method, operation.path)
+            is_main && (first_sent.method, first_sent.path) != (operation.method, operation.path)
         }
+        // A partial body had only the changes, while a full one had all values already.
         Phase::Update if is_main => kind(operation) == Body::Changed,
-        // A follow-up may be an action, so it is not repeated, and only puts back what the main request has replaced.
+        // A follow-up may be an action, so one that was sent is not repeated. One that was not sent can put back what
+        // the main request has erased.
         Phase::Update => {
-            // Even a partial body replaces an object that has a member of the follow-up.
+            // Even a partial body erases the follow-up's `layout.stalls` if it replaces `layout`.
             let shares_object = written.resource.options.has_exact_writes
                 && write::in_body(written.resource.declaration, operation)
                     .any(|attribute| ledger.accepted().any(|entry| entry.has(attribute)));
-            let was_replaced = View::of(first) == View::Whole || shares_object;
+            let was_replaced = View::of(first_sent) == View::Whole || shares_object;
             was_replaced && !ledger.has_accepted(operation)
         }
     }
 }
 
-/// Gives the repair the unconfigured values that it must not erase, or that were reset together with others.
+/// Gives the repair the unconfigured values that the server has chosen. The repair must not erase them, and restores
+/// those that the update has reset.
 fn keep_servers_values(
     written: Written<'_>,
     observed: &Observed,
@@ -151,7 +159,7 @@ fn keep_servers_values(
 }
 
 /// Adds the values that the server had chosen, that the plan keeps, and that the update has omitted. Booleans are left
-/// out, so that a flag such as `verified` is never raised again.
+/// out, so that a flag such as `verified` is never set to true again.
 fn undo_resets(written: Written<'_>, decision: &mut Decision) {
     let (carried, content) = (verify::carried_by(written), written.content);
     for attribute in written.resource.declaration.attributes {
@@ -174,6 +182,7 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
     if repair.lost.is_empty() && !expects_resets {
         return;
     }
+    // A value that no read returns, such as a password, is repeated only if the server would reset it otherwise.
     let unreturned = if expects_resets {
         Unreturned::Include
     } else {
@@ -187,6 +196,7 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
         }
     }
     for name in names.iter().chain(&repair.lost) {
+        // A kept attribute already has the value that clears it, and someone else's change is left alone.
         if !repair.kept.contains(name) && causes.get(name) != Some(&Cause::Others) {
             repair
                 .decision
@@ -195,7 +205,8 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
     }
 }
 
-/// Sends the planned changes again: the first request could not show whether the server resets them when omitted.
+/// Sends the planned changes again. The update had them, so it could not show whether the server resets them when a
+/// body omits them. That is possible only for a partial body whose media type does not promise a merge.
 fn repeat_changed(written: Written<'_>, repair: &mut Repair) {
     let (declaration, content) = (written.resource.declaration, written.content);
     if content.phase == Phase::Create || !may_be_merged(repair.operation) {
