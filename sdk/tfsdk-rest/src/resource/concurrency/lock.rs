@@ -19,7 +19,8 @@ static MUTEXES: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTree
 
 pub(crate) type Lock = OwnedMutexGuard<()>;
 
-/// Takes the declared lock for each of `objects`, in sorted order to avoid deadlocks.
+/// Takes the lock that the mapping declares, once for each distinct key among `objects`, such as the prior state and
+/// the plan. The keys are sorted, so that two writes cannot wait for each other.
 pub(crate) async fn lock(
     declaration: &'static Resource,
     context: &Context,
@@ -32,6 +33,7 @@ pub(crate) async fn lock(
     let keys = objects.iter().map(|object| key(template, object));
     let mut locks = Vec::new();
     for key in keys.collect::<BTreeSet<_>>() {
+        // The prefix keeps these names apart from the URLs by which `shared_object` locks.
         locks.push(acquire(&format!("lock {key}"), context).await?);
     }
     Ok(locks)
@@ -45,6 +47,7 @@ fn key(template: &str, object: &Value) -> String {
         key.push_str(before);
         // Escaping keeps a value from looking like a part of the template.
         let value = look_up(object, name).and_then(argument).unwrap_or_default();
+        // Without escaping, `{a}/{b}` would give the same key for `x/y` and `z` as for `x` and `y/z`.
         key.push_str(&value.replace('%', "%25").replace('/', "%2F"));
         rest = after;
     }
@@ -73,6 +76,7 @@ pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failu
     }
 }
 
+/// The mutex for `name`. Also drops the entries of those that nobody uses any more.
 fn mutex(name: &str) -> Arc<AsyncMutex<()>> {
     let mut mutexes = MUTEXES.lock().unwrap_or_else(PoisonError::into_inner);
     mutexes.retain(|_, mutex| mutex.strong_count() > 0);

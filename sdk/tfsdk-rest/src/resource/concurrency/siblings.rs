@@ -12,17 +12,19 @@ use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use std::sync::{Arc, PoisonError};
 
-/// Discards cached lists, and registers this RPC's write for as long as the result lives. `None` if a declared lock
-/// prevents overlaps.
+/// Begins the write of a create, an update or a delete. It counts as running until the result is dropped. `None` if it
+/// is not tracked, as when a `lock` in the mapping prevents overlaps.
 pub(crate) fn begin_write(resource: &RestResource) -> Option<Arc<Writing>> {
     let (binding, client) = (resource.declaration.binding, resource.client().ok()?);
+    // The write may change what the cached lists have.
     client.until_change.discard();
     if !binding.lock.is_empty() {
         return None;
     }
-    // The URL of the create says which objects are related.
+    // Objects are related if the URLs of their creates are, so even an update or a delete is registered by its create.
     let create = binding.create.as_ref()?;
     let writing = Arc::new(Writing::begin(client.base_url(create)?, create));
+    // The exchanges of this RPC find the write there.
     let mut registered = resource
         .writing
         .lock()
@@ -31,7 +33,8 @@ pub(crate) fn begin_write(resource: &RestResource) -> Option<Arc<Writing>> {
     Some(writing)
 }
 
-/// Adds the advice if `failure` is such a conflict, and `writing` has overlapped with that of a sibling.
+/// Adds the advice if `failure` has a status with which a busy API refuses writes, and `writing` has overlapped with
+/// the write of a sibling. An error that says that the object is in use has another cause.
 pub(crate) fn blame_siblings(
     declaration: &'static Resource,
     writing: Option<Arc<Writing>>,

@@ -31,7 +31,8 @@ pub(super) async fn read_current(
     Ok(Some(found.value))
 }
 
-/// A sentence that names the arguments which have neither their prior nor their planned value; `None` if there are none.
+/// A sentence that names the arguments which have neither their prior nor their planned value in `current`; `None` if
+/// there are none. Keys are skipped, since the read has found the object by them.
 pub(super) fn describe_changes_of_others(
     resource: &RestResource,
     content: Content<'_>,
@@ -57,8 +58,8 @@ pub(crate) fn is_applied(
     content: Content<'_>,
     current: &Value,
 ) -> bool {
-    let mut sent = Vec::from_iter(resource.declaration.attributes);
-    sent.retain(|attribute| {
+    let mut sent_changes = Vec::from_iter(resource.declaration.attributes);
+    sent_changes.retain(|attribute| {
         carries(update, attribute, Phase::Update)
             && changed(
                 attribute,
@@ -68,11 +69,13 @@ pub(crate) fn is_applied(
     });
     let unlike_prior = drifted_arguments(resource, content.prior, current);
     let unlike_plan = drifted_arguments(resource, content.plan, current);
-    sent.iter()
-        .any(|attribute| unlike_prior.contains(&attribute.name))
-        && !sent
-            .iter()
-            .any(|attribute| unlike_plan.contains(&attribute.name))
+    let has_changed = sent_changes
+        .iter()
+        .any(|attribute| unlike_prior.contains(&attribute.name));
+    let lacks_a_change = sent_changes
+        .iter()
+        .any(|attribute| unlike_plan.contains(&attribute.name));
+    has_changed && !lacks_a_change
 }
 
 /// The top-level arguments in which `current` differs from `expected`.
@@ -82,8 +85,10 @@ fn drifted_arguments(
     current: &Value,
 ) -> Vec<&'static str> {
     let attributes = resource.declaration.attributes;
-    // `expected` may have a value as it is configured, which a refresh restores, or as the server has filled it in.
+    // `expected` may have a value in either of two spellings, so it has drifted only if it differs from both. The first
+    // is that of a refresh, which restores the configured spelling and hides what the server has filled in.
     let refreshed = settle::refreshed(resource, expected, current.clone());
+    // The second is the server's own, without the elements that others have in shared collections.
     let mut own_part = current.clone();
     shared_collections::remove_foreign(resource.declaration, &[expected], &mut own_part);
     let as_stored = compare(attributes, expected, &own_part, Against::State).value;

@@ -38,6 +38,7 @@ const MAX_RETRIES: usize = 5;
 enum Recovery {
     /// Only the version has changed. Holds the current object.
     Retry(Value),
+    /// Nothing is left to do: the write was applied, or the object to delete is gone.
     Done(Reply),
     Failed(Failure),
 }
@@ -68,6 +69,7 @@ pub(crate) async fn send_write(write: Write<'_>) -> Result<Reply, Failure> {
             write.exchange.pre_read().expire();
             Box::pin(unmanaged::read_before_write(write)).await?;
         }
+        // The read has stored a new ETag by itself. A version in the body comes from the decision.
         if let Some(IfMatch::Field(name)) = write.operation.if_match {
             decision.to_mut().assume(name, at(&current, name).clone());
         }
@@ -94,7 +96,8 @@ async fn recover(write: Write<'_>, failure: Failure, refusal: Refusal) -> Recove
     let (operation, arguments) = (write.operation, write.arguments);
     let content = write.decision.content();
     let may_be_stale = may_be_about_version(operation, &failure, refusal);
-    // If a lost first attempt was applied, its retry fails on `If-Match`, or on a JSON Patch `remove` or `test`.
+    // The client may have retried a request whose response was lost. If the first one was applied, the retry fails on
+    // `If-Match`, or on a JSON Patch `remove` or `test`.
     let may_be_applied = !is_delete(write) && exchange.is_doubtful() && refusal != Refusal::Fault;
     let can_read_help = may_be_stale || may_be_applied;
     if !can_read_help || resource.declaration.binding.read.is_none() {
@@ -132,7 +135,8 @@ fn may_be_about_version(operation: &Operation, failure: &Failure, refusal: Refus
     }
 }
 
-/// The read of `current` has put its ETag into the private state.
+/// Whether the object has another version than the rejected request had. The read of `current` has put its ETag into
+/// the private state.
 fn has_new_version(write: Write<'_>, current: &Value, sent_etag: Option<String>) -> bool {
     if let Some(IfMatch::Field(name)) = write.operation.if_match {
         let version = at(current, name);

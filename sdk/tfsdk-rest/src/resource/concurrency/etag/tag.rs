@@ -15,7 +15,7 @@ use crate::resource::write::Write;
 use crate::wire::request::Content;
 use tfsdk::Value;
 
-/// Runs before the first write of an RPC.
+/// Runs before the first write of an RPC, for the first two rows of the table above.
 pub(crate) async fn renew_etag(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -23,7 +23,7 @@ pub(crate) async fn renew_etag(
     content: Content<'_>,
 ) -> Result<(), Failure> {
     let (binding, planned_etag) = (resource.declaration.binding, resource.private.etag());
-    // The ETag of a list is not that of an object in it.
+    // An object that is found in a list (`among`) has no ETag of its own, only that of the list.
     let has_own_read = binding.read.is_some_and(|read| read.among.is_empty());
     if !etag::is_used(binding) || !has_own_read {
         return Ok(());
@@ -35,20 +35,16 @@ pub(crate) async fn renew_etag(
     if planned_etag.is_some() && !has_conditional_follow_up {
         return Ok(());
     }
-    match Box::pin(drift::read_current(
-        resource.declaration,
-        exchange,
-        arguments,
-    ))
-    .await
-    {
-        // The response to the write shows whether this means that the object is gone.
+    let read = drift::read_current(resource.declaration, exchange, arguments);
+    match Box::pin(read).await {
+        // Some APIs deny the read of an object that is gone. The response to the write will show whether it is.
         Err(failure) if failure.is_forbidden() => Ok(()),
         read => accept_tag(resource, planned_etag, content, read),
     }
 }
 
-/// Runs before each write.
+/// Runs before each write. Gets an ETag that the operation requires, and replaces the server's check for a weak one
+/// with a read.
 pub(super) async fn prepare(write: Write<'_>) -> Result<(), Failure> {
     let resource = write.resource;
     fetch_missing_tag(write).await?;
@@ -66,7 +62,8 @@ pub(super) async fn prepare(write: Write<'_>) -> Result<(), Failure> {
     accept_tag(resource, planned_etag, write.decision.content(), read)
 }
 
-/// Keeps the ETag that `read` has stored, unless that has failed or shows a change of others.
+/// Decides about the ETag that `read` has put into the private state. It stays if the read has succeeded and shows no
+/// argument that someone else has changed. Otherwise `planned_etag` is restored, and the write fails.
 fn accept_tag(
     resource: &RestResource,
     planned_etag: Option<String>,
@@ -82,6 +79,7 @@ fn accept_tag(
                 None => return Ok(()),
             }
         }
+        // The version is the same, or the object is gone, which the write will report.
         Ok(_) => return Ok(()),
     };
     resource.private.get().etag = planned_etag;
@@ -103,6 +101,7 @@ async fn fetch_missing_tag(write: Write<'_>) -> Result<(), Failure> {
         Reply::Gone(_) => return Ok(()),
         reply => reply.accepted()?,
     };
+    // The read has stored its ETag, if it had one.
     if !is_missing() {
         return Ok(());
     }

@@ -39,15 +39,16 @@ pub(crate) async fn take_turn(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> Result<Option<Lock>, Failure> {
-    let Some(object) = shared_name(resource, exchange, known) else {
+    let Some(object_name) = shared_name(resource, exchange, known) else {
         return Ok(None);
     };
-    if let Some(lock) = lock::try_acquire(&object) {
+    if let Some(lock) = lock::try_acquire(&object_name) {
         return Ok(Some(lock));
     }
-    let lock = lock::acquire(&object, exchange.context);
+    let lock = lock::acquire(&object_name, exchange.context);
     match resource.writing() {
-        // The holder may be waiting for the running writes of its siblings, so this one must not count as running.
+        // After a conflict, the holder of the lock waits until the running writes to related objects have ended (see
+        // `siblings`). This write must not count as running while it waits, or each would wait for the other.
         Some(writing) => writing.standing_by(lock).await.map(Some),
         None => lock.await.map(Some),
     }
@@ -65,7 +66,7 @@ pub(crate) async fn take_turn_for_update(
     }
 }
 
-/// The edits of this run that a read for `write` may still lack.
+/// The edits of this run that a read for `write` may still lack: those within the time for which reads may lag.
 pub(crate) fn recent_edits(write: Write<'_>) -> Vec<Recorded> {
     let Some(object) = shared_name(write.resource, write.exchange, write.arguments) else {
         return Vec::new();
@@ -88,7 +89,8 @@ pub(crate) fn shared_name(
     }
     let path = Request::path_of(read, exchange.source(known)).ok()?;
     let mut name = exchange.client.base_url(read)? + &path;
-    // A read such as `GET /pet?id=1` has the same path for many objects. The key of an element is not its parent's.
+    // A read such as `GET /pet?id=1` has the same path for many objects, so the keys outside the path are appended. An
+    // element appends none, since all elements must get the name of their parent.
     if declaration.binding.element.is_none() {
         for key in wire::identity(declaration) {
             if !in_path(declaration, read).contains(&key) {
@@ -101,11 +103,14 @@ pub(crate) fn shared_name(
     Some(name)
 }
 
+/// Whether several requests of a run may write the object: it is the parent of elements, has a collection under `own:
+/// listed`, or has one under `members`.
 fn is_shared(resource: &RestResource, read: &Operation) -> bool {
     let declaration = resource.declaration;
     if declaration.binding.element.is_some() {
         return true;
     }
+    // The URL of a list names no single object.
     let is_read_from_list = !read.among.is_empty();
     if is_read_from_list {
         return false;

@@ -1,5 +1,6 @@
-//! Turns an accepted request for a shared object into [`Edit`]s of its JSON. An edit is as narrow as Terraform's part of
-//! the object, so that applying it leaves the elements of others alone.
+//! Turns an accepted request for a shared object into [`Edit`]s of its JSON. Later writes of this run apply them to a
+//! read that lags. An edit is as narrow as Terraform's part of the object, so that it leaves the elements of others
+//! alone.
 //!
 //! | Request | Edit |
 //! | --- | --- |
@@ -47,13 +48,14 @@ pub(crate) fn record_update(write: Write<'_>) {
     if declaration.binding.element.is_some() {
         return;
     }
-    let Some(object) = shared_name(resource, exchange, write.arguments) else {
+    let Some(object_name) = shared_name(resource, exchange, write.arguments) else {
         return;
     };
     // The object before and after the update, each as a full body.
     let unchanged = write::decision(declaration, Content::unchanged(&decision.object_before()));
     let [before, after] =
         [&unchanged, decision].map(|side| element_body(side, None).unwrap_or_default());
+    // The same two after the mapping's expressions, which run only if a changed attribute needs them.
     let converted =
         LazyCell::new(|| [&unchanged, decision].map(|side| exchange.element_body(side).ok()));
 
@@ -69,14 +71,15 @@ pub(crate) fn record_update(write: Write<'_>) {
             before: &before,
             after: &after,
         };
-        if exchange
+        let is_converted = exchange
             .transforms
-            .is_some_and(|transforms| transforms.reshapes(attribute.name))
-        {
+            .is_some_and(|transforms| transforms.reshapes(attribute.name));
+        if is_converted {
             let [Some(before), Some(after)] = &*converted else {
                 continue;
             };
-            // An edit is applied to the API's JSON, so the read must have had the old value in its converted form.
+            // An edit is applied to the API's JSON. The converted values can be trusted to have that form only if the
+            // old one equals what the read has returned.
             let stored = read.as_ref().and_then(|read| read.raw().pointer(&place));
             if stored.is_none() || stored != before.pointer(&place) {
                 continue;
@@ -90,7 +93,7 @@ pub(crate) fn record_update(write: Write<'_>) {
             bodies.at(&place),
         ));
     }
-    exchange.record_edits(&object, edits);
+    exchange.record_edits(&object_name, edits);
 }
 
 /// The edits of the attribute at `address`, whose JSON is at the pointer `place`.
@@ -103,9 +106,11 @@ fn edits_of(
     let Some(attribute) = declared(declaration.attributes, address) else {
         return Vec::new();
     };
+    // With `own: listed`, Terraform manages only the configured elements of the collection.
     let is_listed = declaration.binding.owns_listed.contains(&address);
     match attribute.kind {
         Kind::List(_) | Kind::Set(_) if is_listed => edits_of_elements(attribute, place, change),
+        // Each member gets its own edits, so that the shared collection inside is not replaced as a whole.
         Kind::Object(members) if contains_shared_collection(declaration, address) => {
             let mut edits = Vec::new();
             for member in members {
@@ -118,7 +123,8 @@ fn edits_of(
             }
             edits
         }
-        // Against an empty map, each key is an edit of its own. Against null, one edit would replace the whole map.
+        // A shared map or JSON document is compared with an empty map in place of null. Each key is then an edit of its
+        // own, where one edit would otherwise replace the keys of others too.
         _ if is_listed || shared_collections::is_shared(declaration, attribute) => {
             let empty = Json::object();
             let [before, after] =
@@ -163,23 +169,26 @@ fn edits_of_elements(attribute: &'static Attribute, place: &str, lists: Change<'
     edits
 }
 
-/// Records an accepted request for one member of `set`, if a write of the object may send that set back.
+/// Records the accepted request that adds `member` to `set` or removes it, if a write of the object may send that set
+/// back.
 pub(crate) fn record_member(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
     (set, edit, member): (&'static Attribute, MemberEdit, &Value),
 ) {
+    // Edits apply to the JSON of the main read, which lacks such a set.
     if is_from_further_read(resource.declaration, set) {
         return;
     }
-    let (Some(object), Ok(member)) = (
+    let (Some(object_name), Ok(member)) = (
         shared_name(resource, exchange, known),
         untyped::json(member),
     ) else {
         return;
     };
-    // The elements may be objects, of which the set has one property: `/members/*/name` has the key `/name`.
+    // The set may have one property of each object in a list. `/members/*/name` is split into the list `/members` and
+    // the key `/name`. For a list of scalars, the key is empty.
     let place = pointer::of_attribute(set);
     let (list, projection) = pointer::split_projection(&place);
     let key = projection.trim_start_matches("/*").to_owned();
@@ -197,5 +206,5 @@ pub(crate) fn record_member(
         before,
         after,
     };
-    exchange.record_edits(&object, vec![edit]);
+    exchange.record_edits(&object_name, vec![edit]);
 }

@@ -16,7 +16,8 @@ use crate::wire::request::{Content, Masks, View, unseen_secrets};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// `object`, as just read, without the masks in such elements. Records their masked and unseen secrets as omitted.
+/// For the main write of a parent that replaces all of it: returns `object`, as just read, without the masks in such
+/// elements. Records their masked and unseen secrets as omitted, so that the apply warns of them.
 pub(crate) fn without_secrets_of_elements(write: Write<'_>, mut object: Json) -> Json {
     if View::of(write.operation) != View::Whole || !write.is_main() {
         return object;
@@ -39,6 +40,7 @@ pub(crate) fn without_secrets_of_elements(write: Write<'_>, mut object: Json) ->
             &Value::Null,
         );
         let stripped = masks.strip(collection);
+        // The paths that stripping has removed are those of the masks.
         let masked = masks.erased(collection, &stripped);
         let name = element.at.trim_start_matches('/');
         let mut omitted = write.exchange.omitted_secrets();
@@ -49,7 +51,8 @@ pub(crate) fn without_secrets_of_elements(write: Write<'_>, mut object: Json) ->
     object
 }
 
-/// For the write of an element: the paths of the unseen secrets in the parent's other collections, which `body` sends back.
+/// For the write of an element, whose `body` is the whole parent: the paths of the unseen secrets in the parent's other
+/// collections. `write::element::secrets` checks the element's own collection.
 pub(crate) fn unseen_secrets_of_other_types(resource: &RestResource, body: &Json) -> Vec<String> {
     let own_collection = resource.declaration.binding.element.map(|own| own.at);
     let mut paths = Vec::new();
