@@ -12,12 +12,14 @@ use crate::resource::members;
 use crate::value::{elements, member, put};
 use tfsdk::Value;
 
-/// Whether a create only writes an object that always exists, such as an account's settings.
+/// Whether a create only writes an object that always exists, as `PUT /accounts/7/settings` does: its path names the
+/// whole object, and finding one there is no conflict.
 pub(crate) fn always_exists(declaration: &'static Resource) -> bool {
     occupant::is_created_in_place(declaration) && !conflict::needs_free_id(declaration)
 }
 
-/// The names of the lists in which an element of `existing` would have to be replaced to match `plan`.
+/// The names of the lists in which an element of `existing` would have to be replaced to match `plan`. The create
+/// does not adopt such an object.
 pub(crate) fn lists_in_conflict(
     declaration: &'static Resource,
     plan: &Value,
@@ -26,6 +28,7 @@ pub(crate) fn lists_in_conflict(
     let mut lists = list::object_lists(declaration);
     lists.retain(|list| {
         let name = list.attribute.name;
+        // Before a create, there is no prior state.
         let versions = Lists {
             planned: elements(member(plan, name)),
             prior: &[],

@@ -3,10 +3,12 @@
 //!
 //! | Response | Next step |
 //! | --- | --- |
-//! | None or an error, so an addition may have been applied | Read the parent, and send again if it lacks the element |
-//! | A rejection that names an unmanaged property | Send again without that property |
-//! | The parent is busy | Pause, and send again |
+//! | An error such as a gateway's 503, after which an addition may have been applied | Read the parent, and send again if it lacks the element |
+//! | A rejection that names an *unmanaged* property: one without an attribute, which was only sent back | Send again without that property |
+//! | The parent is busy with an earlier request, and the element is an object | Pause, and send again |
 //! | Any other | Return it |
+//!
+//! If an addition is refused because the element exists, it also records who has added that: see [`AddedBy`].
 
 use super::Edit;
 use super::list::{ElementRequest, List};
@@ -49,6 +51,7 @@ impl Change<'_> {
         }
     }
 
+    /// Whether `parent`, as just read, has the effect of the request.
     fn is_shown_by(self, parent: &Value) -> bool {
         match self {
             Self::Scalar { set, edit, element } => {
@@ -81,8 +84,9 @@ pub(crate) struct MemberWrite<'a> {
 pub(crate) enum AddedBy {
     /// An attempt whose response was lost.
     EarlierAttempt,
+    /// Someone else, since no earlier attempt can have been applied.
     Others,
-}
+    }
 
 impl<'a> MemberWrite<'a> {
     pub(crate) fn new(
@@ -90,31 +94,34 @@ impl<'a> MemberWrite<'a> {
         exchange: &'a Exchange<'a>,
         change: Change<'a>,
     ) -> Self {
-        // An earlier request of this apply may keep the parent busy.
+        // An earlier request of this apply may keep the parent busy for as long as reads lag. Without such a
+        // request, there is no time limit, which gives three pauses.
         let has_written = exchange.ledger().has_written();
+        let busy_limit = has_written.then(|| consistency::lag(resource.declaration, exchange));
         Self {
             change,
             unmanaged: PreRead::default(),
-            pauses: Retries::new(
-                exchange,
-                has_written.then(|| consistency::lag(resource.declaration, exchange)),
-            ),
+            pauses: Retries::new(exchange, busy_limit),
             checks: 0,
             outcome: None,
             added_by: None,
         }
     }
 
-    /// After every way was rejected, drops all unmanaged properties. Returns whether there were any.
+    /// The last resort after the server has rejected every body: leaves out the values that were only sent back.
+    /// Returns whether there were any, so that another attempt would differ.
     pub(crate) fn simplify_body(&mut self, exchange: &Exchange<'_>, reply: &Reply) -> bool {
-        let is_about_body =
-            matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
-        let drops = is_about_body
-            && (self.unmanaged.withhold_all() || exchange.pre_read().sent_back.refuse_all());
-        if drops {
-            exchange.adapt(Adaptation::DropUnmanaged);
-        }
-        drops
+    let is_about_body =
+    matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
+    if !is_about_body {
+    return false;
+    }
+    // First the unmanaged properties, then the parts that a mapping's expressions hide from the state.
+    let has_dropped = self.unmanaged.withhold_all() || exchange.pre_read().sent_back.refuse_all();
+    if has_dropped {
+    exchange.adapt(Adaptation::DropUnmanaged);
+    }
+    has_dropped
     }
 
     /// Drops the property that `failure` names, or pauses for a busy parent. Returns whether to send the request again.
@@ -124,6 +131,7 @@ impl<'a> MemberWrite<'a> {
             return true;
         }
         let is_object = matches!(self.change, Change::Object { .. });
+        // A pause does not help if the element exists already, or if other objects depend on it.
         let is_busy = failure.may_be_busy() && !failure.is_in_use() && self.added_by.is_none();
         is_object && is_busy && exchange.client.may_retry() && self.pauses.pause().await
     }
@@ -146,16 +154,16 @@ impl<'a> MemberWrite<'a> {
     }
 }
 
-/// Sends `write`, whose arguments are the parent. Returns `None` if it is to be sent again.
+/// Sends `write` once, and returns the reply, or `None` if it is to be sent again. `write.arguments` is the parent.
 pub(crate) async fn attempt_member(
     write: Write<'_>,
     target: &mut MemberWrite<'_>,
 ) -> Result<Option<Reply>, Failure> {
     let (exchange, change) = (write.exchange, target.change);
     let mut reply = send_member(write, target).await;
-    let is_retry = exchange.is_doubtful();
+    let follows_lost_attempt = exchange.is_doubtful();
     if let Ok(received) = reply {
-        // A 2xx body may report an error. It counts unless a read shows the change.
+        // A 2xx response may report an error in its body. That is a refusal, unless a read shows the change.
         let is_done = |parent: &Value| change.is_shown_by(parent);
         let checked = reported_error::refusal_unless(
             write.resource,
@@ -166,13 +174,15 @@ pub(crate) async fn attempt_member(
         );
         reply = Ok(Box::pin(checked).await);
     }
+    // A request has an outcome only if it was or may have been applied.
     if let Some(outcome) = Outcome::of(exchange, &reply) {
         target.record(exchange, outcome);
     }
     let reply = reply?;
 
-    // Repeating an addition that was applied would add the element twice.
-    if exchange.pause_before_check(&mut target.checks).await {
+    // The client does not retry an addition, which might add the element twice. It is repeated here, after a read.
+    let is_retry_due = exchange.pause_before_check(&mut target.checks).await;
+    if is_retry_due {
         if !read_shows(write, change).await? {
             return Ok(None);
         }
@@ -181,21 +191,24 @@ pub(crate) async fn attempt_member(
         return Ok(Some(reply));
     }
 
+    // A 412 and a fault of the server are left to the caller.
     let Reply::Refused(failure, refusal @ (Refusal::Other | Refusal::Conflict)) = &reply else {
         return Ok(Some(reply));
     };
-    target.added_by = who_has_added(write, change, *refusal, is_retry).await?;
+    target.added_by = who_has_added(write, change, *refusal, follows_lost_attempt).await?;
     if target.prepare_retry(exchange, failure).await {
         return Ok(None);
     }
     Ok(Some(reply))
 }
 
+/// Reads the parent, and returns whether it has the effect of `change`.
 async fn read_shows(write: Write<'_>, change: Change<'_>) -> Result<bool, Failure> {
     let read = read_parent(write.resource.declaration, write.exchange, write.arguments);
     Ok(change.is_shown_by(&Box::pin(read).await?.value))
 }
 
+/// Puts the element in the place of the operation's placeholder, and sends the request.
 async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply, Failure> {
     let mut decision = write.decision.clone();
     let arguments = match (target.change, &mut decision.element) {
@@ -206,41 +219,34 @@ async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply
         }
         (Change::Object { .. }, None) => write.arguments.clone(),
     };
+    // The `adding` exchange keeps the client from retrying by itself.
     let adding = target.change.is_addition().then(|| write.exchange.adding());
     let exchange = adding.as_deref().unwrap_or(write.exchange);
-    current::send_with_current(
-        Write::new(
-            write.resource,
-            exchange,
-            write.operation,
-            &arguments,
-            &decision,
-        ),
-        None,
-    )
-    .await
-}
+    let request = Write::new(write.resource, exchange, write.operation, &arguments, &decision);
+    let echoed_object = None;
+    current::send_with_current(request, echoed_object).await
+    }
 
-/// Who has added the element, if its addition was refused because it exists. `is_retry` tells whether an earlier
-/// attempt may have been applied.
+/// Who has added the element, if its addition was refused because it exists. With `follows_lost_attempt`, an
+/// earlier attempt may have been applied.
 async fn who_has_added(
     write: Write<'_>,
     change: Change<'_>,
     refusal: Refusal,
-    is_retry: bool,
+    follows_lost_attempt: bool,
 ) -> Result<Option<AddedBy>, Failure> {
     let is_conflict = refusal == Refusal::Conflict;
     let exists = match change {
-        // The read after the update confirms it.
+        // A scalar needs no read here, because the read after the whole write checks the set.
         Change::Scalar {
             edit: Edit::Add, ..
-        } => is_conflict && is_retry,
-        Change::Object { edit, .. } if edit.is_addition() && (is_conflict || is_retry) => {
+        } => is_conflict && follows_lost_attempt,
+        Change::Object { edit, .. } if edit.is_addition() && (is_conflict || follows_lost_attempt) => {
             read_shows(write, change).await?
         }
         _ => false,
     };
-    let author = if is_retry {
+    let author = if follows_lost_attempt {
         AddedBy::EarlierAttempt
     } else {
         AddedBy::Others

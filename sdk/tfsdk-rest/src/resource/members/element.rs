@@ -1,10 +1,17 @@
-//! Takes one element of a list through the requests that its [`Need`] asks for. Each step returns the next need.
+//! Sends the requests that one element of a list needs. `order` calls [`Session::advance`] with the index of the element's
+//! slot (see `slots`). Each step sends one request, updates the slot's state, and returns the next [`Need`].
 //!
 //! ```text
 //! Replace ──remove──▶ Add ──add──▶ Update ──update──▶ Nothing
+//!                     Remove ──remove──▶ Nothing
 //! ```
 //!
-//! An update follows an addition only if a configured member is accepted by the update alone.
+//! An update follows an addition only if the configuration has a member that the addition does not take:
+//!
+//! ```text
+//! POST  /clusters/7/pools        {"name": "web"}
+//! PATCH /clusters/7/pools/web    {"paused": true}
+//! ```
 
 use super::new_state::fill_unknown_inside;
 use super::plan::forget_computed;
@@ -62,14 +69,15 @@ impl Session<'_> {
             let returned = self.element_in_response(accepted, planned);
             fill_unknown_inside(&mut self.slots[slot].state, &returned);
         }
+        // No read has shown the new element yet.
         self.slots[slot].stored = Value::Null;
-        self.count += 1;
+        self.stored_count += 1;
         self.added.insert(slot);
         self.confirm(slot, accepted).await?;
-        let missing = list.updated_members(planned, &self.slots[slot].state);
-        let needs_update = missing
-            .iter()
-            .any(|one| !member(config, one.name).is_null());
+        let unsent = list.updated_members(planned, &self.slots[slot].state);
+        let needs_update = unsent
+        .iter()
+        .any(|attribute| !member(config, attribute.name).is_null());
         Ok(if needs_update {
             Need::Update
         } else {
@@ -77,7 +85,7 @@ impl Session<'_> {
         })
     }
 
-    /// A removal that is still being processed would also delete a new `element` with its key.
+    /// Waits for an earlier removal of the key of `element`. While the server processes that, it would delete the new one too.
     async fn await_removal_of_key(&mut self, element: &Value) -> Result<(), Failure> {
         let mut removals = self.sent.values().filter(|edit| edit.is_removal());
         if removals.any(|removal| self.list.have_similar_keys(&removal.element, element)) {
@@ -105,14 +113,16 @@ impl Session<'_> {
         let body = response::parse_quietly(&accepted.response.body).unwrap_or_default();
         let json = response::unwrap(&body, self.list.add.operation.unwraps);
         // The response may be the element, or the parent with its whole list.
-        let in_parent =
-            json.and_then(|json| json.pointer(&pointer::of_attribute(attribute))?.as_array());
-        let candidates = in_parent.into_iter().flatten().chain(json);
+        let list_pointer = pointer::of_attribute(attribute);
+        let list_in_parent = json.and_then(|json| json.pointer(&list_pointer)?.as_array());
+        let candidates = list_in_parent.into_iter().flatten().chain(json);
         let mut decoded = candidates
-            .filter_map(|json| exchange.decoded_element(attribute, json))
-            .map(|json| response::decode(self.list.members(), &json, "").value);
+        .filter_map(|json| exchange.decoded_element(attribute, json))
+        .map(|json| response::decode(self.list.members(), &json, "").value);
         let element = decoded.rfind(|element| self.list.have_similar_keys(element, planned));
         let element = element.unwrap_or_default();
+
+        // Logs and errors must not show the new secrets.
         let list = collection(&attribute.kind, vec![element.clone()]);
         exchange.mask_secrets_of(&Value::object([(attribute.name, list)]));
         element
@@ -128,11 +138,11 @@ impl Session<'_> {
             return Err(Failure::new(text).or_advise("Plan and apply again.").into());
         };
         let (decided, state) = (self.decided_of(slot), self.slots[slot].state.clone());
-        let theirs = self.changes_of_others(slot);
+        let changes_of_others = self.changes_of_others(slot);
         let update = ElementUpdate {
             content: Content::update(self.config_of(slot), decided, &state),
             stored: &stored,
-            changes_of_others: theirs.as_ref(),
+            changes_of_others: changes_of_others.as_ref(),
         };
         let mut bodies = list.update_bodies(request, update);
         let edit = SentEdit::updated(
@@ -146,14 +156,16 @@ impl Session<'_> {
 
         self.slots[slot].state = decided.clone();
         fill_unknown_inside(&mut self.slots[slot].state, &state);
-        self.note_reset_secrets(slot, &bodies.ways[0], &stored.value)
+        let planned_body = &bodies.ways[0];
+        self.note_reset_secrets(slot, planned_body, &stored.value)
             .await?;
         self.note_erased(slot, &bodies.unmanaged.take_withheld())
             .await?;
         Ok(Need::Nothing)
     }
 
-    /// Records, for a warning, the unmanaged properties that the update has `withheld` and the element has lost by that.
+    /// Records, for a warning, the properties that the update has erased. The `withheld` ones have no attribute and could
+    /// not be sent back, for example because the read had `****` for them.
     async fn note_erased(&mut self, slot: usize, withheld: &[Kept]) -> Result<(), Failure> {
         if withheld.is_empty() {
             return Ok(());
@@ -166,13 +178,15 @@ impl Session<'_> {
                 .is_none_or(|value| value.is_null());
             is_gone && !property.value.is_null()
         });
-        let list = pointer::of_attribute(self.list.attribute);
-        let paths = erased.map(|property| format!("{}/*{}", &list[1..], property.pointer));
+        // A path such as `pools/*/token`, without the pointer's leading slash.
+        let list_pointer = pointer::of_attribute(self.list.attribute);
+        let paths = erased.map(|property| format!("{}/*{}", &list_pointer[1..], property.pointer));
         self.parent.exchange.omitted_secrets().add_paths(paths);
         Ok(())
     }
 
-    /// The unconfigured and ignored values of the element in which the last read differs from the state.
+    /// The values of the element that someone else has changed since the plan, and that the update must keep: those that
+    /// are not configured, or are under `ignore_changes`.
     fn changes_of_others(&self, slot: usize) -> Option<Theirs> {
         let (list, state) = (self.list, &self.slots[slot].state);
         let read = self.snapshot.as_ref()?;
@@ -195,17 +209,18 @@ impl Session<'_> {
     }
 
     async fn remove(&mut self, slot: usize) -> Result<Need, ElementFailure> {
-        if let Some(found) = self.locate(slot).await? {
-            let stored = found.value;
+        // An element that is gone already needs no request.
+        if let Some(located) = self.locate(slot).await? {
+        let stored = located.value;
             let (list, edit) = (self.list, SentEdit::removed(&stored));
             let mut body = Bodies::only(list.removal(&self.slots[slot].state, &stored));
             let sent = self.send(slot, &list.remove, &mut body, edit).await;
-            // No other removal can resolve a conflict of this one.
+            // This drops `is_conflict`, because no other removal can resolve a 409 to this one.
             let accepted = sent.map_err(|failed| failed.failure)?;
             self.confirm(slot, accepted).await?;
         }
         self.slots[slot].state = Value::Null;
-        self.count = self.count.saturating_sub(1);
+        self.stored_count = self.stored_count.saturating_sub(1);
         Ok(Need::Nothing)
     }
 }

@@ -7,6 +7,9 @@
 //! configuration:  name = "web", size = 2, token = "s3"
 //! sent:          {"name": "web", "size": 1, "token": "s3"}     the pool's own request changes `size`
 //! ```
+//!
+//! It also finds the secrets that such an update may erase, for a warning. A *fixed* member is one that no request can
+//! change (see `list`). An *echo* body ([`Body::Echo`]) is the object as it was read, with the changes applied.
 
 use super::list::{self, List};
 use super::snapshot::Snapshot;
@@ -25,10 +28,12 @@ use tfsdk::value::json::Json;
 #[derive(Clone, Copy)]
 struct Versions<'a> {
     config: &'a Value,
+    /// The value that the write aims for.
     wanted: &'a Value,
     prior: &'a Value,
+    /// The value in the read before the update.
     stored: &'a Value,
-}
+    }
 
 impl Versions<'_> {
     fn of_member(self, name: &str) -> Self {
@@ -43,15 +48,17 @@ impl Versions<'_> {
 
 /// The lists that the main update sends back.
 pub(crate) fn lists_in_update(declaration: &'static Resource) -> Vec<List> {
-    let style = declaration.binding.update.as_ref().map(kind);
+    let body = declaration.binding.update.as_ref().map(kind);
     let mut lists = list::object_lists(declaration);
-    lists.retain(|list| list.attribute.is_sent_back() || style == Some(Body::Echo));
+    lists.retain(|list| list.attribute.is_sent_back() || body == Some(Body::Echo));
     lists
 }
 
-/// Whether `current` lacks an element that stays. If that read lags, a full body from it would delete the element.
+/// Whether `current`, a read of the parent, lacks an element that both the prior state and the plan have. If that read
+/// lags, a full body that is built from it would delete the element.
 pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
-    if View::of(write.operation) != View::Whole || !write.exchange.is_main(write.operation) {
+let is_full_main_update = View::of(write.operation) == View::Whole && write.exchange.is_main(write.operation);
+if !is_full_main_update {
         return false;
     }
     let prior = write.exchange.concurrent_changes().prior().clone();
@@ -82,21 +89,22 @@ pub(crate) fn list_to_send_back(
     let update = resource.declaration.binding.update.as_ref();
     let erases_omitted = update.is_some_and(|update| View::of(update) == View::Whole)
         || resource.memory().blanks_omitted();
-    if erases_omitted && json != *read {
+    let had_masks = json != *read;
+    if erases_omitted && had_masks {
         exchange.omitted_secrets().set_masked(masks, object.clone());
     }
-    let Json::Array(all) = &mut json else {
+    let Json::Array(json_elements) = &mut json else {
         return Some(json);
     };
-    let [config, wanted, prior] =
-        [content.config, decision.wanted(), content.prior].map(|object| Snapshot::of(list, object));
+    let [config_list, wanted_list, prior_list] =
+    [content.config, decision.wanted(), content.prior].map(|parent| Snapshot::of(list, parent));
     let mut has_foreign = false;
-    for element in all {
-        let stored = decode_quietly(list.element, element);
-        let [config, wanted, prior] =
-            [&config, &wanted, &prior].map(|side| side.find(list, &stored));
-        has_foreign |= wanted.or(prior).is_none();
-        // An element that is to be removed stays whole, in case its removal fails.
+    for element in json_elements {
+    let stored = decode_quietly(list.element, element);
+    let [config, wanted, prior] =
+    [&config_list, &wanted_list, &prior_list].map(|version| version.find(list, &stored));
+    has_foreign |= wanted.is_none() && prior.is_none();
+    // An element that is to be removed stays whole, in case its removal fails.
         let wanted = wanted.or(prior);
         let versions = Versions {
             config: config.unwrap_or(&Value::Null),
@@ -106,6 +114,7 @@ pub(crate) fn list_to_send_back(
         };
         list.put_configured(decision, list.members(), attribute.name, versions, element);
     }
+    // Terraform does not know the secrets of someone else's element, so that element goes back without them.
     if erases_omitted && has_foreign {
         let unseen = unseen_secrets(list.members(), read, attribute.name);
         exchange.omitted_secrets().add_paths(unseen);
@@ -120,34 +129,38 @@ pub(crate) fn secrets_left_out_of_elements(
     decision: &Decision,
     main: Option<&Operation>,
 ) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut addresses = Vec::new();
     for list in list::object_lists(declaration) {
         let name = list.attribute.name;
         let is_in_main = main.is_some_and(|main| match kind(main) {
             Body::Full => list.attribute.is_sent_back(),
-            style => style == Body::Echo,
+            body => body == Body::Echo,
         });
         let [wanted, prior] = [decision.wanted(), decision.content().prior]
             .map(|object| elements(member(object, name)));
-        for (element, partner) in wanted.iter().zip(list.match_by_key(wanted, prior)) {
-            let Some(before) = partner.map(|index| &prior[index]) else {
-                continue;
-            };
-            let style = match &list.update {
-                _ if is_in_main => list.add.style(),
-                Some(update) if !list.updated_members(element, before).is_empty() => update.style(),
-                _ => continue,
-            };
-            let change = list.changes(element, before);
-            let secrets = change.omitted_secrets(&style, View::of(&style), false);
-            found.extend(secrets.iter().map(|secret| format!("{name}.{secret}")));
+        for (element, in_prior) in wanted.iter().zip(list.match_by_key(wanted, prior)) {
+        // A new element has no secret to lose.
+        let Some(before) = in_prior.map(|index| &prior[index]) else {
+        continue;
+        };
+        let overwriting = match &list.update {
+        // The parent's body has the whole element, as its addition has.
+        _ if is_in_main => list.add.style(),
+        Some(update) if !list.updated_members(element, before).is_empty() => update.style(),
+        _ => continue,
+        };
+        let change = list.changes(element, before);
+        let partial_body_erases = false;
+        let secrets = change.omitted_secrets(&overwriting, View::of(&overwriting), partial_body_erases);
+        addresses.extend(secrets.iter().map(|secret| format!("{name}.{secret}")));
         }
-    }
-    found
-}
+        }
+        addresses
+        }
 
 impl List {
-    /// Corrects the `members` of `json`, the object at the address `outer`, where Terraform knows better than the read.
+    /// Writes into `json`, an element or an object inside one, the values that the read hides or has outdated. `outer`
+    /// is the address of `json`, such as `pools`.
     fn put_configured(
         &self,
         decision: &Decision,
@@ -170,6 +183,7 @@ impl List {
             let Some(value) = self.value_for_parent(attribute, versions, is_configured) else {
                 continue;
             };
+            // An inline attribute has no property of its own to write.
             if value.is_null() || attribute.inline {
                 continue;
             }
@@ -179,7 +193,8 @@ impl List {
         }
     }
 
-    /// `None` leaves the member as it was read. A change that reads show is left to the element's own request.
+    /// The value of one member in the parent's body; `None` leaves it as it was read. A change that reads can show is
+    /// left to the element's own request.
     fn value_for_parent<'a>(
         &self,
         attribute: &Attribute,
@@ -206,6 +221,7 @@ impl List {
         } else {
             wanted
         };
+        // An unconfigured secret, such as a generated one, goes back from the state, unless that has only a mask.
         let is_only_in_state = is_empty(stored) && !value.as_str().is_some_and(mask::is_stand_in);
         (is_configured || is_only_in_state).then_some(value)
     }

@@ -18,8 +18,10 @@ pub(crate) struct List {
     pub attribute: &'static Attribute,
     /// The type of an element.
     pub element: &'static Kind,
+    /// The member that identifies an element.
     pub key: &'static Attribute,
     pub add: ElementRequest,
+    /// `None` if the API can only add and remove elements.
     pub update: Option<ElementRequest>,
     pub remove: ElementRequest,
 }
@@ -29,11 +31,11 @@ pub(crate) struct List {
 pub(crate) struct ElementRequest {
     pub operation: &'static Operation,
     pub edit: ElementEdit,
-    /// The members that its parameters and its template name.
+    /// The members that have a placeholder of their own, as `id` has in `{pools.to-remove.id}`.
     pub named: Vec<&'static Attribute>,
 }
 
-/// `None` unless `attribute` is such a list.
+/// `None` unless `attribute` is a list or set with a key, and has operations that add and remove an element.
 pub(crate) fn object_list(
     declaration: &'static Resource,
     attribute: &'static Attribute,
@@ -58,11 +60,12 @@ pub(crate) fn object_list(
 pub(super) fn object_lists(declaration: &'static Resource) -> Vec<List> {
     let attributes = declaration.attributes.iter();
     attributes
-        .filter_map(|one| object_list(declaration, one))
+        .filter_map(|attribute| object_list(declaration, attribute))
         .collect()
 }
 
-/// `object` without the elements that `plan` removes. A new element in the place of one must not get its secrets.
+/// `object`, an earlier state, without the elements that `plan` removes. Secrets are copied from that state after a
+/// write, and a new element must not get those of the removed one whose position it takes.
 pub(crate) fn without_removed_members(
     declaration: &'static Resource,
     plan: &Value,
@@ -72,14 +75,14 @@ pub(crate) fn without_removed_members(
     for list in object_lists(declaration) {
         let name = list.attribute.name;
         let planned = elements(member(plan, name));
-        let mut kept = elements(member(object, name)).to_vec();
-        if !planned.is_empty() && !kept.is_empty() {
-            kept.retain(|old| {
-                planned.iter().any(|new| {
-                    list.key_of(new) == list.key_of(old) || list.have_similar_keys(new, old)
-                })
-            });
-            put(&mut rest, name, collection(&list.attribute.kind, kept));
+        let mut staying = elements(member(object, name)).to_vec();
+        if !planned.is_empty() && !staying.is_empty() {
+        staying.retain(|old| {
+        planned.iter().any(|new| {
+        list.key_of(new) == list.key_of(old) || list.have_similar_keys(new, old)
+        })
+        });
+        put(&mut rest, name, collection(&list.attribute.kind, staying));
         }
     }
     rest
@@ -94,10 +97,10 @@ pub(super) fn element_request(
     declaration.binding.then.iter().find_map(|follow_up| {
         let operation = &follow_up.operation;
         let mut addresses = Vec::new();
-        for (name, found, address) in
+        for (list_name, placeholder_edit, address) in
             operations::inputs(declaration, operation).filter_map(ElementEdit::parse)
         {
-            if name == list.name && found == edit {
+            if list_name == list.name && placeholder_edit == edit {
                 addresses.push(address);
             }
         }
@@ -135,7 +138,8 @@ impl List {
     /// For each of `sought`, the position in `others` of an element with its key. No position occurs twice.
     pub(crate) fn match_by_key(&self, sought: &[Value], others: &[Value]) -> Vec<Option<usize>> {
         let mut pairing = Pairing::new(self.element, self.attribute.sameness(), sought, others);
-        pairing.by_key(self.key.name, false);
+        let pairs_keyless_by_position = false;
+        pairing.by_key(self.key.name, pairs_keyless_by_position);
         pairing.partners
     }
 
@@ -162,13 +166,15 @@ impl List {
         if self.is_key(member) || self.can_update(member) {
             return false;
         }
+        // A change of a write-only value shows in no plan, so it cannot replace the element.
         let is_in_state = member.is_argument() && !member.write_only;
         let is_parameter = self
             .add
             .named
             .iter()
             .any(|named| std::ptr::eq(*named, member));
-        is_in_state && (member.sent != Sent::Never || is_parameter)
+        let is_sent = member.sent != Sent::Never || is_parameter;
+        is_in_state && is_sent
     }
 
     pub(crate) fn is_key(&self, member: &Attribute) -> bool {
@@ -177,7 +183,8 @@ impl List {
 
     /// The update of one element from `before` to `planned`.
     pub(crate) fn changes(&self, planned: &Value, before: &Value) -> Decision {
-        Decision::of(self.members(), Content::update(planned, planned, before))
+        let config = planned;
+        Decision::of(self.members(), Content::update(config, planned, before))
     }
 
     /// Whether `planned` has the elements of `prior` unchanged, in any order.
@@ -199,8 +206,8 @@ impl List {
         before: &Value,
     ) -> Vec<&'static Attribute> {
         let decision = self.changes(planned, before);
-        let changes = decision.changes().filter(|one| !self.is_key(one));
-        changes.filter(|one| self.can_update(one)).collect()
+        let is_sent = |member: &&Attribute| !self.is_key(member) && self.can_update(member);
+        decision.changes().filter(is_sent).collect()
     }
 
     /// The address of the first fixed member that differs between `before` and `planned`. An imported state lacks the values
@@ -211,7 +218,8 @@ impl List {
         before: &Value,
         is_imported: bool,
     ) -> Option<String> {
-        let mut found = None;
+        let mut first_fixed = None;
+        // `chain` has the attributes from the element down to `attribute`, and `step` has its old and new value.
         self.changes(planned, before)
             .walk(&mut |attribute, chain, step| {
                 let may_be_equal = || {
@@ -227,25 +235,25 @@ impl List {
                     return false;
                 }
                 if self.is_fixed(attribute) {
-                    found.get_or_insert_with(|| address(chain));
-                }
-                found.is_none()
-            });
-        found
-    }
+                    first_fixed.get_or_insert_with(|| address(chain));
+                    }
+                    first_fixed.is_none()
+                    });
+                    first_fixed
+                    }
 
     /// The name of a member whose configured value is not known yet, and whose change would need a new element.
     pub(crate) fn unknown_fixed_member(&self, config: &Value) -> Option<&'static str> {
         let mut members = self.members().iter();
-        let found = members.find(|attribute| {
+        let unknown = members.find(|attribute| {
             !member(config, attribute.name).is_wholly_known()
                 && self.is_or_contains_fixed(attribute)
         });
-        found.map(|attribute| attribute.name)
+        unknown.map(|attribute| attribute.name)
     }
 
     fn is_or_contains_fixed(&self, member: &Attribute) -> bool {
         let mut inner = member.kind.members().iter();
-        self.is_fixed(member) || inner.any(|one| self.is_or_contains_fixed(one))
+        self.is_fixed(member) || inner.any(|nested| self.is_or_contains_fixed(nested))
     }
 }

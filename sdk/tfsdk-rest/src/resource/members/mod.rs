@@ -78,23 +78,24 @@ use crate::wire::request::{Content, Decision, Phase};
 use parent::ParentWrite;
 use tfsdk::Value;
 
-/// Adds and removes elements of `parent` until each collection in `applied` is as planned, and records the progress
-/// there. Returns whether there was such a collection.
+/// Adds and removes elements of `parent` until each collection in `pending` is as planned, and records the progress
+/// there. Returns whether there was such a collection. It runs after the main request of a create or an update.
 pub(super) async fn write_members(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     content: Content<'_>,
     decision: &Decision,
     parent: &Value,
-    applied: &mut PendingMembers,
+    pending: &mut PendingMembers,
 ) -> Result<bool, Failure> {
-    let is_due = applied.is_due();
+    let is_due = pending.is_due();
     let (mut lists, mut sets) = (Vec::new(), Vec::new());
-    for progress in &mut applied.collections {
+    for progress in &mut pending.collections {
         let Some(list) = list::object_list(resource.declaration, progress.attribute) else {
             sets.push(progress);
             continue;
         };
+        // The create's body has had the elements, so they belong in the state even if the next request fails.
         if content.phase == Phase::Create && list.is_in_create() {
             progress
                 .state

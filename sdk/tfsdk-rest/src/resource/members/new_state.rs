@@ -6,8 +6,9 @@
 //! | Doubtful request | The state has |
 //! | --- | --- |
 //! | Removal | the element, unless the read lacks it |
-//! | Update | the old element, without the changed values that no read could correct |
-//! | Addition | the element if the read shows it, or if the list is shared |
+//! | Update | the old element, but null for a changed secret, so that the next apply sends that again |
+//! | Addition, not accepted | the element if the read shows it, or if others have elements in the list too (it is *shared*) |
+//! | Addition, accepted but not awaited | the same, and also if the read has failed |
 
 use super::sent_edit::SentEdit;
 use super::session::Session;
@@ -21,23 +22,24 @@ use tfsdk::Value;
 impl Session<'_> {
     /// The planned elements, with their unknown values filled in from the responses.
     pub(super) fn state_after_success(&self) -> Vec<Value> {
-        let mut all = self.planned.to_vec();
+        let mut states = self.planned.to_vec();
         for slot in &self.slots {
-            if let Some(element) = slot.planned.map(|at| &mut all[at]) {
+            if let Some(element) = slot.planned.map(|index| &mut states[index]) {
                 fill_unknown_inside(element, &slot.state);
                 *element = plan_or_prior(self.list.members(), element, &slot.state);
             }
         }
-        all
+        states
     }
 
+    /// The elements as the requests so far have left them. Their unknown values come from one more read.
     pub(super) async fn state_after_failure(&mut self, situation: Situation) -> Vec<Value> {
         let read = if self.sent.is_empty() {
             None
         } else {
             self.read().await.ok()
         };
-        let mut all = Vec::new();
+        let mut states = Vec::new();
         for (index, slot) in self.slots.iter().enumerate() {
             let state = match self.sent.get(&index) {
                 Some(edit) if edit.is_doubtful => {
@@ -49,13 +51,13 @@ impl Session<'_> {
                 continue;
             }
             let stored = read.as_ref().and_then(|read| read.find(self.list, &state));
-            all.push(plan_or_prior(
+            states.push(plan_or_prior(
                 self.list.members(),
                 &state,
                 stored.unwrap_or(&Value::Null),
             ));
         }
-        all
+        states
     }
 
     /// The state of `slot` after the doubtful `edit`; null for no element. `read` is `None` if it has failed too.
@@ -74,21 +76,16 @@ impl Session<'_> {
         if edit.is_addition() {
             // A later refresh finds a missing element, but in a shared list it would take it for someone else's.
             let must_keep = is_applied || situation.is_shared;
-            if state.is_null() {
-                return if must_keep {
-                    edit.element.clone()
-                } else {
-                    Value::Null
-                };
-            }
-            // The server has accepted the addition, so only a read can disprove it.
-            return if must_keep || read.is_none() {
-                state
-            } else {
-                Value::Null
+            // A slot gets its state when the server accepts the addition. After that, only a read can disprove it.
+            let was_accepted = !state.is_null();
+            return match was_accepted {
+            true if must_keep || read.is_none() => state,
+            false if must_keep => edit.element.clone(),
+            _ => Value::Null,
             };
-        }
-        let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
+            }
+            // No refresh could tell whether the update has replaced a value that reads hide.
+            let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
         forget_unread(
             self.list.members(),
             &changed,

@@ -70,6 +70,7 @@ pub(crate) fn scalar_operation(
     all.find(|operation| performs(declaration, operation, attribute, edit))
 }
 
+/// Whether `operation` has the placeholder for `edit` of `attribute`, such as `{users.added}`.
 fn performs(
     declaration: &'static Resource,
     operation: &Operation,
@@ -77,8 +78,8 @@ fn performs(
     edit: Edit,
 ) -> bool {
     let is_collection = matches!(attribute.kind, Kind::Set(_) | Kind::List(_));
-    let wanted = Some((attribute.name, edit.placeholder()));
-    is_collection && inputs(declaration, operation).any(|address| address.split_once('.') == wanted)
+    let placeholder = (attribute.name, edit.placeholder());
+    is_collection && inputs(declaration, operation).any(|address| address.split_once('.') == Some(placeholder))
 }
 
 /// The addresses in the parameters and the body template of `operation`.

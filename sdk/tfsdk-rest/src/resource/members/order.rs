@@ -38,6 +38,7 @@ impl Session<'_> {
         slot: usize,
         removals: &mut Vec<usize>,
     ) -> Result<(), Failure> {
+        // With a declared limit (`maxItems`), room is made before the request.
         let is_addition = self.slots[slot].need == Need::Add;
         while is_addition && !removals.is_empty() && self.is_at_limit() {
             let position = self.likely_obstacle(slot, removals).unwrap_or(0);
@@ -47,6 +48,7 @@ impl Session<'_> {
             return Ok(());
         };
 
+        // The request has failed. It is tried once more if a pending removal may be the remedy.
         let is_full = self
             .list
             .is_reported_full(self.parent.exchange, &failed.failure);
@@ -56,6 +58,7 @@ impl Session<'_> {
         }
         let position = match self.likely_obstacle(slot, removals) {
             Some(position) if failed.is_conflict || is_full => position,
+            // Any removal makes room in a full list, so the first is taken.
             None if is_full => 0,
             _ if is_addition => return Err(self.with_room_advice(failure)),
             _ => return Err(failure),
@@ -69,13 +72,15 @@ impl Session<'_> {
     }
 
     fn is_at_limit(&self) -> bool {
-        self.list.limit().is_some_and(|limit| self.count >= limit)
+        self.list.limit().is_some_and(|limit| self.stored_count >= limit)
     }
 
-    /// The position among `removals` of the element that most likely conflicts with `slot`: the first of those that are
-    /// the only holder of the most values configured for `slot`. A value that two elements have need not be unique.
+    /// The position among `removals` of the element that most likely conflicts with `slot`.
+    ///
+    /// A removal scores for each value configured for `slot`, such as `port = 80`, that only its element has on the
+    /// server. A value that two elements have is evidently not unique. The highest score wins.
     fn likely_obstacle(&self, slot: usize, removals: &[usize]) -> Option<usize> {
-        let mut counts = BTreeMap::<usize, usize>::new();
+        let mut scores = BTreeMap::<usize, usize>::new();
         for attribute in self.list.members() {
             let wanted = member(self.config_of(slot), attribute.name);
             if is_zero(wanted) {
@@ -86,10 +91,11 @@ impl Session<'_> {
             };
             let holders = Vec::from_iter((0..self.slots.len()).filter(has_value));
             if let Some(position) = removals.iter().position(|removal| holders == [*removal]) {
-                *counts.entry(position).or_default() += 1;
+                *scores.entry(position).or_default() += 1;
             }
         }
-        let best = counts.into_iter().rev().max_by_key(|(_, count)| *count);
+        // `max_by_key` takes the last of equal scores, so `rev` makes the earliest removal win.
+        let best = scores.into_iter().rev().max_by_key(|(_, score)| *score);
         best.map(|(position, _)| position)
     }
 
@@ -124,8 +130,8 @@ impl Session<'_> {
             Need::Replace | Need::Remove => (&self.slots[slot].state, "removed from"),
         };
         let key = self.list.key.name;
-        let shown = self.parent.exchange.shown(member(element, key));
-        let element = format!("The element with the `{key}` {shown}");
+        let key_text = self.parent.exchange.shown(member(element, key));
+        let element = format!("The element with the `{key}` {key_text}");
         let change = format!("{verb} `{}`", self.list.attribute.name);
         let may_be_applied = self.sent.get(&slot).is_some_and(|edit| edit.is_doubtful);
         explain_edit(failure, &element, &change, may_be_applied)

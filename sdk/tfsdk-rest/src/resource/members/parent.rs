@@ -1,5 +1,5 @@
-//! The create or update of the parent, as the requests for its elements need it: they read the parent, wait like its other
-//! follow-up requests, and say in an error how far they have come.
+//! Gives the requests for elements access to their *parent*, the object that has the collection. It reads the parent,
+//! runs the parent's waits after a request, and words the error for an element:
 //!
 //! ```text
 //! … "bob" was not added to `users`. The state has the changes that succeeded before it.

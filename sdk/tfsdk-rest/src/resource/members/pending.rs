@@ -65,14 +65,14 @@ pub(crate) fn members_after_create(
     declaration: &'static Resource,
     config: &Value,
 ) -> PendingMembers {
-    let mut applied = changed_collections(declaration, config, &Value::Null);
-    applied
+    let mut pending = changed_collections(declaration, config, &Value::Null);
+    pending
         .collections
         .retain(|progress| !is_complete_in_create(declaration, progress.attribute));
-    applied
+    pending
 }
 
-/// Whether `attribute` is a list of objects that the create's body has with all their members.
+/// Whether the create's body has the whole list of objects. It has not if only an element's update takes some member.
 fn is_complete_in_create(declaration: &'static Resource, attribute: &'static Attribute) -> bool {
     list::object_list(declaration, attribute).is_some_and(|list| {
         list.is_in_create() && !list.element.has(|member| member.sent == Sent::OnUpdate)

@@ -6,6 +6,9 @@
 //!
 //! Warning: The plan replaces an element
 //! ```
+//!
+//! Here `zone` is *fixed*: no request can change it (see `list`). After an import, a list that differs from the
+//! configuration only in its order gets no update.
 
 use super::list::{self, List};
 use crate::convergence::plan::changes_only_computed;
@@ -17,6 +20,7 @@ use std::collections::BTreeMap;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Diagnostics, Step, Value};
 
+/// Adjusts `response.plan` for each list. `record` is the private state.
 pub(crate) fn plan_members(
     declaration: &'static Resource,
     record: &Record,
@@ -26,7 +30,7 @@ pub(crate) fn plan_members(
     keep_imported_order(declaration, record, request, response);
     for list in list::object_lists(declaration) {
         let name = list.attribute.name;
-        let [config, prior] = [request.config, request.prior].map(|one| member(one, name));
+        let [config, prior] = [request.config, request.prior].map(|object| member(object, name));
         list.check_keys(elements(config), &mut response.diagnostics);
         let plan = member(&response.plan, name);
         let is_changed = plan != prior && !elements(config).is_empty();
@@ -34,6 +38,7 @@ pub(crate) fn plan_members(
         if !is_changed || !is_updated_in_place {
             continue;
         }
+        // The plan has a removed computed argument as unknown, but the apply will send null for it.
         let mut decided = response.plan.clone();
         removal::mark(
             declaration.attributes,
@@ -53,7 +58,7 @@ pub(crate) fn plan_members(
     }
 }
 
-/// The planned update of one list.
+/// The planned update of nested list.
 struct ListUpdate<'a> {
     config: &'a [Value],
     prior: &'a [Value],
@@ -77,7 +82,7 @@ fn keep_imported_order(
     let (mut in_prior_order, mut is_reordered) = (response.plan.clone(), false);
     for list in list::object_lists(declaration) {
         let name = list.attribute.name;
-        let [plan, prior] = [&response.plan, request.prior].map(|one| member(one, name));
+        let [plan, prior] = [&response.plan, request.prior].map(|object| member(object, name));
         if plan != prior && list.is_reordering(elements(plan), elements(prior)) {
             put(&mut in_prior_order, name, prior.clone());
             is_reordered = true;
@@ -138,8 +143,9 @@ impl List {
                 continue;
             };
             let (element, config) = (&mut planned[index], configs[index]);
-            let certain = self.fixed_change(&decided[index], before, is_imported);
-            let (address, condition) = match (certain, self.unknown_fixed_member(config)) {
+            // A fixed member that is still unknown may turn out to change, so the plan must allow for a replacement.
+            let changed_member = self.fixed_change(&decided[index], before, is_imported);
+            let (address, condition) = match (changed_member, self.unknown_fixed_member(config)) {
                 (Some(address), _) => (address, ""),
                 (None, Some(name)) => (name.to_owned(), " if that value changes"),
                 (None, None) => continue,
@@ -157,45 +163,44 @@ impl List {
 
     /// The configuration of each planned element; null if it has none.
     pub(crate) fn configs_of<'a>(&self, plan: &[Value], config: &'a [Value]) -> Vec<&'a Value> {
-        let by_key = BTreeMap::from_iter(config.iter().map(|one| (self.key_of(one), one)));
-        let config_of = |planned| by_key.get(&self.key_of(planned)).copied();
-        Vec::from_iter(
-            plan.iter()
-                .map(|one| config_of(one).unwrap_or(&Value::Null)),
-        )
-    }
-}
-
-/// Makes the unconfigured values of `object` unknown that the server chooses for a new element.
-pub(super) fn forget_computed(members: &[Attribute], config: &Value, object: &mut Value) {
-    for attribute in members {
-        let config = member(config, attribute.name);
-        let value = object
-            .as_object_mut()
-            .and_then(|all| all.get_mut(attribute.name));
-        match value {
-            Some(value) if !config.is_null() => forget_inside(&attribute.kind, config, value),
-            Some(value)
-                if attribute.may_be_computed() && attribute.provider_default().is_none() =>
-            {
-                *value = Value::unknown();
-            }
-            _ => {}
+        let by_key = BTreeMap::from_iter(config.iter().map(|element| (self.key_of(element), element)));
+        let config_of = |planned| by_key.get(&self.key_of(planned)).copied().unwrap_or(&Value::Null);
+        plan.iter().map(config_of).collect()
         }
-    }
+        }
+
+/// Sets to unknown each member of `object` that the server chooses for a new element: nested that is computed, is not
+/// configured, and has no default in the provider.
+pub(super) fn forget_computed(members: &[Attribute], config: &Value, object: &mut Value) {
+let Some(values) = object.as_object_mut() else {
+return;
+};
+for attribute in members {
+let Some(value) = values.get_mut(attribute.name) else {
+continue;
+};
+let configured = member(config, attribute.name);
+if !configured.is_null() {
+forget_inside(&attribute.kind, configured, value);
+} else if attribute.may_be_computed() && attribute.provider_default().is_none() {
+*value = Value::unknown();
+}
+}
 }
 
+/// Applies `forget_computed` to the objects in a configured value. The elements of a set have no position or key by
+/// which to find their configuration, so they stay.
 fn forget_inside(kind: &Kind, config: &Value, value: &mut Value) {
     match (kind, value) {
         (Kind::Object(members), object) => forget_computed(members, config, object),
         (Kind::List(element), Value::List(all)) => {
-            for (one, config) in all.iter_mut().zip(elements(config)) {
-                forget_inside(element, config, one);
+            for (nested, config) in all.iter_mut().zip(elements(config)) {
+                forget_inside(element, config, nested);
             }
         }
         (Kind::Map(element), Value::Map(all)) => {
-            for (key, one) in all {
-                forget_inside(element, member(config, key), one);
+            for (key, nested) in all {
+                forget_inside(element, member(config, key), nested);
             }
         }
         _ => {}

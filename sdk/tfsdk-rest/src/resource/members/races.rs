@@ -4,7 +4,8 @@
 //! | Plan | Prior state | First read | Result |
 //! | --- | --- | --- | --- |
 //! | Add `web` | none | `web`, with other values | Error: plan again |
-//! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, if it is really another element |
+//! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, unless the server may only have renewed the id |
+//! | Add `web` to a list that others share | none | someone else's `web` | The update overwrites it, with a warning |
 
 use super::session::Session;
 use super::slots::{Need, Slot};
@@ -22,6 +23,7 @@ use tfsdk::Value;
 impl Session<'_> {
     /// Marks the slots whose key belongs to an element that someone else has added since the plan of an update.
     pub(crate) fn mark_races(&mut self) {
+        // A create that adopts an existing parent expects to find elements that no plan has shown.
         if self.parent.exchange.concurrent_changes().is_adoption() {
             return;
         }
@@ -32,6 +34,7 @@ impl Session<'_> {
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
             let is_raced = match slot.need {
+                // The plan showed an addition, which has become an update because the element exists.
                 Need::Update => !prior.has(list, &slot.state) && first_read.has(list, &slot.state),
                 Need::Remove | Need::Replace => self.is_replaced(slot, &prior, &first_read),
                 _ => false,
@@ -47,6 +50,7 @@ impl Session<'_> {
     pub(crate) fn note_takeover(&self, slot: usize) {
         let (list, element) = (self.list, &self.slots[slot].stored);
         let prior = self.parent.exchange.concurrent_changes().prior().clone();
+        // A new parent has no elements of others, and a null element was just added by this write.
         if prior.is_null() || element.is_null() {
             return;
         }
@@ -66,7 +70,7 @@ impl Session<'_> {
         }
     }
 
-    /// Whether `first_read` has another element under the key of `slot`.
+    /// Whether someone else has removed the element of `slot`, and added another with its key.
     fn is_replaced(&self, slot: &Slot, prior: &Snapshot, first_read: &Snapshot) -> bool {
         let list = self.list;
         let ids_differ = |old: &Value, new: &Value| {
@@ -75,6 +79,7 @@ impl Session<'_> {
         let Some(current) = first_read.find(list, &slot.state) else {
             return false;
         };
+        // Both the first and the latest read must have another id than the state.
         if !ids_differ(&slot.state, current) || !ids_differ(&slot.state, &slot.stored) {
             return false;
         }

@@ -22,22 +22,20 @@ impl Session<'_> {
     /// Reads the parent once.
     pub(crate) async fn read(&self) -> Result<Snapshot, Failure> {
         let (exchange, list) = (self.parent.exchange, self.list);
-        let reader = exchange.capturing(Vec::new(), true);
-        let found = Box::pin(read_parent(
-            self.parent.resource.declaration,
-            &reader,
-            self.parent.object,
-        ))
-        .await?;
+        // The reader also keeps the raw JSON, from which an update sends back the properties without an attribute.
+        let (edits_to_overlay, includes_further_reads) = (Vec::new(), true);
+        let reader = exchange.capturing(edits_to_overlay, includes_further_reads);
+        let declaration = self.parent.resource.declaration;
+        let parent = Box::pin(read_parent(declaration, &reader, self.parent.object)).await?;
         let captured = reader.into_captured();
-        exchange.note_read_of_members(&found.value, &captured);
-        exchange.mask_secrets_of(&found.value);
-        let all = projection::read(list.attribute, &captured.json);
-        let all = all.as_deref().and_then(Json::as_array).unwrap_or_default();
+        exchange.note_read_of_members(&parent.value, &captured);
+        exchange.mask_secrets_of(&parent.value);
+        let list_json = projection::read(list.attribute, &captured.json);
+        let json_elements = list_json.as_deref().and_then(Json::as_array).unwrap_or_default();
         Ok(Snapshot {
-            json: all.to_vec(),
-            elements: Snapshot::of(list, &found.value).elements,
-            object: found.value,
+        json: json_elements.to_vec(),
+        elements: Snapshot::of(list, &parent.value).elements,
+        object: parent.value,
         })
     }
 
@@ -46,12 +44,11 @@ impl Session<'_> {
         &self,
         is_current: impl Fn(&Snapshot) -> bool,
     ) -> Result<Snapshot, Failure> {
-        let mut retries =
-            consistency::read_retries(self.parent.resource.declaration, self.parent.exchange);
+        let (declaration, exchange) = (self.parent.resource.declaration, self.parent.exchange);
+        let mut retries = consistency::read_retries(declaration, exchange);
+        // After a 202, the server may not even have begun the change, so it gets more time than a lagging read.
         if self.is_processing {
-            retries.extend(
-                consistency::lag(self.parent.resource.declaration, self.parent.exchange) * 4,
-            );
+        retries.extend(consistency::lag(declaration, exchange) * 4);
         }
         loop {
             let snapshot = self.read().await?;
@@ -66,10 +63,10 @@ impl Session<'_> {
         if self.snapshot.is_some() {
             return Ok(());
         }
-        let due = self.sent.values().filter(|one| one.is_visible());
-        let due = Vec::from_iter(due.filter(|edit| !self.is_key_reused(edit)));
+        let can_be_awaited = |edit: &&SentEdit| edit.is_visible() && !self.is_key_reused(edit);
+        let awaited = Vec::from_iter(self.sent.values().filter(can_be_awaited));
         let list = self.list;
-        let has_all = |read: &Snapshot| due.iter().all(|edit| edit.is_shown(list, read));
+        let has_all = |read: &Snapshot| awaited.iter().all(|edit| edit.is_shown(list, read));
         self.snapshot = Some(self.read_until(has_all).await?);
         self.is_processing = false;
         Ok(())
@@ -79,7 +76,7 @@ impl Session<'_> {
     fn is_key_reused(&self, edit: &SentEdit) -> bool {
         let mut staying = self.slots.iter().filter(|slot| !slot.state.is_null());
         edit.is_removal()
-            && staying.any(|one| self.list.have_similar_keys(&one.state, &edit.element))
+            && staying.any(|slot| self.list.have_similar_keys(&slot.state, &edit.element))
     }
 
     /// The element of `slot` as the server has it after all requests so far; `None` if it is gone.
@@ -90,18 +87,18 @@ impl Session<'_> {
             return Ok(None);
         };
         // After an addition, the spelling in which the server has stored the key is not known yet.
-        let mut found = match slot.stored.is_null() {
+        let mut candidates = match slot.stored.is_null() {
             true => snapshot.with_key(list, &slot.state),
             false => snapshot.with_exact_key(list, &slot.stored),
         };
-        if found.len() > 1 {
-            found.retain(|one| **one == slot.stored);
-            if found.is_empty() {
+        if candidates.len() > 1 {
+            // Among several elements with this key, only one that is exactly as it was read is safe to change.
+            candidates.retain(|candidate| **candidate == slot.stored);
+            if candidates.is_empty() {
                 let text = "The API has several elements with one key, so the provider cannot identify this one.";
                 return Err(Failure::new(text).or_advise("Remove the others outside Terraform."));
             }
         }
-        let found = found.first().copied();
-        Ok(found.map(|one| snapshot.with_json(list, one)))
+        Ok(candidates.first().map(|element| snapshot.with_json(list, element)))
     }
 }

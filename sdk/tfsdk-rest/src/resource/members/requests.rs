@@ -1,5 +1,5 @@
-//! Builds the requests for one object of a list. The object gets a [`Decision`] like a resource does, with its members as
-//! the attributes. No IO.
+//! Builds the requests that add, update and remove one object of a list. Like a resource, the object gets a [`Decision`],
+//! which says for each of its members whether the request sets, removes or keeps it. No IO.
 //!
 //! If `size` changes from 1 to 2, and the server has a `zone` for which there is no attribute:
 //!
@@ -20,9 +20,9 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder::ElementEdit;
 
-/// The ways to send the request for an element.
+/// The alternative bodies of the request for an element.
 pub(crate) struct Bodies {
-    /// In the order in which they are tried. They differ in how they clear removed values.
+    /// In the order in which they are tried. They differ in how they clear a removed value, as by null or by `""`.
     pub ways: Vec<Element>,
     /// The element's properties without an attribute: those that are sent back, and those that are withheld.
     pub unmanaged: PreRead,
@@ -49,7 +49,8 @@ impl Bodies {
 }
 
 impl ElementRequest {
-    /// The operation with the kind of body that the element gets in place of its placeholder.
+    /// The operation with the kind of body in which the element is encoded: a JSON Patch or the changed members for
+    /// `to-patch`, and otherwise all members. The declared body is only a template with the placeholder.
     pub(crate) fn style(&self) -> Operation {
         let body = match self.edit {
             ElementEdit::Patch if is_json_patch(&self.operation.body(Body::Changed)) => {
@@ -67,6 +68,7 @@ impl ElementRequest {
             decision,
             style: self.style(),
             named: self.named.clone(),
+            // Each attempt fills in the unmanaged properties that it sends back.
             kept: Vec::new(),
         }
     }
@@ -81,12 +83,13 @@ impl List {
     /// The removal of `stored`. The values that no read returns come from its `state`.
     pub(crate) fn removal(&self, state: &Value, stored: &Value) -> Element {
         let mut element = stored.clone();
-        for one in self.members().iter().filter(|one| !one.returned) {
-            put(&mut element, one.name, member(state, one.name).clone());
+        for hidden in self.members().iter().filter(|attribute| !attribute.returned) {
+        put(&mut element, hidden.name, member(state, hidden.name).clone());
         }
         self.remove.element(self.full_write(&element, &element))
-    }
+        }
 
+    /// The planned body, followed by those to try if the server rejects how that clears the removed values.
     pub(crate) fn update_bodies(
         &self,
         request: &ElementRequest,
@@ -102,9 +105,9 @@ impl List {
             memory: &Memory::default(),
             prior: content.prior,
         };
-        let plans = [removal.first(content.plan)].into_iter();
-        let plans = plans.chain(removal.after_rejection(content.plan));
-        let ways = plans.map(|plan| request.element(decision.clearing(plan)));
+        let mut plans = vec![removal.first(content.plan)];
+        plans.extend(removal.after_rejection(content.plan));
+        let ways = plans.into_iter().map(|plan| request.element(decision.clearing(plan)));
         Bodies {
             ways: ways.collect(),
             unmanaged,
@@ -117,9 +120,11 @@ impl List {
         if let Some(theirs) = update.changes_of_others {
             decision.keep_theirs(theirs);
         }
+        // Ids and versions come from the fresh read, because each request for an element may renew them.
         decision.take_assigned(stored);
-        // The server's spelling of the key, so that the update is no rename.
+        // The key is sent in the server's spelling, so that the update does not rename the element.
         decision.hold(self.key.name, member(stored, self.key.name));
+        // A `****` that the state has from a read must not overwrite the secret.
         decision.omit_masks(update.content.config);
         decision
     }
@@ -133,6 +138,7 @@ impl List {
     ) -> PreRead {
         let mut unmanaged = PreRead::default();
         for property in kept::of(self.members(), content, stored) {
+            // For example, a masked value cannot be sent. It is recorded, so that its loss gets a warning.
             if !property.can_be_sent(self.members(), content) {
                 unmanaged.withhold([property]);
             } else if request.edit == ElementEdit::Put || property.is_inside_property() {
@@ -151,7 +157,8 @@ impl List {
     ) -> Value {
         let content = element.decision.content();
         let mut values = content.plan.clone();
-        for secret in request.named.iter().filter(|one| one.write_only) {
+        // A plan has no write-only values.
+        for secret in request.named.iter().filter(|attribute| attribute.write_only) {
             put(
                 &mut values,
                 secret.name,
@@ -159,6 +166,7 @@ impl List {
             );
         }
         let mut arguments = parent.clone();
+        // `{pools.to-put.name}` is looked up as an address, so the list becomes `{to-put = {name = …}}`.
         let edited = Value::object([(request.edit.step(), values)]);
         put(&mut arguments, self.attribute.name, edited);
         arguments

@@ -41,6 +41,7 @@ pub(super) fn in_prior_spelling(
 ) -> Vec<Value> {
     let not_read = difference(attribute, prior, read);
     let spelling = |stored: &Value| {
+        // A strict attribute accepts no other spelling, and a spelling that Terraform has itself needs no change.
         if attribute.is_strict() || prior.contains(stored) || planned.contains(stored) {
             return stored.clone();
         }

@@ -39,6 +39,7 @@ pub(super) async fn write_sets(
     let stored = read_parent(resource.declaration, exchange, parent.object)
         .await?
         .value;
+    // What someone else has changed since the plan must not be mistaken for an effect of this write.
     if has_existed(parent) {
         let attributes = sets.iter().map(|set| set.attribute);
         read_first::mark_contested(
@@ -61,22 +62,21 @@ fn has_existed(parent: ParentWrite<'_>) -> bool {
     parent.content.phase == Phase::Update || adoption::always_exists(parent.resource.declaration)
 }
 
+/// Brings one set to its plan. `read` has its elements as the server spells them.
 async fn write_set(
     parent: ParentWrite<'_>,
     set: &mut Progress,
     read: &[Value],
 ) -> Result<(), Failure> {
     let attribute = set.attribute;
-    let is_shared = parent
-        .resource
-        .declaration
-        .binding
-        .owns_listed
-        .contains(&attribute.name);
+    // With `own: listed` in the mapping, others have elements in the set too.
+    let binding = parent.resource.declaration.binding;
+    let is_shared = binding.owns_listed.contains(&attribute.name);
     let plan = member(parent.content.plan, attribute.name);
     let (prior, planned) = (elements(&set.state), elements(plan));
     let stored = in_prior_spelling(attribute, prior, planned, read);
-    // A new parent also loses the elements that the server has added. Any other loses only those that the plan showed.
+    // Only the elements that the plan showed may be removed. But a new parent whose set is not shared also loses those
+    // that the server has added, such as the user who has created it.
     let removable = if has_existed(parent) || is_shared {
         prior.to_vec()
     } else {
@@ -85,11 +85,12 @@ async fn write_set(
 
     let mut managed = intersection(attribute, &stored, &[planned, &removable].concat());
     for (edit, element) in edits_between(attribute, &stored, planned, &removable) {
+        // This is the state if the next request fails.
         set.state = collection(&attribute.kind, managed.clone());
         let position = stored.iter().position(|other| *other == element);
         let in_server_spelling = position.map_or(&element, |index| &read[index]);
         if let Err(failure) = edit_element(parent, attribute, edit, in_server_spelling).await {
-            // `Bob` conflicts with the `bob` that someone else has added.
+            // In a shared set, a 409 to `Bob` counts as success if someone else has added `bob`.
             let is_duplicate = edit == Edit::Add
                 && failure.status() == Some(409)
                 && read.iter().any(|other| is_respelled(other, &element));
@@ -122,34 +123,23 @@ async fn edit_element(
     let Some(operation) = scalar_operation(resource.declaration, attribute, edit) else {
         return Ok(());
     };
-    let ways = [Way::new(
-        parent.decision.of_element(object, attribute, element),
-        [],
-    )];
+    // A scalar has only one possible body, so there are no alternatives to try.
+    let decision = parent.decision.of_element(object, attribute, element);
+    let ways = [Way::new(decision, Vec::new())];
     let write = Write::new(resource, exchange, operation, object, &ways[0].decision);
-    let mut target = MemberWrite::new(
-        resource,
-        exchange,
-        Change::Scalar {
-            set: attribute,
-            edit,
-            element,
-        },
-    );
-    let reply = Box::pin(attempts::send_attempts(
-        write,
-        &ways,
-        Target::Member(&mut target),
-    ))
-    .await;
+    let change = Change::Scalar { set: attribute, edit, element };
+    let mut target = MemberWrite::new(resource, exchange, change);
+    let reply = Box::pin(attempts::send_attempts(write, &ways, Target::Member(&mut target))).await;
 
     let (may_be_applied, added_by) = (target.outcome.is_some(), target.added_by);
     let completion = async {
         let accepted = match reply? {
+            // In these two cases the set is as wanted already, and there is nothing to wait for.
             Reply::Gone(_) if edit == Edit::Remove => return Ok(()),
             _ if added_by == Some(AddedBy::EarlierAttempt) => return Ok(()),
             reply => reply.accepted_write()?,
         };
+        // Another write of this run may send the whole set back, and must not undo this edit.
         shared_object::record_member(resource, exchange, object, (attribute, edit, element));
         parent.wait_for(&accepted).await
     };

@@ -6,6 +6,9 @@
 //! | 404 to a removal, or an error after an earlier attempt has added the element | Done, with nothing to wait for |
 //! | 409, unless an element with the key exists | A conflict, which `order` may resolve by a removal |
 //! | Any other | A failure |
+//!
+//! A *doubtful* request may or may not have taken effect. If the write fails meanwhile, `new_state` decides by a read.
+//! A `slot` is the index of an element in the session.
 
 use super::attempt::{AddedBy, Change, MemberWrite};
 use super::list::ElementRequest;
@@ -64,13 +67,15 @@ impl Session<'_> {
         ))
         .await;
         bodies.unmanaged = std::mem::take(&mut target.unmanaged);
-        if target.outcome.is_some() {
+        let may_be_applied = target.outcome.is_some();
+        if may_be_applied {
             self.sent.insert(slot, edit.clone());
             self.snapshot = None;
         }
         match reply? {
             _ if target.added_by == Some(AddedBy::EarlierAttempt) => Ok(None),
             Reply::Gone(_) if edit.is_removal() => {
+            // The last read still had the element, so it is outdated.
                 self.snapshot = None;
                 Ok(None)
             }
@@ -79,11 +84,12 @@ impl Session<'_> {
                 failure,
                 is_conflict: refusal == Refusal::Conflict && target.added_by.is_none(),
             }),
+            // Either a success, or a fault of the server, which `accepted_write` turns into an error.
             reply => Ok(Some(reply.accepted_write()?)),
         }
     }
 
-    /// One way for each body. A later one is sent only after a rejection, which is logged as an adaptation.
+    /// The attempts for `bodies`, in their order. All but the first depart from the planned request, and the log says so.
     fn ways(&self, bodies: &Bodies) -> Vec<Way> {
         let (decision, parent) = (self.parent.decision, self.parent.object);
         let way = |element: &Element| Way::new(decision.of_object(parent, element.clone()), []);
@@ -103,22 +109,22 @@ impl Session<'_> {
         before: &Value,
     ) -> Result<(), Failure> {
         let (decision, list) = (&element.decision, self.list);
-        let omitted = &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
-        if omitted.is_empty() {
+        let omitted_secrets = &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
+        if omitted_secrets.is_empty() {
             return Ok(());
         }
-        let Some(after) = self.locate(slot).await?.map(|found| found.value) else {
+        let Some(after) = self.locate(slot).await?.map(|stored| stored.value) else {
             return Ok(());
         };
         let sent = decision.sent_by(&element.style);
-        let has_reset = list.members().iter().any(|attribute| {
+        let resets_omitted = list.members().iter().any(|attribute| {
             let is_omitted = attribute.is_argument() && !sent.contains(&attribute.name);
             is_omitted
                 && !is_empty(member(before, attribute.name))
                 && is_empty(member(&after, attribute.name))
         });
-        for (address, _) in omitted {
-            if has_reset && is_empty(at(&after, &address)) {
+        for (address, _) in omitted_secrets {
+            if resets_omitted && is_empty(at(&after, &address)) {
                 let address = format!("{}.{address}", list.attribute.name);
                 self.parent.exchange.omitted_secrets().add_reset(address);
             }

@@ -39,7 +39,7 @@ pub(crate) struct Session<'a> {
     /// Whether a response since the last read had the status 202, so that reads may lag for longer.
     pub is_processing: bool,
     /// How many elements the server has.
-    pub count: usize,
+    pub stored_count: usize,
     /// The slots whose elements this session has added.
     pub added: BTreeSet<usize>,
 }
@@ -60,11 +60,11 @@ impl From<Failure> for ElementFailure {
     }
 }
 
-/// Adds, updates and removes objects until `list` is as planned. Sets `applied` to its state, also after a failure.
+/// Adds, updates and removes objects until `list` is as planned. Sets `new_state`, also after a failure.
 pub(super) async fn write_list(
     parent: ParentWrite<'_>,
     list: &List,
-    applied: &mut Value,
+    new_state: &mut Value,
 ) -> Result<(), Failure> {
     let (resource, content) = (parent.resource, parent.content);
     let name = list.attribute.name;
@@ -89,18 +89,19 @@ pub(super) async fn write_list(
         sent: BTreeMap::new(),
         snapshot: None,
         is_processing: false,
-        count: 0,
+        stored_count: 0,
         added: BTreeSet::new(),
     };
     session.begin(situation).await?;
     let outcome = Box::pin(session.run()).await;
-    let state = match &outcome {
+    let state_elements = match &outcome {
         Ok(()) => session.state_after_success(),
         Err(_) => Box::pin(session.state_after_failure(situation)).await,
     };
-    *applied = match state.is_empty() && plan.is_null() {
-        true => Value::Null,
-        false => collection(&list.attribute.kind, state),
+    // Terraform distinguishes null from `[]`, so a list that was planned as null stays null.
+    *new_state = match state_elements.is_empty() && plan.is_null() {
+    true => Value::Null,
+    false => collection(&list.attribute.kind, state_elements),
     };
     outcome
 }
@@ -119,7 +120,7 @@ impl<'a> Session<'a> {
         let decided = self.decided();
         let was_in_create = list.was_in_create(situation);
 
-        // An element that a lagging read lacks would be added twice.
+        // Wait for a read with the elements that should exist already. One that a lagging read lacks would be added twice.
         let mut expected = Vec::new();
         for (element, in_prior) in decided.iter().zip(list.match_by_key(decided, prior)) {
             if was_in_create || in_prior.is_some() {
@@ -128,7 +129,9 @@ impl<'a> Session<'a> {
         }
         let has_all = |read: &Snapshot| expected.iter().all(|element| read.has(list, element));
         let snapshot = self.read_until(has_all).await?;
-        if !situation.is_new || situation.has_existed {
+        // What someone else has changed since the plan must not be mistaken for an effect of this write.
+        let is_older_than_apply = !situation.is_new || situation.has_existed;
+        if is_older_than_apply {
             let current = snapshot.object.clone();
             read_first::mark_contested(
                 resource,
@@ -150,7 +153,7 @@ impl<'a> Session<'a> {
         } else if was_in_create {
             self.keep_secrets_from_create();
         }
-        self.count = snapshot.elements.len();
+        self.stored_count = snapshot.elements.len();
         self.snapshot = Some(snapshot);
         Ok(())
     }
@@ -165,6 +168,7 @@ impl<'a> Session<'a> {
         }
     }
 
+    /// The planned element of `slot`; null if the plan removes it.
     pub(super) fn planned_of(&self, slot: usize) -> &'a Value {
         let (planned, position) = (self.planned, self.slots[slot].planned);
         position.map_or(&Value::Null, |at| &planned[at])

@@ -6,7 +6,9 @@
 //! | `web`, size 2 | `web`, size 1 | `web` | `Update`, or `Replace` if no request can change `size` |
 //! | `web`, size 2 | none | `web`, size 1 | `Update`, or `Conflict` if no request can change `size` |
 //! | none | `web` | `web` | `Remove` |
-//! | none | none | `web` | no slot, unless the server has put it into a new parent |
+//! | none | none | `web` | no slot, so it stays. But `Remove` if the server has put it into a new parent |
+//!
+//! A [`Slot`] holds the result for one element. A *stored* element is one that the read has. `schedule` orders the slots.
 
 use super::list::List;
 use crate::convergence::{is_respelled, is_unread};
@@ -63,7 +65,9 @@ pub(crate) struct Lists<'a> {
 
 /// The positions of the slots that need requests, in their order.
 pub(crate) struct Schedule {
+    /// All that are not in `last_removals`.
     pub first: Vec<usize>,
+    /// The removals that can wait until the end.
     pub last_removals: Vec<usize>,
 }
 
@@ -79,8 +83,9 @@ impl Slot {
 }
 
 impl List {
-    /// The elements of `prior` in their order, then the further ones of `planned`, then those that the server has put
-    /// into a new parent. An update removes only what its plan showed, so the additions of others get no slot.
+    /// One slot for each element of the prior state, then one for each further planned element, and then one for each
+    /// that the server has put into a new parent. An update removes only what its plan showed, so the additions of others
+    /// get no slot.
     pub(crate) fn slots(&self, lists: Lists<'_>, situation: Situation) -> Vec<Slot> {
         let mut slots = Vec::from_iter(lists.prior.iter().map(|state| Slot::new(None, state)));
         for (index, in_prior) in self
@@ -127,6 +132,7 @@ impl List {
         lists: Lists<'a>,
         situation: Situation,
     ) -> Vec<&'a Value> {
+        // A slot is looked up by the key in its state, or by the planned key if it is new.
         let sought = Vec::from_iter(slots.iter().map(|slot| match slot.planned {
             Some(at) if slot.state.is_null() => lists.planned[at].clone(),
             _ => slot.state.clone(),
@@ -136,17 +142,17 @@ impl List {
             .iter_mut()
             .zip(self.match_by_key(&sought, lists.stored))
         {
-            let found = position.and_then(|at| unpaired[at].take());
-            slot.stored = found.cloned().unwrap_or_default();
+            let same_key = position.and_then(|at| unpaired[at].take());
+            slot.stored = same_key.cloned().unwrap_or_default();
         }
-        // The server may have respelled a key, but only one that it was sent.
+        // The server may have stored `Web` as `web`. But if `Web` was never sent, `web` is another element.
         for (slot, sought) in slots.iter_mut().zip(&sought) {
             let was_sent = self.was_in_create(situation) || !slot.state.is_null();
             if slot.stored.is_null() && was_sent {
-                let found = unpaired.iter_mut().find_map(|candidate| {
+                let similar_key = unpaired.iter_mut().find_map(|candidate| {
                     candidate.take_if(|stored| self.have_similar_keys(sought, stored))
                 });
-                slot.stored = found.cloned().unwrap_or_default();
+                slot.stored = similar_key.cloned().unwrap_or_default();
             }
         }
         unpaired.into_iter().flatten().collect()
@@ -155,6 +161,7 @@ impl List {
     /// The need of a `planned` element that the server has. If the prior state lacks it, `slot` gets its first state.
     fn need_of_existing(&self, slot: &mut Slot, planned: &Value, situation: Situation) -> Need {
         let was_in_create = self.was_in_create(situation);
+        // The parent's create, the server or someone else has added the element.
         let is_taken_over = slot.state.is_null();
         if is_taken_over {
             slot.state = as_configured(self.members(), planned, &slot.stored, was_in_create);
@@ -164,18 +171,18 @@ impl List {
                 member(planned, self.key.name).clone(),
             );
         }
-        if self
-            .fixed_change(planned, &slot.state, situation.is_imported)
-            .is_some()
-        {
-            if is_taken_over && !situation.is_new {
-                return Need::Conflict;
-            }
-            // Adding it again would end like the create did, and no plan has shown the elements of an existing object.
-            // In both cases, the comparison after the write reports the value.
-            if !was_in_create && !situation.has_existed {
-                return Need::Replace;
-            }
+        // No request can change a fixed member, so only a new element could have the planned value.
+        let fixed_change = self.fixed_change(planned, &slot.state, situation.is_imported);
+        if fixed_change.is_some() {
+        // The plan of this update showed an addition, and no replacement.
+        if is_taken_over && !situation.is_new {
+        return Need::Conflict;
+        }
+        // If the create has just sent the element, the server would store it in the same way again. If the parent
+        // always exists, no plan has shown the element. In both cases it stays, and the write warns of the value.
+        if !was_in_create && !situation.has_existed {
+        return Need::Replace;
+        }
         }
         if self.updated_members(planned, &slot.state).is_empty() {
             Need::Nothing
@@ -216,14 +223,16 @@ fn as_configured(
     stored: &Value,
     was_in_create: bool,
 ) -> Value {
-    let shown = members.iter().filter(|attribute| attribute.is_shown());
-    Value::object(shown.map(|attribute| {
+    let in_schema = members.iter().filter(|attribute| attribute.is_shown());
+    Value::object(in_schema.map(|attribute| {
         let [planned, stored] = [planned, stored].map(|object| member(object, attribute.name));
         let is_hidden = !attribute.returned || is_unread(attribute, stored, planned);
+        let was_sent = was_in_create && attribute.sent != Sent::OnUpdate;
         let value = match (attribute.kind, planned, stored) {
             (_, Value::Unknown(_), _) => stored.clone(),
             (_, Value::Null, _) => Value::Null,
-            _ if is_hidden && was_in_create && attribute.sent != Sent::OnUpdate => planned.clone(),
+            _ if is_hidden && was_sent => planned.clone(),
+            // Null differs from the plan, so the value is still to be sent.
             _ if is_hidden => Value::Null,
             (Kind::Object(inner), _, Value::Object(_)) => {
                 as_configured(inner, planned, stored, was_in_create)

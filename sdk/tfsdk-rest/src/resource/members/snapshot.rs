@@ -49,14 +49,15 @@ impl Snapshot {
     }
 
     pub(super) fn with_exact_key(&self, list: &List, element: &Value) -> Vec<&Value> {
-        let (key, all) = (list.key_of(element), self.elements.iter());
-        all.filter(|one| list.key_of(one) == key).collect()
+        let key = list.key_of(element);
+        self.elements.iter().filter(|candidate| list.key_of(candidate) == key).collect()
     }
 
     pub(crate) fn has(&self, list: &List, element: &Value) -> bool {
         !self.with_key(list, element).is_empty()
     }
 
+    /// `element`, which is one of this read, with the JSON that it was decoded from.
     pub(super) fn with_json(&self, list: &List, element: &Value) -> StoredElement {
         let json = self
             .json
