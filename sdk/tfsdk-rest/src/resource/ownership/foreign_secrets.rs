@@ -1,5 +1,6 @@
-//! Warns in a plan if its apply must send back the elements of others (`own: listed`) without their secrets, which
-//! reads omit or mask. Afterwards, it would be too late to save them.
+//! Warns in a plan if its apply may erase the secrets of others. With `own: listed` in the mapping, a write sends back the
+//! *foreign* elements of a collection, those that Terraform does not manage. But reads omit or mask their secrets. The
+//! plan reads the object to find them, because a warning in the apply would come too late.
 //!
 //! ```text
 //! configuration: accounts = [{name = "ann", password = "s3"}]
@@ -8,6 +9,7 @@
 //! ```
 
 use super::shared_collections;
+use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, OnDestroy, Operation, Resource};
 use crate::hooks::Known;
 use crate::resource::members::adoption;
@@ -29,6 +31,7 @@ struct PlannedApply {
 /// A shared collection in the body of an operation.
 struct SentCollection {
     operation: &'static Operation,
+    /// The dotted path of `attribute`.
     address: &'static str,
     attribute: &'static Attribute,
 }
@@ -41,27 +44,15 @@ pub(crate) async fn warn_of_foreign_secrets(
 ) {
     let declaration = resource.declaration;
     let (attributes, binding) = (declaration.attributes, declaration.binding);
-    let mut listed = (binding.owns_listed.iter()).filter_map(|one| declared(attributes, one));
-    if !listed.any(holds_secrets) || !response.requires_replace.is_empty() {
+    let mut shared = (binding.owns_listed.iter()).filter_map(|address| declared(attributes, address));
+    let is_replacement = !response.requires_replace.is_empty();
+    if !shared.any(holds_secrets) || is_replacement {
         return;
     }
     let Some(apply) = planned_apply(resource, request, &response.plan) else {
         return;
     };
-    let mut at_risk = Vec::new();
-    for operation in apply.operations {
-        for (address, attribute) in
-            shared_collections::shared_in(declaration, operation, &apply.decision)
-        {
-            if holds_secrets(attribute) {
-                at_risk.push(SentCollection {
-                    operation,
-                    address,
-                    attribute,
-                });
-            }
-        }
-    }
+    let at_risk = collections_with_secrets(declaration, &apply);
     if at_risk.is_empty() {
         return;
     }
@@ -72,6 +63,7 @@ pub(crate) async fn warn_of_foreign_secrets(
     } else {
         content.prior
     };
+    // The object cannot be read while its id is unknown, or before the provider is configured.
     if !identity::missing_identity(declaration, object).is_empty() {
         return;
     }
@@ -80,7 +72,7 @@ pub(crate) async fn warn_of_foreign_secrets(
     };
     let values = Known::nothing().prior(object);
     let exchange = resource.exchange(client, request.context, values);
-    // The apply reads the object again, and reports a failure.
+    // A failed read does not fail the plan: the apply reads the object again, and reports the error.
     let Ok(Some(current)) = read::fetch(declaration, &exchange, object).await else {
         return;
     };
@@ -106,6 +98,19 @@ pub(crate) async fn warn_of_foreign_secrets(
     }
 }
 
+/// The shared collections that the requests of `apply` overwrite, and that can hold secrets.
+fn collections_with_secrets(declaration: &'static Resource, apply: &PlannedApply) -> Vec<SentCollection> {
+let mut collections = Vec::new();
+for &operation in &apply.operations {
+for (address, attribute) in shared_collections::shared_in(declaration, operation, &apply.decision) {
+if holds_secrets(attribute) {
+collections.push(SentCollection { operation, address, attribute });
+}
+}
+}
+collections
+}
+
 /// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
 /// object that always exists.
 fn planned_apply(
@@ -127,7 +132,8 @@ fn planned_apply(
             operations: Vec::from_iter(&binding.create),
         });
     }
-    let decision = if plan.is_null() {
+    let is_destroy = plan.is_null();
+    let decision = if is_destroy {
         let OnDestroy::Reset(values) = binding.on_destroy else {
             return None;
         };
@@ -137,7 +143,7 @@ fn planned_apply(
         decide::decide(
             resource,
             Content::update(request.config, plan, prior),
-            Default::default(),
+            Ignored::new(),
         )
     };
     let operations = decide::update_requests(resource, &decision)
@@ -169,9 +175,10 @@ fn missing_secrets(
     }
     let mut masks = Masks::of(declaration.attributes, content, current);
     masks.is_foreign = true;
-    let [all, foreign] = [stored, &foreign].map(|one| untyped::json(one).unwrap_or_default());
-    let mut secrets = unseen_secrets(attribute.kind.members(), &all, address);
-    let masked = masks.masked_in(&foreign, attribute).into_iter();
+    let [stored_json, foreign_json] = [stored, &foreign].map(|value| untyped::json(value).unwrap_or_default());
+    // A secret counts as omitted only if no element at all shows it.
+    let mut secrets = unseen_secrets(attribute.kind.members(), &stored_json, address);
+    let masked = masks.masked_in(&foreign_json, attribute).into_iter();
     secrets.extend(masked.map(|path| format!("{address}/{path}")));
     secrets
 }

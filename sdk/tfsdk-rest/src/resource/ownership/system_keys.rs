@@ -4,7 +4,7 @@
 //! | Key | Belongs to |
 //! | --- | --- |
 //! | `deployment.kubernetes.io/revision` | the system, unless it is configured |
-//! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured one is drift |
+//! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured map is drift |
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::declared;
@@ -12,7 +12,8 @@ use tfsdk::Value;
 
 /// The addresses of the maps that an object shares with the system.
 pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
-    // Such an object has a resource version. Under mapping version 1, that is an argument and plans show every key.
+    // A computed `metadata.resource_version` marks such an object. Under mapping version 1 it is an argument, and those
+    // providers keep showing every key in their plans.
     let version = declared(attributes, "metadata.resource_version");
     let is_kubernetes_style = version.is_some_and(|version| !version.is_argument());
     let is_map_argument = move |address: &str| {
@@ -23,13 +24,13 @@ pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'s
     addresses.filter(move |address| is_kubernetes_style && is_map_argument(address))
 }
 
-/// The entries that are Terraform's, and the system's. A key that one of the `owned` maps has is Terraform's.
+/// The entries that are Terraform's, and the system's. A key that map of the `owned` maps has is Terraform's.
 pub(crate) fn split(owned: &[&Value], stored: &Value) -> (Value, Value) {
     let Some(entries) = stored.as_map() else {
         return (stored.clone(), Value::Null);
     };
-    let owned_maps = || owned.iter().filter_map(|one| one.as_map());
-    let is_owned = |key: &String| owned_maps().any(|one| one.contains_key(key));
+    let owned_maps = || owned.iter().filter_map(|map| map.as_map());
+    let is_owned = |key: &String| owned_maps().any(|map| map.contains_key(key));
     let (system, managed): (std::collections::BTreeMap<_, _>, _) = entries
         .clone()
         .into_iter()
@@ -44,15 +45,16 @@ pub(crate) fn split(owned: &[&Value], stored: &Value) -> (Value, Value) {
     (managed, Value::Map(system))
 }
 
-/// Whether the key's prefix is reserved for core components, and not one of those that users set.
+/// Whether the key's prefix is under `kubernetes.io` or `k8s.io`, which Kubernetes reserves. Some of those are set by users
+/// all the same, such as `app.kubernetes.io/name` and `kubernetes.io/ingress.class`.
 fn is_reserved(key: &str) -> bool {
     let Some((domain, name)) = key.split_once('/') else {
         return false;
     };
-    let labels: Vec<&str> = domain.split('.').collect();
-    let is_for_users = |label: &&str| ["app", "ingress", "pod-security", "service"].contains(label);
-    matches!(labels[..], [.., "kubernetes" | "k8s", "io"])
-        && !labels.iter().any(is_for_users)
+    let domain_parts: Vec<&str> = domain.split('.').collect();
+    let is_for_users = |part: &&str| ["app", "ingress", "pod-security", "service"].contains(part);
+    matches!(domain_parts[..], [.., "kubernetes" | "k8s", "io"])
+    && !domain_parts.iter().any(is_for_users)
         && !name.starts_with("ingress.")
 }
 

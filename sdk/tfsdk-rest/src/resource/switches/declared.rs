@@ -5,7 +5,7 @@
 //! then[0]: POST /apps/{id}/activate    on create and update    sets status to ACTIVE
 //! ```
 //!
-//! Here `switch_of` that operation is the switch, and `status` is among the `switched_addresses` of both phases.
+//! This request is a *switch*: it has a declared effect. `status` is a *switched* attribute, in a create and in an update.
 
 use super::route::{Routes, Values};
 use crate::declaration::{Attribute, Operation, Resource, Switch, When};
@@ -30,13 +30,11 @@ pub(super) fn routes(resource: &RestResource, when: When) -> Routes {
 }
 
 pub(super) fn routes_in(resource: &RestResource, phase: Phase) -> Routes {
-    routes(
-        resource,
-        match phase {
-            Phase::Create => When::Create,
-            Phase::Update => When::Update,
-        },
-    )
+    let when = match phase {
+    Phase::Create => When::Create,
+    Phase::Update => When::Update,
+    };
+    routes(resource, when)
 }
 
 /// The operation of a switch that `routes` has returned, and whose position is therefore valid.
@@ -44,6 +42,7 @@ pub(super) fn operation_of(declaration: &'static Resource, switch: &Switch) -> &
     &declaration.binding.then[switch.then].operation
 }
 
+/// The index of `operation` in `binding.then`.
 pub(super) fn position_of(declaration: &'static Resource, operation: &Operation) -> Option<usize> {
     let mut requests = declaration.binding.then.iter();
     requests.position(|then| std::ptr::eq(&then.operation, operation))
@@ -68,8 +67,8 @@ pub(crate) fn switched_values(options: &Options, object: &Value) -> Values {
     values.collect()
 }
 
-/// Whether a switch carries the attribute at the end of `chain`: it sets the attribute, a parent or a member of it, or
-/// its request has the attribute as a further input.
+/// Whether a switch sends the attribute at the end of `chain`, which lists the attributes from the top level down to it.
+/// Either the switch sets the attribute, a parent or a member of it, or its request has the attribute as a further input.
 pub(crate) fn belongs_to_switch(
     resource: &RestResource,
     chain: &[&Attribute],
@@ -80,14 +79,10 @@ pub(crate) fn belongs_to_switch(
         steps.all(|(step, attribute)| step == attribute.name)
     };
     routes_in(resource, phase).switches.iter().any(|switch| {
-        switch.addresses().any(overlaps)
-            || write::takes(
-                resource.declaration,
-                operation_of(resource.declaration, switch),
-                chain,
-                Phase::Update,
-            )
-    })
+        let operation = operation_of(resource.declaration, switch);
+        // A switch changes an object that exists, so its request is an update even right after a create.
+        switch.addresses().any(overlaps) || write::takes(resource.declaration, operation, chain, Phase::Update)
+        })
 }
 
 /// Whether a switch of the update sets `address` to null.
@@ -103,7 +98,9 @@ pub(crate) fn sample_of_switch(
     sample: &Value,
 ) -> Option<Value> {
     let (switch, mut values) = (switch_of(resource, operation)?, sample.clone());
-    for (address, value) in routes(resource, When::Update).effects(switch, &Values::new()) {
+    // Without a goal, the effects are only the constants.
+    let no_goal = Values::new();
+    for (address, value) in routes(resource, When::Update).effects(switch, &no_goal) {
         if !value.is_null() {
             put_switched(resource.declaration, &mut values, address, value);
         }

@@ -15,13 +15,13 @@ use tfsdk::Value;
 impl Switching<'_> {
     pub(super) fn no_route(&self, switch: &Switch, goal: &Values) -> Failure {
         let involved = self.routes.involved(switch).into_iter();
-        let found = involved.map(|address| self.describe(address, &self.current[address]));
+        let actual = involved.map(|address| self.describe(address, &self.current[address]));
         let wanted = goal
             .iter()
             .map(|(address, value)| self.describe(address, value));
         Failure::new(format!(
             "No operation leads from an object whose {} to one whose {}.",
-            Vec::from_iter(found).join(" and "),
+            Vec::from_iter(actual).join(" and "),
             Vec::from_iter(wanted).join(" and ")
         ))
         .advise(
@@ -31,8 +31,8 @@ impl Switching<'_> {
     }
 
     pub(super) fn without_effect(&self, call: &str, address: &str) -> Failure {
-        let found = self.describe(address, &self.current[address]);
-        Failure::new(format!("{call} was accepted, but {found} afterwards."))
+        let actual = self.describe(address, &self.current[address]);
+        Failure::new(format!("{call} was accepted, but {actual} afterwards."))
             .advise("Check the object in the API, then plan and apply again.")
             .for_maintainer(
                 "check this request's `sets` in the mapping. If its effect takes longer, state a `wait`, or raise \

@@ -16,8 +16,10 @@ use crate::wire::request::Content;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
-/// Plans null for each removed argument that a switch clears. `before_resets` has the switched values from before the
-/// step that leaves removed arguments to the server, so a value that differs in `plan` was removed.
+/// Plans null for each removed argument that a switch clears.
+///
+/// The preceding step of the plan has made each removed argument unknown, for the server to choose. `before_resets` has the
+/// switched values from before that step, so a value that differs in `plan` was removed.
 pub(crate) fn plan_switched_removals(
     resource: &RestResource,
     before_resets: &Values,
@@ -32,6 +34,7 @@ pub(crate) fn plan_switched_removals(
 
 /// Whether an update with the requests that are `due` switches a value, or may once `config` is known.
 pub(crate) fn may_switch(resource: &RestResource, config: &Value, due: &[FollowUp]) -> bool {
+    // A follow-up without `names` changes no attribute: it only restores a value if another request resets that.
     let mut changing = due.iter().filter(|follow_up| !follow_up.names.is_empty());
     changing.any(|follow_up| declared::switch_of(resource, follow_up.operation).is_some())
         || declared::switched_values(&resource.options, config)

@@ -19,7 +19,7 @@ pub(crate) type Values = BTreeMap<&'static str, Value>;
 /// Bounds the search in a declaration whose switches tie many attributes together.
 const MAX_STATES: usize = 2000;
 
-/// The switches that one lifecycle step may send. Of equally short routes, that with the earlier ones wins.
+/// The switches that one lifecycle step may send. Among equally short routes, the one whose switches are declared first wins.
 pub(crate) struct Routes {
     pub attributes: &'static [Attribute],
     pub switches: Vec<&'static Switch>,
@@ -68,6 +68,7 @@ impl Routes {
         switches.find(|switch| match switch.effect_on(address) {
             None => false,
             Some(Switched::Configured) => !wanted.is_null(),
+            // `is_same` takes `false` or 0 for null, but setting such a constant removes nothing.
             Some(Switched::To(_)) if wanted.is_null() => false,
             Some(effect) => self.is_same(address, wanted, &self.constant(address, effect)),
         })
@@ -81,24 +82,20 @@ impl Routes {
 
     /// The addresses of `switch`, and all that a route to them may depend on or change.
     pub(crate) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
-        let (mut found, mut unvisited) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
+        let (mut involved, mut unvisited) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
         while let Some(address) = unvisited.pop() {
-            if found.insert(address) {
-                for other in self.setting(address) {
-                    unvisited.extend(
-                        other
-                            .sets
-                            .iter()
-                            .chain(other.requires)
-                            .map(|(address, _)| *address),
-                    );
-                }
-            }
+        if !involved.insert(address) {
+        continue;
         }
-        found
-    }
+        for setter in self.setting(address) {
+        let related = setter.sets.iter().chain(setter.requires);
+        unvisited.extend(related.map(|(address, _)| *address));
+        }
+        }
+        involved
+        }
 
-    /// The values that `switch` sets on the way to `goal`.
+    /// The values that `switch` sets: its constants, and those of `goal` where it sends the configured value.
     pub(crate) fn effects(&self, switch: &Switch, goal: &Values) -> Values {
         let effects = switch
             .sets
@@ -121,10 +118,8 @@ impl Routes {
         let mut reached = vec![(current.clone(), Vec::new())];
         for index in 0..MAX_STATES {
             let (values, route) = reached.get(index)?.clone();
-            if goal
-                .iter()
-                .all(|(address, wanted)| self.has(&values, address, wanted))
-            {
+            let is_goal = goal.iter().all(|(address, wanted)| self.has(&values, address, wanted));
+            if is_goal {
                 return Some(route);
             }
             for switch in usable.iter().filter(|switch| self.allows(switch, &values)) {
@@ -138,8 +133,8 @@ impl Routes {
         None
     }
 
-    /// Whether `values` meet the requirements of `switch`. Several for one address are alternatives. One on a value that
-    /// neither a read nor the state has is left to the server.
+    /// Whether `values` meet the requirements of `switch`. Several requirements for one address are alternatives, such as
+    /// `status` is `STOPPED` or `FAILED`. If neither a read nor the state has the value, the server checks the requirement.
     fn allows(&self, switch: &Switch, values: &Values) -> bool {
         switch.requires.iter().all(|(address, _)| {
             let is_unknown = !self.is_read(address) && self.has(values, address, &Value::Null);

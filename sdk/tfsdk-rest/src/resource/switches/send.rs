@@ -35,6 +35,8 @@ struct SentSwitch<'a> {
 }
 
 impl Switching<'_> {
+    /// Sends `switch`, and waits until the server has the values in `effects`. `object` has the id and the other values for
+    /// the request, and receives the secrets of the response.
     pub(super) async fn send(
         &mut self,
         switch: &Switch,
@@ -52,15 +54,17 @@ impl Switching<'_> {
             &decision,
         );
         let sent = attempts::send_planned(write).await;
+        // The switch may have changed the object, so the next write must read it again.
         exchange.pre_read().expire();
         let accepted = match sent.and_then(Reply::accepted_write) {
             Ok(accepted) => accepted,
             Err(failure) => return self.unless_reached(failure, effects, object).await,
         };
-        let outdated = follow_ups::take_secrets(write, &accepted, object);
-        exchange.ledger().add_outdated_secrets(outdated);
+        let outdated_secrets = follow_ups::take_secrets(write, &accepted, object);
+        exchange.ledger().add_outdated_secrets(outdated_secrets);
 
         let before = self.current.clone();
+        // First come the waits of an update, such as polling a task that the response names.
         let underway = waiting::underway(
             resource.declaration,
             Step::Update,
@@ -68,7 +72,8 @@ impl Switching<'_> {
             &accepted,
             &arguments,
         );
-        if let Err(error) = waiting::wait(resource, exchange, &underway, object, &Value::Null).await
+        let no_prior_state = &Value::Null;
+        if let Err(error) = waiting::wait(resource, exchange, &underway, object, no_prior_state).await
         {
             // After a timeout or an interruption the change goes on, and the next run resumes the wait.
             if !matches!(error, WaitFailure::Failed(..)) {
@@ -79,6 +84,7 @@ impl Switching<'_> {
             self.read(object).await.ok();
             return Err(error.failure());
         }
+        // The reads below correct these values, except those that no read returns.
         self.current.extend(effects.clone());
         let is_deferred = accepted.response.status == 202 && !underway.has_operations();
         let sent = SentSwitch {
@@ -126,13 +132,14 @@ impl Switching<'_> {
         effects: &Values,
         object: &Value,
     ) -> Result<(), Failure> {
-        let found = self.read(object).await;
-        let mut effects = effects.iter();
-        let is_reached =
-            effects.all(|(address, value)| self.routes.has(&self.current, address, value));
-        match found {
-            Ok(true) if is_reached => Ok(()),
-            found => Err(failure.missing(matches!(found, Ok(false)))),
+        let exists = self.read(object).await;
+        let is_reached = effects.iter().all(|(address, value)| self.routes.has(&self.current, address, value));
+        match exists {
+        Ok(true) if is_reached => Ok(()),
+        _ => {
+        let is_gone = matches!(exists, Ok(false));
+        Err(failure.missing(is_gone))
+        }
         }
     }
 
@@ -143,11 +150,11 @@ impl Switching<'_> {
         object: &Value,
     ) -> Result<Option<&'static str>, Failure> {
         let exchange = self.exchange;
-        let mut lag = Retries::new(
+        let mut while_lagging = Retries::new(
             exchange,
             Some(consistency::lag(self.resource.declaration, exchange)),
         );
-        let mut progress = Retries::new(exchange, exchange.context.time_left().or(Some(LIMIT)));
+        let mut until_timeout = Retries::new(exchange, exchange.context.time_left().or(Some(LIMIT)));
         loop {
             if !self.read(object).await? {
                 return Err(not_found());
@@ -156,9 +163,9 @@ impl Switching<'_> {
                 return Ok(None);
             };
             let retries = if self.is_in_progress(sent, address) {
-                &mut progress
+                &mut until_timeout
             } else {
-                &mut lag
+                &mut while_lagging
             };
             if !retries.pause().await {
                 return Ok(Some(address));
@@ -175,14 +182,15 @@ impl Switching<'_> {
         pending.map(|(address, _)| *address)
     }
 
-    /// Whether the server has stored a configured value in some form, as an id for a name. The comparison after the write
-    /// judges that form.
+    /// Whether the server has stored the configured value in any form, as when `host = "a"` comes back as the host's id.
+    /// That ends the wait. The comparison after the write warns if the two may differ.
     fn is_rewritten(&self, sent: &SentSwitch<'_>, address: &str) -> bool {
         sent.switch.effect_on(address) == Some(Switched::Configured)
             && self.has_changed(sent, address)
             && !is_zero(&self.current[address])
     }
 
+    /// Whether the server is still working: the value has become one such as `STARTING`, or is unchanged after a 202.
     fn is_in_progress(&self, sent: &SentSwitch<'_>, address: &str) -> bool {
         if self.has_changed(sent, address) {
             self.is_transitional(address)

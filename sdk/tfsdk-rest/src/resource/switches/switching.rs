@@ -1,4 +1,5 @@
-//! Decides the goal of a create, an update or a delete from the wanted and the current values, and follows the route to it.
+//! Sends the switches of a create, an update or a delete. It reads the object, decides the *goal* (the values that the
+//! switched attributes should end with), and sends the *route* (the sequence of switches) that leads there.
 //!
 //! | The plan | The server | Goal |
 //! | --- | --- | --- |
@@ -27,9 +28,9 @@ pub(crate) struct Switching<'a> {
     pub(super) routes: Routes,
     /// The values on the server, according to the last read and the switches sent since.
     pub(super) current: Values,
-    /// The number of writes before the last read.
-    pub(super) read_after: Option<usize>,
-    /// The addresses in the goals so far.
+    /// How many writes this RPC had sent at the last read. The read is outdated once there are more.
+    pub(super) writes_at_last_read: Option<usize>,
+    /// The addresses that have been in a goal. `keep_in` writes only these to the state.
     touched: Vec<&'static str>,
 }
 
@@ -45,7 +46,7 @@ impl<'a> Switching<'a> {
             decision,
             routes: declared::routes_in(resource, decision.phase),
             current: declared::switched_values(&resource.options, decision.content().prior),
-            read_after: None,
+            writes_at_last_read: None,
             touched: Vec::new(),
         }
     }
@@ -85,14 +86,17 @@ impl<'a> Switching<'a> {
         if !self.read(object).await? {
             return Ok(());
         }
+        // The route may also need switches of the update, to meet the requirements of `switch`.
         self.routes = declared::routes(self.resource, When::BeforeDelete);
         self.routes
             .switches
             .extend(declared::routes(self.resource, When::Update).switches);
-        let goal = self.routes.effects(switch, &Values::new());
+        let no_configured_values = Values::new();
+        let goal = self.routes.effects(switch, &no_configured_values);
         self.touched.extend(goal.keys());
         let route = self.routes.find(&self.current, &goal).unwrap_or_default();
         match self.follow(&route, &goal, object).await {
+            // An object that is gone needs no preparation.
             Err(failure) if failure.is_missing() => Ok(()),
             outcome => outcome,
         }
@@ -123,8 +127,10 @@ impl<'a> Switching<'a> {
             if is_planned_change || self.routes.has(&self.current, address, wanted) {
                 continue;
             }
-            let before = baseline.as_ref().map(|read| at(&read.value, address));
-            let was_reset_by_this_write = before == Some(&*wanted);
+            // The plan keeps this value, but the server has another. It is restored only if this write has changed it,
+            // which the baseline, the read before the first request, shows.
+            let before_write = baseline.as_ref().map(|read| at(&read.value, address));
+            let was_reset_by_this_write = before_write == Some(&*wanted);
             if was_reset_by_this_write && self.routes.leading_to(address, wanted).is_some() {
                 self.exchange.adapt(Adaptation::RepeatFollowUp);
             } else {

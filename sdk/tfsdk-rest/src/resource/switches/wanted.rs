@@ -18,8 +18,11 @@ use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Adds to `due` the switch for each value that changes, and sorts all in the declaration's order. Other requests of the
-/// write may reset a value that stays, so then that gets its switch too, with no `names` of changed attributes.
+/// Adds to `due`, the follow-up requests of a write, the switch for each value that changes. Sorts `due` in the
+/// declaration's order.
+///
+/// With `has_other_requests`, an unchanged value gets its switch too, because a `PUT` may reset `status`. That entry has no
+/// `names` of changed attributes, and sends nothing if the server still has the value.
 pub(crate) fn add_switches(
     resource: &RestResource,
     content: Content<'_>,
@@ -29,7 +32,8 @@ pub(crate) fn add_switches(
     let routes = routes_in(resource, content.phase);
     for (address, wanted) in wanted_values(resource, content) {
         let is_change = wanted != *at(content.prior, address);
-        // A new object may have a value to which no switch leads.
+        // No switch may lead to the value that a new object starts with. Any switch of the attribute serves then,
+        // because `Switching::reach` finds the route itself.
         let switch = routes.leading_to(address, &wanted);
         let switch = switch.or_else(|| routes.setting(address).next());
         if let Some(switch) = switch
@@ -75,7 +79,8 @@ pub(crate) fn without_switched<'a>(
     })
 }
 
-/// The switched values that the update's body includes. They go back as in `stored`, the object as it was read.
+/// The switched values that the body of the main update must include. They go back as they are in `stored`, the object as
+/// it was read, so that only the switches change them.
 pub(crate) fn switched_to_send_back(resource: &RestResource, stored: &Json) -> Vec<Kept> {
     let mut kept = Vec::new();
     for address in switched_addresses(resource, Phase::Update) {

@@ -1,5 +1,5 @@
-//! Separates the managed elements of one collection from the foreign ones, and joins them again. Elements are matched by
-//! their keys. No IO.
+//! Separates the *managed* elements of value collection, which the plan or the state has, from the *foreign* ones of others,
+//! and joins them again. Elements are matched by their keys. No IO.
 //!
 //! | Plan or state | Server | Managed | Foreign |
 //! | --- | --- | --- | --- |
@@ -19,7 +19,8 @@ pub(super) struct Parts {
     pub foreign: Value,
 }
 
-/// Splits `stored`. An element is managed if one of the collections in `owned` has its key.
+/// Splits `stored`, the collection on the server. `owned` has versions of the same collection, such as those of the plan
+/// and the prior state. An element is managed if value of them has its key.
 pub(super) fn partition(attribute: &Attribute, owned: &[&Value], stored: &Value) -> Parts {
     let (managed, foreign) = match (attribute.kind, stored) {
         (Kind::Map(_), Value::Map(entries)) => {
@@ -36,16 +37,17 @@ pub(super) fn partition(attribute: &Attribute, owned: &[&Value], stored: &Value)
         (Kind::List(element), Value::List(all)) | (Kind::Set(element), Value::Set(all)) => {
             let key = |value: &Value| identifying(attribute, element, value);
             let owned_keys =
-                BTreeSet::from_iter(owned.iter().flat_map(|one| elements(one)).map(key));
+                BTreeSet::from_iter(owned.iter().flat_map(|value| elements(value)).map(key));
             let (managed, foreign) = all
                 .iter()
                 .cloned()
-                .partition(|one| owned_keys.contains(&key(one)));
+                .partition(|value| owned_keys.contains(&key(value)));
             (
                 collection(&attribute.kind, managed),
                 collection(&attribute.kind, foreign),
             )
         }
+        // A null or unknown collection has no elements to split.
         _ => {
             return Parts {
                 managed: stored.clone(),
@@ -65,21 +67,22 @@ pub(super) fn respelled_elements(attribute: &Attribute, owned: &[&Value], stored
     let (Kind::List(element) | Kind::Set(element)) = attribute.kind else {
         return Value::Null;
     };
+    // A strict attribute accepts no other spelling.
     if attribute.is_strict() {
         return Value::Null;
     }
     let key = |value: &Value| identifying(attribute, element, value);
     let stored_keys = BTreeSet::from_iter(elements(stored).iter().map(key));
-    let mut missing = Vec::from_iter(
+    let mut keys_not_stored = Vec::from_iter(
         owned
             .iter()
             .flat_map(|collection| elements(collection))
             .map(key),
     );
-    missing.retain(|owned_key| !stored_keys.contains(owned_key));
+    keys_not_stored.retain(|owned_key| !stored_keys.contains(owned_key));
     let mut respelled = elements(stored).to_vec();
     respelled.retain(|value| {
-        missing
+        keys_not_stored
             .iter()
             .any(|owned_key| is_respelled(owned_key, &key(value)))
     });

@@ -1,6 +1,10 @@
 //! Finds the shared collections of a resource, and hides their foreign elements from the state. No IO, except in `send_back`.
 //!
-//! With `users = ["ann"]` in the state and `["ann", "eve"]` on the server, a refresh gives `["ann"]`.
+//! With `users = ["ann"]` in the state and `["ann", "eve"]` on the server, a refresh gives `["ann"]`. Here `ann` is *managed*
+//! and `eve` is *foreign*. A collection is shared by `own: listed` in the mapping (`owns_listed`), or because it has the
+//! labels or annotations of a Kubernetes-style object.
+//!
+//! This file also decides which shared collections a request overwrites, so that it must send their foreign elements back.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -30,9 +34,9 @@ fn shared_collections(
 ) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
     let attributes = declaration.attributes;
     let listed = declaration.binding.owns_listed;
-    let shared = system_keys::maps(attributes).filter(|name| !listed.contains(name));
-    let names = listed.iter().copied().chain(shared);
-    names.filter_map(move |name| Some((name, declared(attributes, name)?)))
+    let system_maps = system_keys::maps(attributes).filter(|address| !listed.contains(address));
+    let addresses = listed.iter().copied().chain(system_maps);
+    addresses.filter_map(move |address| Some((address, declared(attributes, address)?)))
 }
 
 /// Whether a refresh hides parts of this top-level attribute: foreign elements, or the extra properties under `equal: subset`.
@@ -49,24 +53,25 @@ pub(crate) fn is_in_foreign_element(
     path: &str,
     state: &Value,
 ) -> bool {
+    // The path does not say which member is the key, so the key is sought as a JSON string anywhere in the state.
     let state_text = untyped::json(state).unwrap_or_default().to_string();
-    let shared =
-        shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
+    let shared_pointers = shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
     // A resource that is itself one element of its parent shares that collection.
     let in_parent = declaration
         .binding
         .element
         .map(|element| pointer::of(element.at));
     let path = format!("/{path}");
-    shared.chain(in_parent).any(|collection| {
-        let Some((_, inside)) = path.split_once(&(collection + "/")) else {
-            return false;
-        };
-        inside
-            .split_once('/')
-            .is_some_and(|(key, _)| !state_text.contains(&Json::from(key).to_string()))
+    shared_pointers.chain(in_parent).any(|collection| {
+    let Some((_, inside_collection)) = path.split_once(&(collection + "/")) else {
+    return false;
+    };
+    let Some((key, _)) = inside_collection.split_once('/') else {
+    return false;
+    };
+    !state_text.contains(&Json::from(key).to_string())
     })
-}
+    }
 
 /// The managed and the foreign elements of the collection `stored`. `owned` has that collection in the plan and the state.
 pub(crate) fn split(
@@ -79,6 +84,7 @@ pub(crate) fn split(
         return system_keys::split(owned, stored);
     }
     let parts = if members::has_members(declaration, attribute) {
+    // Each element was added by a request of its own, and the server may have stored `Alice` as `alice`.
         let respelled = respelled_elements(attribute, owned, stored);
         partition(attribute, &[owned, &[&respelled]].concat(), stored)
     } else {
@@ -87,22 +93,22 @@ pub(crate) fn split(
     (parts.managed, parts.foreign)
 }
 
-/// Removes the foreign elements from `found`, an object that was read: those that none of the `owners`, such as
+/// Removes the foreign elements from `stored`, an object that was read: those that none of the `owners`, such as
 /// the plan and the prior state, has.
-pub(crate) fn remove_foreign(declaration: &'static Resource, owners: &[&Value], found: &mut Value) {
+pub(crate) fn remove_foreign(declaration: &'static Resource, owners: &[&Value], stored: &mut Value) {
     for (address, attribute) in shared_collections(declaration) {
         let owned = Vec::from_iter(owners.iter().map(|object| at(object, address)));
         let (managed, _) = split(
             declaration,
             (address, attribute),
             &owned,
-            at(found, address),
+            at(stored, address),
         );
-        put(found, address, managed);
+        put(stored, address, managed);
     }
 }
 
-/// The shared collection of `state` at `address`, without the elements that `other` has there.
+/// The shared collection of `state` at `address`, without the elements that `other`, another state or plan, has there.
 pub(crate) fn without_elements_of(
     declaration: &'static Resource,
     address: &str,
@@ -114,16 +120,18 @@ pub(crate) fn without_elements_of(
     })
 }
 
-/// Adds to the shared collections of `state` the elements that only `other` has.
+/// Adds to the shared collections of `state` the elements that only `other` has. After a failed update, the server may have
+/// both the prior and the sent elements, and those that the state lacked would become foreign. A collection with a request
+/// for each element is left out, because `members` tracks its elements.
 pub(crate) fn add_missing_elements(
     declaration: &'static Resource,
     other: &Value,
     state: &mut Value,
 ) {
     let shared = shared_collections(declaration);
-    for (address, attribute) in shared.filter(|(_, one)| !members::has_members(declaration, one)) {
-        let further = partition(attribute, &[at(state, address)], at(other, address)).foreign;
-        put(state, address, joined(at(state, address).clone(), &further));
+    for (address, attribute) in shared.filter(|(_, attribute)| !members::has_members(declaration, attribute)) {
+        let missing = partition(attribute, &[at(state, address)], at(other, address)).foreign;
+        put(state, address, joined(at(state, address).clone(), &missing));
     }
 }
 
@@ -133,23 +141,23 @@ pub(crate) fn shared_in(
     update: &Operation,
     decision: &Decision,
 ) -> Vec<(&'static str, &'static Attribute)> {
-    let mut all = Vec::from_iter(shared_collections(declaration));
-    if all.is_empty() {
-        return all;
+    let mut collections = Vec::from_iter(shared_collections(declaration));
+    if collections.is_empty() {
+    return collections;
     }
     let (replaced, content) = (decision.replaced_by(update), decision.content());
-    all.retain(|(address, _)| {
-        let top_level = address.split('.').next();
-        replaced
-            .iter()
-            .any(|attribute| top_level == Some(attribute.name))
-            && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
+    collections.retain(|(address, _)| {
+    let top_level = address.split('.').next();
+    let is_replaced = replaced.iter().any(|attribute| top_level == Some(attribute.name));
+    is_replaced && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
     });
-    all
-}
+    collections
+    }
 
-/// Whether the plan drops an object around the collection at `address` that cannot stay for the foreign elements alone:
-/// a variant, or an object with required members.
+/// Whether the collection at `address`, such as `acl.users`, goes away with an object around it, foreign elements and all.
+///
+/// If the plan removes `acl`, the request normally keeps that object for the foreign users. It cannot if `acl` is a variant
+/// of a `oneOf`, belongs to another variant than the planned one, or has required members.
 fn is_dropped_with_parent(
     attributes: &[Attribute],
     address: &str,
@@ -168,7 +176,8 @@ fn is_dropped_with_parent(
                     .iter()
                     .any(|member| member.presence == Presence::Required);
             let is_removed = planned.is_null() && !before.is_null();
-            if is_removed && (attribute.is_form() || has_required) {
+            let is_variant = attribute.is_form();
+            if is_removed && (is_variant || has_required) {
                 return true;
             }
             is_of_another_variant(attribute, plan)
@@ -178,5 +187,6 @@ fn is_dropped_with_parent(
 
 /// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
 pub(super) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
-    !is_empty(foreign) && (View::of(operation) != View::Merge || foreign.as_map().is_none())
+    let is_map_in_merge_patch = View::of(operation) == View::Merge && foreign.as_map().is_some();
+    !is_empty(foreign) && !is_map_in_merge_patch
 }

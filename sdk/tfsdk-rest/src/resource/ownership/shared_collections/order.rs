@@ -1,6 +1,7 @@
 //! Keeps the foreign elements of a shared list or set in their places when a request sends them back. No IO.
 //!
-//! With capital letters for foreign elements:
+//! The order may matter, as in a firewall's rules. Terraform's (*managed*) elements are in lower case here, and the *foreign*
+//! ones of others in upper case:
 //!
 //! | Server | Plan | Request | Because `X` stays |
 //! | --- | --- | --- | --- |
@@ -15,8 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The index of each foreign element of the list `stored` once it is put among the `managed` ones, in ascending order. An
-/// element is foreign if none of the collections in `owned` has it.
+/// The indexes, in ascending order, that the foreign elements of the server's list `stored` get among the `managed` ones.
+/// `owned` has the list in the plan and in the prior state. An element that neither has is foreign.
 pub(super) fn places_of_foreign(
     attribute: &Attribute,
     managed: &Value,
@@ -36,6 +37,7 @@ pub(super) fn places_of_foreign(
     let mut preceding = 0;
     for stored_key in elements(stored).iter().map(key) {
         if let Some(position) = managed_positions.get(&stored_key) {
+            // This element stays. If the plan reorders the list, `max` keeps the foreign elements in their order.
             preceding = preceding.max(position + 1);
         } else if owned_keys.contains(&stored_key) {
             // This element is removed, and a new one may take its place.
@@ -44,6 +46,7 @@ pub(super) fn places_of_foreign(
                 preceding += 1;
             }
         } else {
+            // This element is foreign. The earlier foreign ones precede it too.
             places.push(preceding + places.len());
         }
     }
@@ -69,16 +72,17 @@ pub(super) fn order_of_set(
     address: &str,
     json: &Json,
 ) -> Option<Order> {
-    let outer = address.match_indices('.').map(|(dot, _)| &address[..dot]);
-    let chain = outer.chain([address]).map(|one| declared(attributes, one));
+    // For `acl.users`, the chain has the attributes `acl` and `users`.
+    let parents = address.match_indices('.').map(|(dot, _)| &address[..dot]);
+    let chain = parents.chain([address]).map(|prefix| declared(attributes, prefix));
     let chain: Vec<&Attribute> = chain.collect::<Option<_>>()?;
     if !matches!(chain.last()?.kind, Kind::Set(_)) {
-        return None;
+    return None;
     }
-    let place = String::from_iter(chain.iter().map(|one| pointer::of_attribute(one)));
+    let in_response = String::from_iter(chain.iter().copied().map(pointer::of_attribute));
     Some(Order {
-        pointer: chain.iter().map(|one| pointer::in_request(one)).collect(),
-        stored: json.pointer(&place)?.as_array()?.to_vec(),
+    pointer: chain.iter().copied().map(pointer::in_request).collect(),
+    stored: json.pointer(&in_response)?.as_array()?.to_vec(),
     })
 }
 

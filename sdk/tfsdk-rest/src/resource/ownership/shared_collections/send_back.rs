@@ -1,5 +1,6 @@
-//! Adds the foreign elements to a write that replaces a shared collection, which would otherwise delete them. They come
-//! from a read just before the request.
+//! Adds the *foreign* elements, those that Terraform does not manage, to a write that replaces a shared collection and
+//! would otherwise delete them. They come from a read just before the request. The result is a copy of the write's
+//! [`Decision`], from which the body is built.
 //!
 //! ```text
 //! state: [ann]    plan: [bob]
@@ -42,11 +43,13 @@ pub(crate) async fn decision_with_foreign_elements(
     };
     exchange.mask_secrets_of(&current);
     read_first::note_changes_of_others(write, &current);
+    // Terraform sorts a set, but the request sends its elements in the server's order.
     let orders = replaced
         .iter()
         .filter_map(|(address, _)| order_of_set(attributes, address, &json));
     exchange.pre_read().set_orders(orders.collect());
 
+    // A mask such as `****` in a foreign element would overwrite its secret, so masks are left out.
     let mut masks = Masks::of(attributes, content, &current);
     masks.is_foreign = true;
     let mut decision = write.decision.clone();
@@ -57,9 +60,11 @@ pub(crate) async fn decision_with_foreign_elements(
     }
     // If the plan removes an object that must stay for its foreign elements, its other members are cleared.
     decision.clear_members_of_removed(content);
+    // This records the masked secrets, so that their loss is noticed after the write. Its result is not needed.
     unmanaged::unmasked(exchange, &masks, &json);
 
-    // Foreign elements have undocumented properties too, and they shift the indexes of the managed elements.
+    // The *unmanaged* properties, which have no attribute, are collected again: foreign elements have some too, and shift
+    // the indexes of the managed elements. That is skipped if this operation was accepted before, and its read still holds.
     let has_unmanaged_already =
         exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
     if content.phase == Phase::Update && is_json_object(update) && !has_unmanaged_already {
@@ -71,14 +76,13 @@ pub(crate) async fn decision_with_foreign_elements(
 /// The object and its JSON, read again while it lags behind earlier writes; `None` if it is gone.
 async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
-    let needs_parts = exchange.pre_read().needs_parts();
+    let needs_further_reads = exchange.pre_read().needs_parts();
     let mut retries = consistency::read_retries(declaration, exchange);
     loop {
-        let reader = exchange.capturing(shared_object::recent_edits(write), needs_parts);
-        let found = read::fetch(declaration, &reader, write.arguments)
-            .await
-            .map_err(unread)?;
-        let Some(current) = found else {
+        // A lagging read may lack what other resources of this run have written, so the reader adds those edits.
+        let reader = exchange.capturing(shared_object::recent_edits(write), needs_further_reads);
+        let fetched = read::fetch(declaration, &reader, write.arguments).await.map_err(unread)?;
+        let Some(current) = fetched else {
             return Ok(None);
         };
         let captured = reader.into_captured();
@@ -107,6 +111,7 @@ fn sendable_foreign(
         stored,
     );
     if resends_foreign(write.operation, &foreign) {
+        // A secret counts as omitted only if no element at all shows it.
         let all = untyped::json(&joined(managed, &foreign)).unwrap_or_default();
         let unseen = unseen_secrets(attribute.kind.members(), &all, address);
         write.exchange.omitted_secrets().add_paths(unseen);
@@ -138,13 +143,15 @@ fn include_foreign(
         let managed = at(object, address);
         let places = places_of_foreign(attribute, managed, stored, owned);
         match interleaved(managed, foreign, places) {
+            // The body must have this attribute even if it is unchanged, so it is sent empty.
             Value::Null if write.operation.always.contains(&address) => {
                 Some(empty(&attribute.kind))
             }
+            // The decision keeps its value.
             Value::Null => None,
             all => Some(all),
         }
     };
-    let collections = [decision.content().plan, decision.content().prior].map(whole_collection);
-    decision.include_foreign(address, collections);
+    let plan_and_prior = [decision.content().plan, decision.content().prior].map(whole_collection);
+    decision.include_foreign(address, plan_and_prior);
 }
