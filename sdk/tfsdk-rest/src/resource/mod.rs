@@ -115,11 +115,14 @@ use tfsdk::Context;
 #[derive(Clone, Debug)]
 pub struct RestResource {
     declaration: &'static declaration::Resource,
+    /// `None` until the provider is configured.
     client: Option<Arc<Client>>,
     /// Whether another provider may have written the state.
     has_predecessor: bool,
     options: Options,
+    /// The private state of the object in this RPC.
     private: Private,
+    /// The running write, by which parallel writes of related objects wait for each other (see `concurrency::siblings`).
     writing: Arc<Mutex<Weak<Writing>>>,
 }
 
@@ -164,7 +167,7 @@ impl RestResource {
         self.private.get().memory.clone()
     }
 
-    /// The write of this RPC, unless a declared lock prevents overlaps.
+    /// The running write of this RPC. `None` outside a write, or if a declared lock keeps writes from overlapping.
     fn writing(&self) -> Option<Arc<Writing>> {
         let writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
         writing.upgrade()

@@ -1,4 +1,5 @@
-//! Builds one request as the provider would, and describes it for printing. Values that differ in each run are replaced.
+//! Builds one request as the provider would, and describes it for printing. The idempotency key differs in each run, so it
+//! is replaced.
 //!
 //! ```text
 //! POST /drinks
@@ -22,6 +23,7 @@ pub(super) fn build(
     transforms: Option<Transforms<'_>>,
     current: &Json,
 ) -> Result<HttpRequest, String> {
+    // Some updates send back the object as it was read. Nothing is read here, so that is empty.
     let echoed = Json::object();
     let draft = Draft {
         operation,
@@ -29,6 +31,7 @@ pub(super) fn build(
         decision,
         others: Others::echoing(&echoed),
         current: Some(current),
+        // Only a request that is really sent has evidence.
         evidence: None,
     };
     let request = draft

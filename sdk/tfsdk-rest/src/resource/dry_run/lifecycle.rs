@@ -7,9 +7,12 @@
 //! | Update | The update of every argument except the id, and its follow-up requests |
 //! | Destroy | The delete with the requests around it, or the update that resets the object |
 //! | List | Its first page |
+//!
+//! Nothing is sent. The *arguments* of a request fill its path and query. Its *content* (configuration, plan and prior
+//! state) gives the [`Decision`] from which its body is built.
 
 use super::build::build;
-use super::{Purpose, SampleRequest};
+use super::{Purpose, SampleRequest, created_sample};
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, When};
 use crate::exchange::further_reads;
 use crate::hooks::{Expressions, Known, Owner, Transforms};
@@ -29,7 +32,7 @@ pub(super) fn requests(resource: &RestResource, expressions: Expressions) -> Vec
     let mut run = Run {
         resource,
         expressions,
-        state: sample::object(declaration.attributes, Version::First, &|_| false),
+        state: created_sample(declaration.attributes),
         requests: Vec::new(),
     };
     run.create();
@@ -53,12 +56,14 @@ impl Run<'_> {
         let (declaration, state) = (self.resource.declaration, self.state.clone());
         let mut plan = state.clone();
         let (binding, attributes) = (declaration.binding, declaration.attributes.iter());
-        for computed in attributes.filter(|one| one.presence == Presence::Computed) {
+        for computed in attributes.filter(|attribute| attribute.presence == Presence::Computed) {
             put(&mut plan, computed.name, Value::unknown());
         }
         let content = Some(Content::of_arguments(&plan));
         self.push(Purpose::Create, binding.create.as_ref(), &plan, content);
-        self.push(Purpose::Find, binding.find, &plan, None);
+        let no_body = None;
+        self.push(Purpose::Find, binding.find, &plan, no_body);
+        // The requests after the create update an object that has no prior state.
         let created = Content::update(&state, &state, &Value::Null);
         self.follow_ups(When::Create, &state, created);
         for attribute in declaration.attributes {
@@ -90,10 +95,10 @@ impl Run<'_> {
             return;
         };
         let (name, members) = (attribute.name, list.members());
-        let created = sample::object(members, Version::First, &|_| false);
-        let planned = sample::object(members, Version::Changed, &|one| {
-            list.can_update(one) && one.name != list.key.name
-        });
+        let created = created_sample(members);
+        let is_updatable =
+            |member: &Attribute| list.can_update(member) && member.name != list.key.name;
+        let planned = sample::object(members, Version::Changed, &is_updatable);
         let whole = list.full_write(&created, &created);
         let change = Decision::of(members, Content::update(&planned, &planned, &created));
         let parent = write::decision(self.resource.declaration, Content::unchanged(&self.state));
@@ -119,6 +124,7 @@ impl Run<'_> {
     fn read(&mut self) {
         let declaration = self.resource.declaration;
         self.without_body(Purpose::Read, declaration.binding.read.as_ref());
+        // Further reads return the attributes that the main read lacks.
         for read in further_reads::of(declaration) {
             let purpose = Purpose::FurtherRead(further_reads::supplied(read));
             self.without_body(purpose, Some(read));
@@ -128,9 +134,8 @@ impl Run<'_> {
     fn update(&mut self) {
         let (declaration, prior) = (self.resource.declaration, self.state.clone());
         let identity = wire::identity(self.resource.declaration);
-        let plan = sample::object(declaration.attributes, Version::Changed, &|one| {
-            !identity.contains(&one.name)
-        });
+        let is_updatable = |attribute: &Attribute| !identity.contains(&attribute.name);
+        let plan = sample::object(declaration.attributes, Version::Changed, &is_updatable);
         let content = Content::update(&plan, &plan, &prior);
         let arguments = decide::update_arguments(self.resource.declaration, content);
         let update = declaration.binding.update.as_ref();
@@ -157,7 +162,7 @@ impl Run<'_> {
         }
     }
 
-    /// The follow-up requests at `when`. A switch gets the values that it sets.
+    /// The follow-up requests at `when`. One with a declared effect (`sets` in the mapping) gets the values that it sets.
     fn follow_ups(&mut self, when: When, arguments: &Value, content: Content<'_>) {
         for operation in follow_ups::requests_around(self.resource.declaration, when) {
             let switched = switches::sample_of_switch(self.resource, operation, arguments);
@@ -207,11 +212,12 @@ impl Run<'_> {
             arguments,
         };
         let content = decision.map(Decision::content);
-        let known = content.map_or_else(Known::nothing, |of| {
+        // The mapping's jq expressions run and see these values. Hooks, which are Rust code, do not run.
+        let known = content.map_or_else(Known::nothing, |content| {
             Known::nothing()
-                .config(of.config)
-                .plan(of.plan)
-                .prior(of.prior)
+                .config(content.config)
+                .plan(content.plan)
+                .prior(content.prior)
         });
         let transforms = Transforms::new(Owner::Resource(declaration), self.expressions, known);
         let transforms = transforms.map(Transforms::without_hooks);

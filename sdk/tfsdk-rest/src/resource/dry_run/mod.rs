@@ -22,6 +22,7 @@ use crate::declaration::{Attribute, Extensions, Operation, Resource, When};
 use crate::hooks::Owner;
 use crate::value::sample::{self, Version};
 use crate::wire::request::{Content, Decision, Source};
+use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// Why a request is sent.
@@ -91,12 +92,19 @@ pub fn of_operation(
     attributes: &'static [Attribute],
     path_parameters: &'static [(&'static str, &'static str)],
 ) -> Result<HttpRequest, String> {
-    let arguments = &sample::object(attributes, Version::First, &|_| false);
+    let arguments = &created_sample(attributes);
     let source = Source {
         attributes,
         path_parameters,
         arguments,
     };
     let decision = Decision::of(attributes, Content::of_arguments(arguments));
-    build::build(operation, source, Some(&decision), None, &Json::Null)
+    let (transforms, current) = (None, &Json::Null);
+    build::build(operation, source, Some(&decision), transforms, current)
+}
+
+/// The sample object before any update.
+fn created_sample(attributes: &'static [Attribute]) -> Value {
+    let is_updatable = |_: &Attribute| false;
+    sample::object(attributes, Version::First, &is_updatable)
 }

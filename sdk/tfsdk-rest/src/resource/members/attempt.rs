@@ -86,7 +86,7 @@ pub(crate) enum AddedBy {
     EarlierAttempt,
     /// Someone else, since no earlier attempt can have been applied.
     Others,
-    }
+}
 
 impl<'a> MemberWrite<'a> {
     pub(crate) fn new(
@@ -111,17 +111,18 @@ impl<'a> MemberWrite<'a> {
     /// The last resort after the server has rejected every body: leaves out the values that were only sent back.
     /// Returns whether there were any, so that another attempt would differ.
     pub(crate) fn simplify_body(&mut self, exchange: &Exchange<'_>, reply: &Reply) -> bool {
-    let is_about_body =
-    matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
-    if !is_about_body {
-    return false;
-    }
-    // First the unmanaged properties, then the parts that a mapping's expressions hide from the state.
-    let has_dropped = self.unmanaged.withhold_all() || exchange.pre_read().sent_back.refuse_all();
-    if has_dropped {
-    exchange.adapt(Adaptation::DropUnmanaged);
-    }
-    has_dropped
+        let is_about_body =
+            matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
+        if !is_about_body {
+            return false;
+        }
+        // First the unmanaged properties, then the parts that a mapping's expressions hide from the state.
+        let has_dropped =
+            self.unmanaged.withhold_all() || exchange.pre_read().sent_back.refuse_all();
+        if has_dropped {
+            exchange.adapt(Adaptation::DropUnmanaged);
+        }
+        has_dropped
     }
 
     /// Drops the property that `failure` names, or pauses for a busy parent. Returns whether to send the request again.
@@ -222,10 +223,16 @@ async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply
     // The `adding` exchange keeps the client from retrying by itself.
     let adding = target.change.is_addition().then(|| write.exchange.adding());
     let exchange = adding.as_deref().unwrap_or(write.exchange);
-    let request = Write::new(write.resource, exchange, write.operation, &arguments, &decision);
+    let request = Write::new(
+        write.resource,
+        exchange,
+        write.operation,
+        &arguments,
+        &decision,
+    );
     let echoed_object = None;
     current::send_with_current(request, echoed_object).await
-    }
+}
 
 /// Who has added the element, if its addition was refused because it exists. With `follows_lost_attempt`, an
 /// earlier attempt may have been applied.
@@ -241,7 +248,9 @@ async fn who_has_added(
         Change::Scalar {
             edit: Edit::Add, ..
         } => is_conflict && follows_lost_attempt,
-        Change::Object { edit, .. } if edit.is_addition() && (is_conflict || follows_lost_attempt) => {
+        Change::Object { edit, .. }
+            if edit.is_addition() && (is_conflict || follows_lost_attempt) =>
+        {
             read_shows(write, change).await?
         }
         _ => false,

@@ -76,8 +76,8 @@ impl Session<'_> {
         self.confirm(slot, accepted).await?;
         let unsent = list.updated_members(planned, &self.slots[slot].state);
         let needs_update = unsent
-        .iter()
-        .any(|attribute| !member(config, attribute.name).is_null());
+            .iter()
+            .any(|attribute| !member(config, attribute.name).is_null());
         Ok(if needs_update {
             Need::Update
         } else {
@@ -117,8 +117,8 @@ impl Session<'_> {
         let list_in_parent = json.and_then(|json| json.pointer(&list_pointer)?.as_array());
         let candidates = list_in_parent.into_iter().flatten().chain(json);
         let mut decoded = candidates
-        .filter_map(|json| exchange.decoded_element(attribute, json))
-        .map(|json| response::decode(self.list.members(), &json, "").value);
+            .filter_map(|json| exchange.decoded_element(attribute, json))
+            .map(|json| response::decode(self.list.members(), &json, "").value);
         let element = decoded.rfind(|element| self.list.have_similar_keys(element, planned));
         let element = element.unwrap_or_default();
 
@@ -211,7 +211,7 @@ impl Session<'_> {
     async fn remove(&mut self, slot: usize) -> Result<Need, ElementFailure> {
         // An element that is gone already needs no request.
         if let Some(located) = self.locate(slot).await? {
-        let stored = located.value;
+            let stored = located.value;
             let (list, edit) = (self.list, SentEdit::removed(&stored));
             let mut body = Bodies::only(list.removal(&self.slots[slot].state, &stored));
             let sent = self.send(slot, &list.remove, &mut body, edit).await;

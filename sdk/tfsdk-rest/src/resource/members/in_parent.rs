@@ -33,7 +33,7 @@ struct Versions<'a> {
     prior: &'a Value,
     /// The value in the read before the update.
     stored: &'a Value,
-    }
+}
 
 impl Versions<'_> {
     fn of_member(self, name: &str) -> Self {
@@ -57,8 +57,9 @@ pub(crate) fn lists_in_update(declaration: &'static Resource) -> Vec<List> {
 /// Whether `current`, a read of the parent, lacks an element that both the prior state and the plan have. If that read
 /// lags, a full body that is built from it would delete the element.
 pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
-let is_full_main_update = View::of(write.operation) == View::Whole && write.exchange.is_main(write.operation);
-if !is_full_main_update {
+    let is_full_main_update =
+        View::of(write.operation) == View::Whole && write.exchange.is_main(write.operation);
+    if !is_full_main_update {
         return false;
     }
     let prior = write.exchange.concurrent_changes().prior().clone();
@@ -97,14 +98,14 @@ pub(crate) fn list_to_send_back(
         return Some(json);
     };
     let [config_list, wanted_list, prior_list] =
-    [content.config, decision.wanted(), content.prior].map(|parent| Snapshot::of(list, parent));
+        [content.config, decision.wanted(), content.prior].map(|parent| Snapshot::of(list, parent));
     let mut has_foreign = false;
     for element in json_elements {
-    let stored = decode_quietly(list.element, element);
-    let [config, wanted, prior] =
-    [&config_list, &wanted_list, &prior_list].map(|version| version.find(list, &stored));
-    has_foreign |= wanted.is_none() && prior.is_none();
-    // An element that is to be removed stays whole, in case its removal fails.
+        let stored = decode_quietly(list.element, element);
+        let [config, wanted, prior] =
+            [&config_list, &wanted_list, &prior_list].map(|version| version.find(list, &stored));
+        has_foreign |= wanted.is_none() && prior.is_none();
+        // An element that is to be removed stays whole, in case its removal fails.
         let wanted = wanted.or(prior);
         let versions = Versions {
             config: config.unwrap_or(&Value::Null),
@@ -139,24 +140,25 @@ pub(crate) fn secrets_left_out_of_elements(
         let [wanted, prior] = [decision.wanted(), decision.content().prior]
             .map(|object| elements(member(object, name)));
         for (element, in_prior) in wanted.iter().zip(list.match_by_key(wanted, prior)) {
-        // A new element has no secret to lose.
-        let Some(before) = in_prior.map(|index| &prior[index]) else {
-        continue;
-        };
-        let overwriting = match &list.update {
-        // The parent's body has the whole element, as its addition has.
-        _ if is_in_main => list.add.style(),
-        Some(update) if !list.updated_members(element, before).is_empty() => update.style(),
-        _ => continue,
-        };
-        let change = list.changes(element, before);
-        let partial_body_erases = false;
-        let secrets = change.omitted_secrets(&overwriting, View::of(&overwriting), partial_body_erases);
-        addresses.extend(secrets.iter().map(|secret| format!("{name}.{secret}")));
+            // A new element has no secret to lose.
+            let Some(before) = in_prior.map(|index| &prior[index]) else {
+                continue;
+            };
+            let overwriting = match &list.update {
+                // The parent's body has the whole element, as its addition has.
+                _ if is_in_main => list.add.style(),
+                Some(update) if !list.updated_members(element, before).is_empty() => update.style(),
+                _ => continue,
+            };
+            let change = list.changes(element, before);
+            let partial_body_erases = false;
+            let secrets =
+                change.omitted_secrets(&overwriting, View::of(&overwriting), partial_body_erases);
+            addresses.extend(secrets.iter().map(|secret| format!("{name}.{secret}")));
         }
-        }
-        addresses
-        }
+    }
+    addresses
+}
 
 impl List {
     /// Writes into `json`, an element or an object inside one, the values that the read hides or has outdated. `outer`

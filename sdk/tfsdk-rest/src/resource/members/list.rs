@@ -77,12 +77,12 @@ pub(crate) fn without_removed_members(
         let planned = elements(member(plan, name));
         let mut staying = elements(member(object, name)).to_vec();
         if !planned.is_empty() && !staying.is_empty() {
-        staying.retain(|old| {
-        planned.iter().any(|new| {
-        list.key_of(new) == list.key_of(old) || list.have_similar_keys(new, old)
-        })
-        });
-        put(&mut rest, name, collection(&list.attribute.kind, staying));
+            staying.retain(|old| {
+                planned.iter().any(|new| {
+                    list.key_of(new) == list.key_of(old) || list.have_similar_keys(new, old)
+                })
+            });
+            put(&mut rest, name, collection(&list.attribute.kind, staying));
         }
     }
     rest
@@ -236,11 +236,11 @@ impl List {
                 }
                 if self.is_fixed(attribute) {
                     first_fixed.get_or_insert_with(|| address(chain));
-                    }
-                    first_fixed.is_none()
-                    });
-                    first_fixed
-                    }
+                }
+                first_fixed.is_none()
+            });
+        first_fixed
+    }
 
     /// The name of a member whose configured value is not known yet, and whose change would need a new element.
     pub(crate) fn unknown_fixed_member(&self, config: &Value) -> Option<&'static str> {

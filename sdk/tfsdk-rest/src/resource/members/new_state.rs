@@ -79,13 +79,13 @@ impl Session<'_> {
             // A slot gets its state when the server accepts the addition. After that, only a read can disprove it.
             let was_accepted = !state.is_null();
             return match was_accepted {
-            true if must_keep || read.is_none() => state,
-            false if must_keep => edit.element.clone(),
-            _ => Value::Null,
+                true if must_keep || read.is_none() => state,
+                false if must_keep => edit.element.clone(),
+                _ => Value::Null,
             };
-            }
-            // No refresh could tell whether the update has replaced a value that reads hide.
-            let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
+        }
+        // No refresh could tell whether the update has replaced a value that reads hide.
+        let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
         forget_unread(
             self.list.members(),
             &changed,

@@ -79,7 +79,9 @@ fn performs(
 ) -> bool {
     let is_collection = matches!(attribute.kind, Kind::Set(_) | Kind::List(_));
     let placeholder = (attribute.name, edit.placeholder());
-    is_collection && inputs(declaration, operation).any(|address| address.split_once('.') == Some(placeholder))
+    is_collection
+        && inputs(declaration, operation)
+            .any(|address| address.split_once('.') == Some(placeholder))
 }
 
 /// The addresses in the parameters and the body template of `operation`.

@@ -72,7 +72,9 @@ impl Session<'_> {
     }
 
     fn is_at_limit(&self) -> bool {
-        self.list.limit().is_some_and(|limit| self.stored_count >= limit)
+        self.list
+            .limit()
+            .is_some_and(|limit| self.stored_count >= limit)
     }
 
     /// The position among `removals` of the element that most likely conflicts with `slot`.

@@ -58,7 +58,7 @@ pub(crate) fn plan_members(
     }
 }
 
-/// The planned update of nested list.
+/// The planned update of one list.
 struct ListUpdate<'a> {
     config: &'a [Value],
     prior: &'a [Value],
@@ -163,29 +163,35 @@ impl List {
 
     /// The configuration of each planned element; null if it has none.
     pub(crate) fn configs_of<'a>(&self, plan: &[Value], config: &'a [Value]) -> Vec<&'a Value> {
-        let by_key = BTreeMap::from_iter(config.iter().map(|element| (self.key_of(element), element)));
-        let config_of = |planned| by_key.get(&self.key_of(planned)).copied().unwrap_or(&Value::Null);
+        let by_key =
+            BTreeMap::from_iter(config.iter().map(|element| (self.key_of(element), element)));
+        let config_of = |planned| {
+            by_key
+                .get(&self.key_of(planned))
+                .copied()
+                .unwrap_or(&Value::Null)
+        };
         plan.iter().map(config_of).collect()
-        }
-        }
+    }
+}
 
-/// Sets to unknown each member of `object` that the server chooses for a new element: nested that is computed, is not
+/// Sets to unknown each member of `object` that the server chooses for a new element: one that is computed, is not
 /// configured, and has no default in the provider.
 pub(super) fn forget_computed(members: &[Attribute], config: &Value, object: &mut Value) {
-let Some(values) = object.as_object_mut() else {
-return;
-};
-for attribute in members {
-let Some(value) = values.get_mut(attribute.name) else {
-continue;
-};
-let configured = member(config, attribute.name);
-if !configured.is_null() {
-forget_inside(&attribute.kind, configured, value);
-} else if attribute.may_be_computed() && attribute.provider_default().is_none() {
-*value = Value::unknown();
-}
-}
+    let Some(values) = object.as_object_mut() else {
+        return;
+    };
+    for attribute in members {
+        let Some(value) = values.get_mut(attribute.name) else {
+            continue;
+        };
+        let configured = member(config, attribute.name);
+        if !configured.is_null() {
+            forget_inside(&attribute.kind, configured, value);
+        } else if attribute.may_be_computed() && attribute.provider_default().is_none() {
+            *value = Value::unknown();
+        }
+    }
 }
 
 /// Applies `forget_computed` to the objects in a configured value. The elements of a set have no position or key by

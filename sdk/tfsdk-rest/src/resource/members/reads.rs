@@ -31,11 +31,14 @@ impl Session<'_> {
         exchange.note_read_of_members(&parent.value, &captured);
         exchange.mask_secrets_of(&parent.value);
         let list_json = projection::read(list.attribute, &captured.json);
-        let json_elements = list_json.as_deref().and_then(Json::as_array).unwrap_or_default();
+        let json_elements = list_json
+            .as_deref()
+            .and_then(Json::as_array)
+            .unwrap_or_default();
         Ok(Snapshot {
-        json: json_elements.to_vec(),
-        elements: Snapshot::of(list, &parent.value).elements,
-        object: parent.value,
+            json: json_elements.to_vec(),
+            elements: Snapshot::of(list, &parent.value).elements,
+            object: parent.value,
         })
     }
 
@@ -48,7 +51,7 @@ impl Session<'_> {
         let mut retries = consistency::read_retries(declaration, exchange);
         // After a 202, the server may not even have begun the change, so it gets more time than a lagging read.
         if self.is_processing {
-        retries.extend(consistency::lag(declaration, exchange) * 4);
+            retries.extend(consistency::lag(declaration, exchange) * 4);
         }
         loop {
             let snapshot = self.read().await?;
@@ -99,6 +102,8 @@ impl Session<'_> {
                 return Err(Failure::new(text).or_advise("Remove the others outside Terraform."));
             }
         }
-        Ok(candidates.first().map(|element| snapshot.with_json(list, element)))
+        Ok(candidates
+            .first()
+            .map(|element| snapshot.with_json(list, element)))
     }
 }

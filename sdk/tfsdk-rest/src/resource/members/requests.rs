@@ -83,11 +83,19 @@ impl List {
     /// The removal of `stored`. The values that no read returns come from its `state`.
     pub(crate) fn removal(&self, state: &Value, stored: &Value) -> Element {
         let mut element = stored.clone();
-        for hidden in self.members().iter().filter(|attribute| !attribute.returned) {
-        put(&mut element, hidden.name, member(state, hidden.name).clone());
+        for hidden in self
+            .members()
+            .iter()
+            .filter(|attribute| !attribute.returned)
+        {
+            put(
+                &mut element,
+                hidden.name,
+                member(state, hidden.name).clone(),
+            );
         }
         self.remove.element(self.full_write(&element, &element))
-        }
+    }
 
     /// The planned body, followed by those to try if the server rejects how that clears the removed values.
     pub(crate) fn update_bodies(
@@ -107,7 +115,9 @@ impl List {
         };
         let mut plans = vec![removal.first(content.plan)];
         plans.extend(removal.after_rejection(content.plan));
-        let ways = plans.into_iter().map(|plan| request.element(decision.clearing(plan)));
+        let ways = plans
+            .into_iter()
+            .map(|plan| request.element(decision.clearing(plan)));
         Bodies {
             ways: ways.collect(),
             unmanaged,
@@ -158,7 +168,11 @@ impl List {
         let content = element.decision.content();
         let mut values = content.plan.clone();
         // A plan has no write-only values.
-        for secret in request.named.iter().filter(|attribute| attribute.write_only) {
+        for secret in request
+            .named
+            .iter()
+            .filter(|attribute| attribute.write_only)
+        {
             put(
                 &mut values,
                 secret.name,

@@ -127,9 +127,18 @@ async fn edit_element(
     let decision = parent.decision.of_element(object, attribute, element);
     let ways = [Way::new(decision, Vec::new())];
     let write = Write::new(resource, exchange, operation, object, &ways[0].decision);
-    let change = Change::Scalar { set: attribute, edit, element };
+    let change = Change::Scalar {
+        set: attribute,
+        edit,
+        element,
+    };
     let mut target = MemberWrite::new(resource, exchange, change);
-    let reply = Box::pin(attempts::send_attempts(write, &ways, Target::Member(&mut target))).await;
+    let reply = Box::pin(attempts::send_attempts(
+        write,
+        &ways,
+        Target::Member(&mut target),
+    ))
+    .await;
 
     let (may_be_applied, added_by) = (target.outcome.is_some(), target.added_by);
     let completion = async {

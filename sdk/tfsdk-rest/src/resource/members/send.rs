@@ -75,7 +75,7 @@ impl Session<'_> {
         match reply? {
             _ if target.added_by == Some(AddedBy::EarlierAttempt) => Ok(None),
             Reply::Gone(_) if edit.is_removal() => {
-            // The last read still had the element, so it is outdated.
+                // The last read still had the element, so it is outdated.
                 self.snapshot = None;
                 Ok(None)
             }
@@ -109,7 +109,8 @@ impl Session<'_> {
         before: &Value,
     ) -> Result<(), Failure> {
         let (decision, list) = (&element.decision, self.list);
-        let omitted_secrets = &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
+        let omitted_secrets =
+            &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
         if omitted_secrets.is_empty() {
             return Ok(());
         }

@@ -100,8 +100,8 @@ pub(super) async fn write_list(
     };
     // Terraform distinguishes null from `[]`, so a list that was planned as null stays null.
     *new_state = match state_elements.is_empty() && plan.is_null() {
-    true => Value::Null,
-    false => collection(&list.attribute.kind, state_elements),
+        true => Value::Null,
+        false => collection(&list.attribute.kind, state_elements),
     };
     outcome
 }

@@ -174,15 +174,15 @@ impl List {
         // No request can change a fixed member, so only a new element could have the planned value.
         let fixed_change = self.fixed_change(planned, &slot.state, situation.is_imported);
         if fixed_change.is_some() {
-        // The plan of this update showed an addition, and no replacement.
-        if is_taken_over && !situation.is_new {
-        return Need::Conflict;
-        }
-        // If the create has just sent the element, the server would store it in the same way again. If the parent
-        // always exists, no plan has shown the element. In both cases it stays, and the write warns of the value.
-        if !was_in_create && !situation.has_existed {
-        return Need::Replace;
-        }
+            // The plan of this update showed an addition, and no replacement.
+            if is_taken_over && !situation.is_new {
+                return Need::Conflict;
+            }
+            // If the create has just sent the element, the server would store it in the same way again. If the parent
+            // always exists, no plan has shown the element. In both cases it stays, and the write warns of the value.
+            if !was_in_create && !situation.has_existed {
+                return Need::Replace;
+            }
         }
         if self.updated_members(planned, &slot.state).is_empty() {
             Need::Nothing

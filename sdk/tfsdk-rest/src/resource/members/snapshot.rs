@@ -50,7 +50,10 @@ impl Snapshot {
 
     pub(super) fn with_exact_key(&self, list: &List, element: &Value) -> Vec<&Value> {
         let key = list.key_of(element);
-        self.elements.iter().filter(|candidate| list.key_of(candidate) == key).collect()
+        self.elements
+            .iter()
+            .filter(|candidate| list.key_of(candidate) == key)
+            .collect()
     }
 
     pub(crate) fn has(&self, list: &List, element: &Value) -> bool {

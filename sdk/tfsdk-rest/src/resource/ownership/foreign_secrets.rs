@@ -44,7 +44,8 @@ pub(crate) async fn warn_of_foreign_secrets(
 ) {
     let declaration = resource.declaration;
     let (attributes, binding) = (declaration.attributes, declaration.binding);
-    let mut shared = (binding.owns_listed.iter()).filter_map(|address| declared(attributes, address));
+    let mut shared =
+        (binding.owns_listed.iter()).filter_map(|address| declared(attributes, address));
     let is_replacement = !response.requires_replace.is_empty();
     if !shared.any(holds_secrets) || is_replacement {
         return;
@@ -99,16 +100,25 @@ pub(crate) async fn warn_of_foreign_secrets(
 }
 
 /// The shared collections that the requests of `apply` overwrite, and that can hold secrets.
-fn collections_with_secrets(declaration: &'static Resource, apply: &PlannedApply) -> Vec<SentCollection> {
-let mut collections = Vec::new();
-for &operation in &apply.operations {
-for (address, attribute) in shared_collections::shared_in(declaration, operation, &apply.decision) {
-if holds_secrets(attribute) {
-collections.push(SentCollection { operation, address, attribute });
-}
-}
-}
-collections
+fn collections_with_secrets(
+    declaration: &'static Resource,
+    apply: &PlannedApply,
+) -> Vec<SentCollection> {
+    let mut collections = Vec::new();
+    for &operation in &apply.operations {
+        for (address, attribute) in
+            shared_collections::shared_in(declaration, operation, &apply.decision)
+        {
+            if holds_secrets(attribute) {
+                collections.push(SentCollection {
+                    operation,
+                    address,
+                    attribute,
+                });
+            }
+        }
+    }
+    collections
 }
 
 /// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
@@ -175,7 +185,8 @@ fn missing_secrets(
     }
     let mut masks = Masks::of(declaration.attributes, content, current);
     masks.is_foreign = true;
-    let [stored_json, foreign_json] = [stored, &foreign].map(|value| untyped::json(value).unwrap_or_default());
+    let [stored_json, foreign_json] =
+        [stored, &foreign].map(|value| untyped::json(value).unwrap_or_default());
     // A secret counts as omitted only if no element at all shows it.
     let mut secrets = unseen_secrets(attribute.kind.members(), &stored_json, address);
     let masked = masks.masked_in(&foreign_json, attribute).into_iter();

@@ -4,7 +4,7 @@
 //! | Key | Belongs to |
 //! | --- | --- |
 //! | `deployment.kubernetes.io/revision` | the system, unless it is configured |
-//! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured map is drift |
+//! | `app.kubernetes.io/name`, `team` | Terraform, so an unconfigured one is drift |
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::declared;
@@ -24,7 +24,7 @@ pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'s
     addresses.filter(move |address| is_kubernetes_style && is_map_argument(address))
 }
 
-/// The entries that are Terraform's, and the system's. A key that map of the `owned` maps has is Terraform's.
+/// The entries that are Terraform's, and the system's. A key that one of the `owned` maps has is Terraform's.
 pub(crate) fn split(owned: &[&Value], stored: &Value) -> (Value, Value) {
     let Some(entries) = stored.as_map() else {
         return (stored.clone(), Value::Null);
@@ -54,7 +54,7 @@ fn is_reserved(key: &str) -> bool {
     let domain_parts: Vec<&str> = domain.split('.').collect();
     let is_for_users = |part: &&str| ["app", "ingress", "pod-security", "service"].contains(part);
     matches!(domain_parts[..], [.., "kubernetes" | "k8s", "io"])
-    && !domain_parts.iter().any(is_for_users)
+        && !domain_parts.iter().any(is_for_users)
         && !name.starts_with("ingress.")
 }
 

@@ -21,13 +21,17 @@ pub(super) async fn run(
     request: CreateRequest<'_>,
     response: &mut CreateResponse,
 ) {
-    let open = resource.private.open(response, |one| &mut one.private);
-    let response = &mut *open.response;
+    let private_guard = resource
+        .private
+        .open(response, |response| &mut response.private);
+    let response = &mut *private_guard.response;
     // The plan of a replacement may have the private state of the old object.
     *resource.private.get() = Record::default();
+    // Later plans must not add a provider default, such as `project`, that the object was created without.
     provider_defaults::note_unset_scopes(resource, request.plan);
     let timeouts_block = timeouts::given(resource.declaration, request.plan);
     let config = request.config;
+    // A conflict may come from a parallel write of a related object, and the error then says so.
     let writing = siblings::begin_write(resource);
     match create::create_object(resource, request, response).await {
         Ok(()) => {
@@ -51,6 +55,7 @@ pub(super) async fn run(
         if !state.is_null()
             && let Some(client) = resource.client.as_deref()
         {
+            // With `create_before_destroy`, the delete of the old instance must not hit this object.
             instances::note_created(resource, client, state);
         }
         response.identity = identity::schema::of_state(resource.declaration, state);

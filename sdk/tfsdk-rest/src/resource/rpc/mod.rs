@@ -59,6 +59,7 @@ impl tfsdk::resource::Resource for RestResource {
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
         *self.private.get() = Record::load(request.private);
         let known = Known::nothing().prior(request.prior);
+        // A conflict may come from a parallel write of a related object, and the error then says so.
         let writing = siblings::begin_write(self);
         match delete::delete_object(self, request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
@@ -85,7 +86,8 @@ impl tfsdk::resource::Resource for RestResource {
         request: ReconcileStateRequest<'_>,
         response: &mut UpgradeStateResponse,
     ) {
-        // Another provider's states have attributes of their own.
+        // This is called if a state's attributes do not match the schema. That is expected if this provider replaces
+        // another (its predecessor), and otherwise a sign that the state comes from another source branch.
         if !self.has_predecessor {
             other_history::reconcile(self.declaration, &request, response);
         }
@@ -105,19 +107,23 @@ impl tfsdk::resource::Resource for RestResource {
     }
 
     async fn move_state(&self, request: MoveStateRequest<'_>, response: &mut MoveStateResponse) {
-        // `wrappers::layout` moves the states of a predecessor.
+        // A resource with a predecessor is wrapped by `wrappers::layout`, which handles this RPC itself.
         let has_predecessor = false;
         upgrade::move_state(self.declaration, has_predecessor, &request, response);
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
-        let open = self.private.open(response, |one| &mut one.private);
-        let response = &mut *open.response;
+        let private_guard = self
+            .private
+            .open(response, |response| &mut response.private);
+        let response = &mut *private_guard.response;
         if let Err(failure) = import::import_object(self, request, response).await {
             failure.report(self.cannot("import"), &mut response.diagnostics);
         }
+        // Later reads and plans must know that no configuration has produced this state.
         self.private.get().memory = Memory::of_import().into();
         delete::protect(self.declaration, &mut response.state);
+        // An import has no configuration, so the `timeouts` block is unset.
         if let Some(timeouts_block) = timeouts::given(self.declaration, &Value::Null) {
             timeouts::keep(&mut response.state, timeouts_block);
         }

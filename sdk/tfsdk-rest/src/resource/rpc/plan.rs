@@ -6,6 +6,8 @@
 //! | an object | null | A destroy: it must be allowed |
 //! | null | an object | A create: provider defaults, write-only versions, members and hooks |
 //! | an object | an object | An update: those too, the changes and replacements, and the checks of its requests |
+//!
+//! `record` is the object's private state. A *variant* is one alternative of a `oneOf`, which is an attribute of its own.
 
 use crate::convergence::plan::changes_only_computed;
 use crate::convergence::{ignored, variants};
@@ -40,7 +42,9 @@ pub(super) async fn run(
 
     adjust_plan(resource, &record, request, response).await;
 
-    if !declaration.binding.owns_listed.is_empty() {
+    let has_shared_collections = !declaration.binding.owns_listed.is_empty();
+    if has_shared_collections {
+        // The warning builds the apply's requests, which take the private state from `resource`.
         resource.private.get().clone_from(&record);
         Box::pin(foreign_secrets::warn_of_foreign_secrets(
             resource, request, response,
@@ -62,11 +66,13 @@ async fn adjust_plan(
     let declaration = resource.declaration;
     let (attributes, config) = (declaration.attributes, request.config);
     let is_update = !request.prior.is_null() && !response.plan.is_null();
+    // The proposed plan may have values of variants that the configuration does not choose, such as their defaults.
     let had_other_variants = variants::drop_other_variants(attributes, config, &mut response.plan);
     if is_update && let Err(failure) = plan::plan_update(resource, record, request, response).await
     {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
     }
+    // Scopes are the attributes that default to a provider argument, such as `project`.
     if let Err(failure) = provider_defaults::plan_scopes(resource, record, request, response) {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
     }
@@ -97,7 +103,9 @@ fn check_update(
     let declaration = resource.declaration;
     plan::warn_of_unapplied(declaration, record, request, response);
     failed_status::warn_of_failed_status(declaration, request.prior, &mut response.diagnostics);
-    if response.plan != *request.prior || !record.unconfirmed.is_empty() {
+    // An unconfirmed value is one that an earlier request may have changed without a read showing it.
+    let has_changes = response.plan != *request.prior;
+    if has_changes || !record.unconfirmed.is_empty() {
         resource.private.get().clone_from(record);
         write::check::check_planned_update(resource, request, response);
         switches::plan::check_planned_switches(resource, request, response);

@@ -6,6 +6,8 @@
 //! | an import | values that nobody would configure, such as the server's defaults |
 //! | a change from another provider to this one | values that the server has filled in, and the old state lacks |
 //! | an upgrade of the provider | the values of new attributes |
+//!
+//! Hidden values go into the *memory*, a part of the private state, so that later reads recognise them.
 
 use super::update_identity;
 use crate::convergence::{hide_added, make_configurable, record_imported_defaults, takeover};
@@ -25,13 +27,18 @@ pub(super) async fn run(
     response: &mut ReadResponse,
 ) {
     let timeouts_block = timeouts::given(resource.declaration, request.prior);
-    let open = resource.private.open(response, |one| &mut one.private);
-    let response = &mut *open.response;
+    let private_guard = resource
+        .private
+        .open(response, |response| &mut response.private);
+    let response = &mut *private_guard.response;
+    // There is advice only in the first read after an import.
     let (import_advice, prior) = (import::import_advice(resource), request.prior);
-    let added = request.context.added_attributes();
+    let new_attributes = request.context.added_attributes();
     if resource.private.get().is_being_imported() {
+        // Later plans must not add a provider default, such as `project`, that the object was imported without.
         provider_defaults::note_unset_scopes(resource, prior);
     }
+    // The predecessor is the provider that this one replaces.
     let is_from_predecessor = resource.has_predecessor && resource.private.get().is_foreign();
 
     let outcome = read::refresh(resource, request, response).await;
@@ -44,8 +51,9 @@ pub(super) async fn run(
     let Some(state) = &mut response.state else {
         return;
     };
-    hide_inherited(resource, is_from_predecessor.then_some(prior), state);
-    hide_new_attributes(resource, added, prior, state);
+    let predecessor_state = is_from_predecessor.then_some(prior);
+    hide_inherited(resource, predecessor_state, state);
+    hide_new_attributes(resource, new_attributes, prior, state);
     if let Some(timeouts_block) = timeouts_block {
         timeouts::keep(state, timeouts_block);
     }
@@ -64,6 +72,7 @@ fn report_import(
         Err(failure) if failure.is_invalid_request() => failure.advise(advice),
         Err(failure) => failure,
         Ok(()) if response.state.is_some() => return,
+        // An ID such as `nmae:tea` was probably meant as the lookup `name:tea`.
         Ok(()) if import::lookup::resembles_lookup(resource, imported) => {
             let text =
                 "The API has no object with this ID, and it names no attribute before its colon.";
@@ -97,8 +106,8 @@ fn hide_new_attributes(
 }
 
 /// Moves values that nobody would configure from the state into the memory, so that they cause no diff. Runs after
-/// an import, and in the first read of a state that another provider wrote (`predecessor`).
-fn hide_inherited(resource: &RestResource, predecessor: Option<&Value>, state: &mut Value) {
+/// an import, and in the first read of a state that another provider wrote (`predecessor_state`).
+fn hide_inherited(resource: &RestResource, predecessor_state: Option<&Value>, state: &mut Value) {
     let declaration = resource.declaration;
     let mut record = resource.private.get();
     if record.memory.is_imported() {
@@ -106,7 +115,7 @@ fn hide_inherited(resource: &RestResource, predecessor: Option<&Value>, state: &
         make_configurable(declaration, memory, state);
         let is_singleton = !occupant::is_keyed(declaration);
         record_imported_defaults(declaration, is_singleton, memory, state);
-    } else if let Some(prior) = predecessor {
+    } else if let Some(prior) = predecessor_state {
         let memory = Arc::make_mut(&mut record.memory);
         takeover::hide_filled(declaration.attributes, memory, prior, state);
     }

@@ -19,8 +19,10 @@ pub(super) async fn run(
     request: UpdateRequest<'_>,
     response: &mut UpdateResponse,
 ) {
-    let open = resource.private.open(response, |one| &mut one.private);
-    let response = &mut *open.response;
+    let private_guard = resource
+        .private
+        .open(response, |response| &mut response.private);
+    let response = &mut *private_guard.response;
     let timeouts_block = timeouts::given(resource.declaration, request.plan);
     let outline = resource.private.get().planned.take();
     let (config, ignored) = match outline {
@@ -32,6 +34,7 @@ pub(super) async fn run(
     };
     let config = &config;
     let request = UpdateRequest { config, ..request };
+    // An earlier release of the provider may have saved less in the private state than this one needs.
     applied::recall_applied(
         resource.declaration,
         &mut resource.private.get(),
@@ -39,10 +42,11 @@ pub(super) async fn run(
         request.prior,
     );
     provider_defaults::note_configured_scopes(&resource.private, config);
-    // The write replaces the memory, so the record keeps this fact.
+    // The update replaces the memory, which marks an import. Later updates still need to know that the state may lack secrets.
     if resource.memory().is_imported() {
         resource.private.get().imported = true;
     }
+    // A conflict may come from a parallel write of a related object, and the error then says so.
     let writing = siblings::begin_write(resource);
     match update::update_object(resource, request, ignored, response).await {
         Ok(()) => applied::note_applied(resource, config),

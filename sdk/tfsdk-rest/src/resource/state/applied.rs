@@ -21,12 +21,14 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     let declaration = resource.declaration;
     let mut record = resource.private.get();
     write_only_versions::remember(declaration, config, &mut record.write_only);
+    // From this write on, the digests above show which write-only values were sent.
     record.untracked.clear();
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));
 }
 
-/// Completes `record` with the entries that this release would have saved for the last applied configuration.
+/// Completes `record`, the private state, with the entries that this release would have saved for the last applied
+/// configuration. It runs before the plan and before the apply of an update.
 pub(crate) fn recall_applied(
     declaration: &'static Resource,
     record: &mut Record,
@@ -37,19 +39,24 @@ pub(crate) fn recall_applied(
     let Some(outline) = &record.configured else {
         return;
     };
+    // `created` means that a null in the state is "not set", so that setting the argument would replace the object.
     if lacks_sent_value(attributes, outline, prior) {
         record.created = false;
     }
-    // For other arguments, the prior state itself shows whether they were configured.
+    // Only optional and computed arguments need the outline: the prior state shows whether any other was configured.
+    // If the same arguments are still configured, none has been removed.
     let object = Kind::Object(attributes);
     if !object.has(is_optional_computed) || *outline == ignored::outline(attributes, config) {
         return;
     }
+    // The last applied configuration, rebuilt from the outline and the values of the state.
     let applied = ignored::configured_part(attributes, outline, prior);
     record
         .create_only
         .extend(create_only::configured(declaration, &applied));
-    if object.has(|attribute| is_optional_computed(attribute) && attribute.is_reset()) {
+    let resets_on_removal =
+        |attribute: &Attribute| is_optional_computed(attribute) && attribute.is_reset();
+    if object.has(resets_on_removal) {
         mark_configured(
             attributes,
             [&applied, prior],

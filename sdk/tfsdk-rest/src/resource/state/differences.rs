@@ -6,7 +6,8 @@
 //! `size` was planned as 2, but the API returns 1. If the next plan shows a diff, configure a value that the API keeps.
 //! ```
 //!
-//! The summary and the second sentence depend on the [`Cause`], and the last on what the configuration has.
+//! The summary and an optional explanation depend on the [`Cause`]. The advice also depends on whether the argument is
+//! configured. An *observation* may follow, which tells the provider's maintainer what the API has done.
 
 use super::settle::{SIMILAR_VALUE_ADVICE, Written};
 use crate::convergence::findings::{Finding, Mismatch};
@@ -33,7 +34,7 @@ pub(super) fn warn(
     } = written.content;
     let address = observations::address(declaration, path);
     if let Some(misfit) = exchange.unreadable(path) {
-        // The API has a value, and only the provider reads it as null.
+        // The API has a value, but it does not match the schema and was decoded as null. That has its own warning.
         exchange.warn_of(&misfit, plan, diagnostics);
         let observation = exchange.observation_of(&misfit, plan);
         return Finding::new(address, difference.mismatch, observation.as_ref());
@@ -104,13 +105,13 @@ impl Cause {
         if difference.mismatch == Mismatch::Similar {
             return Self::Similar;
         }
-        let of_others = written
+        let changes_of_others = written
             .exchange
             .concurrent_changes()
             .unconfigured()
             .cloned();
         if argument.is_unchanged()
-            && of_others.is_some_and(|changes| changes.has_changed(&difference.path))
+            && changes_of_others.is_some_and(|changes| changes.has_changed(&difference.path))
         {
             return Self::ChangedByOthers;
         }
@@ -156,7 +157,7 @@ fn was_sent(written: Written<'_>, difference: &Difference) -> bool {
             .any(|name| difference.is_in(name))
 }
 
-/// Completes a sentence about an attribute.
+/// The words after the attribute's name, such as "was planned as 2, but the API returns 1".
 fn describe_contrast(
     written: Written<'_>,
     difference: &Difference,
@@ -166,7 +167,7 @@ fn describe_contrast(
     let [planned, returned] = match &difference.values {
         Some((planned, returned)) => exchange
             .shown_pair([planned, returned])
-            .map(|one| one.to_string()),
+            .map(|value| value.to_string()),
         None => ["(sensitive value)"; 2].map(str::to_owned),
     };
     if argument.config.is_none() && argument.is_removed() {
@@ -180,14 +181,17 @@ fn describe_contrast(
 }
 
 fn advice(difference: &Difference, argument: &Argument<'_>, cause: Cause) -> &'static str {
+    // A similar value, such as `refs/heads/main` for `main`, warns in every plan.
     if difference.resemblance == Resemblance::Similar {
         return SIMILAR_VALUE_ADVICE;
     }
+    // The server's list has further elements.
     if difference.resemblance == Resemblance::Extended {
         return "The next plan shows the added elements. Configure them, or apply that plan to remove them.";
     }
     let is_configured = argument.config.is_some();
     match cause {
+        // The comparison has accepted this pair, although it could not prove that both are equal.
         Cause::Similar => {
             "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
              a value that the API keeps."

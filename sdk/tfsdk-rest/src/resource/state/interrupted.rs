@@ -20,8 +20,8 @@ use std::sync::Arc;
 use tfsdk::resource::CreateResponse;
 use tfsdk::{Diagnostics, Value};
 
-/// Saves in the memory how the server has rewritten values of a new object, so that they cause no diff. There was no read,
-/// so the evidence is `last_response`, completed from `state`.
+/// Saves in the *memory*, a part of the private state, how the server has rewritten values of a new object (`Web` as `web`),
+/// so that they cause no diff. There was no read, so the evidence is `last_response`, completed from `state`.
 pub(crate) fn learn_from_last_response(
     resource: &RestResource,
     content: Content<'_>,
@@ -31,7 +31,7 @@ pub(crate) fn learn_from_last_response(
     let declaration = resource.declaration;
     let (attributes, mut stored) = (declaration.attributes, state.clone());
     let returned = last_response.map_or(&Value::Null, |response| &response.value);
-    for name in attributes.iter().map(|one| one.name) {
+    for name in attributes.iter().map(|attribute| attribute.name) {
         if !member(returned, name).is_null() {
             put(&mut stored, name, member(returned, name).clone());
         }
@@ -40,11 +40,13 @@ pub(crate) fn learn_from_last_response(
     let stored = settle::managed_part(declaration, state, stored);
     let values = [content.config, content.plan, content.prior, &stored];
     let compared = compare_first_write(attributes, values);
-    // Nothing has warned of a similar value, so the next plan must show it.
+    // A value that is only similar may mean something else, and nothing has warned of it. So nothing is learned then,
+    // and the next plan shows the difference.
     let mut memory = match compared.similar.is_empty() {
         true => compared.learned,
         false => Memory::default(),
     };
+    // The next read and write must allow for changes that no read has shown.
     memory.mark_missed_write();
     resource.private.get().memory = memory.into();
 }
@@ -76,7 +78,9 @@ pub(crate) fn fail_if_create_incomplete(
     if due.is_empty() && !members.is_due() {
         return Ok(());
     }
-    write::undo(resource.declaration, &due, &Value::Null, &mut state);
+    // The state must not have the values that the unsent requests would have set.
+    let no_prior_state = &Value::Null;
+    write::undo(resource.declaration, &due, no_prior_state, &mut state);
     members.keep_in(&mut state);
     response.created(state);
     Err(Failure::new(
@@ -90,7 +94,7 @@ pub(crate) fn fail_if_update_incomplete(
     follow_ups: &[FollowUp],
     members: &PendingMembers,
 ) -> Result<(), Failure> {
-    let mut due = Vec::from_iter(follow_ups.iter().map(|one| one.operation.path));
+    let mut due = Vec::from_iter(follow_ups.iter().map(|follow_up| follow_up.operation.path));
     if members.is_due() {
         due.push("the operations for its members");
     }

@@ -74,33 +74,39 @@ fn relocate(value: &mut Json, from: &[&str], to: &[&str]) -> Outcome {
     if let Json::Array(all) = value {
         return all.iter_mut().try_for_each(|one| relocate(one, from, to));
     }
-    if from.len() > 1 && to.len() > 1 && from[0] == to[0] {
+    let has_common_parent = from.len() > 1 && to.len() > 1 && from[0] == to[0];
+    if has_common_parent {
         return visit(value, &from[..1], &|inner| {
             relocate(inner, &from[1..], &to[1..])
         });
     }
-    // The state of another branch may have the target already.
+    // Without a source, the target stays as it is: a provider of another source branch may have moved the value already.
     if let ([name], Json::Object(members)) = (from, &*value)
         && members.get(*name).is_none()
     {
         return Ok(());
     }
     let moved = take(value, from)?;
-    // A null creates no object around it. At the top level it does move, because an attribute that a state lacks counts as new.
+    // A null creates no object around it. To the top level it does move, because a read treats an attribute that the
+    // state lacks as one that was added to the schema.
     if moved.is_null() && to.len() > 1 {
         return Ok(());
     }
-    let mut place = value;
-    for name in to {
-        if place.is_null() {
-            *place = Json::object();
+    put_creating_parents(value, to, moved)
+}
+
+fn put_creating_parents(root: &mut Json, path: &[&str], value: Json) -> Outcome {
+    let mut target = root;
+    for name in path {
+        if target.is_null() {
+            *target = Json::object();
         }
-        let members = place
+        let members = target
             .as_object_mut()
             .ok_or("its new parent is not an object")?;
-        place = members.entry((*name).to_owned()).or_default();
+        target = members.entry((*name).to_owned()).or_default();
     }
-    *place = moved;
+    *target = value;
     Ok(())
 }
 

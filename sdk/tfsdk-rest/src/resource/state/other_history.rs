@@ -32,6 +32,7 @@ pub(crate) fn reconcile(
     response: &mut UpgradeStateResponse,
 ) {
     let version = request.state.version;
+    // A state of version 0 has had no steps on any branch.
     if version < 1 || resource.upgrades.is_empty() {
         return;
     }
@@ -66,10 +67,11 @@ fn address(path: &str) -> String {
 }
 
 impl Differences {
-    /// Applies a move or a drop whose source the state still has.
+    /// Applies a move or a drop whose source the state still has, which shows that the state has skipped it. Other steps
+    /// keep the attribute's name, so the addresses do not show whether they were applied.
     fn catch_up(&mut self, resource: &Resource, step: Migration, state: &mut Json) {
-        let is_source = |one: &String| *one == address(path_of(step));
-        let Some(at) = self.surplus.iter().position(is_source) else {
+        let is_source = |surplus: &String| *surplus == address(path_of(step));
+        let Some(position) = self.surplus.iter().position(is_source) else {
             return;
         };
         let target = match step {
@@ -78,13 +80,14 @@ impl Differences {
             _ => return,
         };
         let is_in_schema = |address: &String| find(resource.attributes, address).is_some();
+        // A move must not overwrite a value that the state has under the new name.
         let state_has_target = target
             .as_ref()
             .is_some_and(|to| is_in_schema(to) && !self.missing.contains(to));
         if state_has_target || apply(step, state).is_err() {
             return;
         }
-        self.surplus.remove(at);
+        self.surplus.remove(position);
         if let Some(target) = target {
             self.missing.retain(|missing| *missing != target);
             // A later step may move it on.
@@ -119,7 +122,7 @@ impl Differences {
         for (since, steps) in resource.upgrades {
             for step in *steps {
                 // A later step may move or drop an earlier target.
-                targets.retain(|one| *one != address(path_of(*step)));
+                targets.retain(|target| *target != address(path_of(*step)));
                 if let Migration::Move(_, to) = step
                     && *since <= version
                 {
@@ -127,13 +130,13 @@ impl Differences {
                 }
             }
         }
-        targets.iter().any(|one| self.missing.contains(one))
+        targets.iter().any(|target| self.missing.contains(target))
     }
 }
 
 fn find(attributes: &'static [Attribute], address: &str) -> Option<&'static Attribute> {
     let (name, rest) = address.split_once('.').unwrap_or((address, ""));
-    let found = attributes.iter().find(|one| one.name == name)?;
+    let found = attributes.iter().find(|attribute| attribute.name == name)?;
     match rest {
         "" => Some(found),
         _ => find(found.kind.members(), rest),
@@ -142,8 +145,11 @@ fn find(attributes: &'static [Attribute], address: &str) -> Option<&'static Attr
 
 /// Whether no read can restore the attribute at `address`: it identifies the object, is a secret, or is not returned.
 fn is_only_in_state(resource: &Resource, address: &str) -> bool {
-    let is_unread = |one: &Attribute| {
-        !one.write_only && (one.sensitive || !one.returned || holds_secrets(&one.kind))
+    // A write-only value is in no state, so it cannot be lost.
+    let is_unread = |attribute: &Attribute| {
+        let is_hidden =
+            attribute.sensitive || !attribute.returned || holds_secrets(&attribute.kind);
+        is_hidden && !attribute.write_only
     };
     identity(resource).contains(&address)
         || find(resource.attributes, address).is_some_and(is_unread)

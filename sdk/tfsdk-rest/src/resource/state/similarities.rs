@@ -37,23 +37,27 @@ impl Codec {
             return Vec::new();
         };
         let prior = prior.and_then(|prior| self.values(prior).ok());
+        // The tool has no plan, so the configuration serves as one.
         let known = Known::nothing().config(&config).plan(&config);
-        let stored = decode(self.0.attributes, &self.after_hooks(object, known), "").value;
-        let compared = compare_first_write(
-            self.0.attributes,
-            [&config, &config, &prior.unwrap_or_default(), &stored],
-        );
-        let all = compared.similar.iter();
-        all.filter_map(|one| self.similarity(one)).collect()
+        let declaration = self.0;
+        let stored = decode(declaration.attributes, &self.after_hooks(object, known), "").value;
+        let (plan, prior) = (&config, prior.unwrap_or_default());
+        let compared =
+            compare_first_write(declaration.attributes, [&config, plan, &prior, &stored]);
+        let differences = compared.similar.iter();
+        differences
+            .filter_map(|difference| self.similarity(difference))
+            .collect()
     }
 
     fn similarity(self, difference: &Difference) -> Option<Similarity> {
-        let attribute = chain(self.0, &difference.path).pop()?;
+        let declaration = self.0;
+        let attribute = chain(declaration, &difference.path).pop()?;
         let values = <[Value; 2]>::from(difference.values.clone().unwrap_or_default());
         Some(Similarity {
-            attribute: address(self.0, &difference.path),
+            attribute: address(declaration, &difference.path),
             mapping: accepting_entry(attribute, difference).to_owned(),
-            values: values.map(|one| untyped::json(&one).unwrap_or_default().to_string()),
+            values: values.map(|value| untyped::json(&value).unwrap_or_default().to_string()),
         })
     }
 }
@@ -61,6 +65,7 @@ impl Codec {
 /// The narrowest mapping entry that would accept the similar value. Providers do not suggest it: only a tool that has
 /// tried several values can tell whether it hides a real difference.
 fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static str {
+    // The difference of a secret has no values to compare.
     let Some((sent, stored)) = &difference.values else {
         return SIMILAR;
     };

@@ -31,8 +31,8 @@ pub(super) fn routes(resource: &RestResource, when: When) -> Routes {
 
 pub(super) fn routes_in(resource: &RestResource, phase: Phase) -> Routes {
     let when = match phase {
-    Phase::Create => When::Create,
-    Phase::Update => When::Update,
+        Phase::Create => When::Create,
+        Phase::Update => When::Update,
     };
     routes(resource, when)
 }
@@ -81,8 +81,9 @@ pub(crate) fn belongs_to_switch(
     routes_in(resource, phase).switches.iter().any(|switch| {
         let operation = operation_of(resource.declaration, switch);
         // A switch changes an object that exists, so its request is an update even right after a create.
-        switch.addresses().any(overlaps) || write::takes(resource.declaration, operation, chain, Phase::Update)
-        })
+        switch.addresses().any(overlaps)
+            || write::takes(resource.declaration, operation, chain, Phase::Update)
+    })
 }
 
 /// Whether a switch of the update sets `address` to null.

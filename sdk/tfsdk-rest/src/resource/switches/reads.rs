@@ -53,7 +53,9 @@ impl Switching<'_> {
         // a further read operation returns.
         let baseline = self.exchange.pre_read().baseline();
         match baseline {
-        Some(read) if write_count == 0 && !read::has_further_reads(self.resource.declaration) => {
+            Some(read)
+                if write_count == 0 && !read::has_further_reads(self.resource.declaration) =>
+            {
                 self.update_current(&read.value);
                 Ok(true)
             }
@@ -84,7 +86,8 @@ impl Switching<'_> {
             let chain = places::chain(declaration.attributes, address);
             let create = declaration.binding.create.as_ref();
             let is_sent = !chain.is_empty()
-            && create.is_some_and(|create| write::takes(declaration, create, &chain, Phase::Create));
+                && create
+                    .is_some_and(|create| write::takes(declaration, create, &chain, Phase::Create));
             if is_sent && !at(plan, address).is_unknown() {
                 value.clone_from(at(plan, address));
             }

@@ -84,16 +84,16 @@ impl Routes {
     pub(crate) fn involved(&self, switch: &Switch) -> BTreeSet<&'static str> {
         let (mut involved, mut unvisited) = (BTreeSet::new(), Vec::from_iter(switch.addresses()));
         while let Some(address) = unvisited.pop() {
-        if !involved.insert(address) {
-        continue;
-        }
-        for setter in self.setting(address) {
-        let related = setter.sets.iter().chain(setter.requires);
-        unvisited.extend(related.map(|(address, _)| *address));
-        }
+            if !involved.insert(address) {
+                continue;
+            }
+            for setter in self.setting(address) {
+                let related = setter.sets.iter().chain(setter.requires);
+                unvisited.extend(related.map(|(address, _)| *address));
+            }
         }
         involved
-        }
+    }
 
     /// The values that `switch` sets: its constants, and those of `goal` where it sends the configured value.
     pub(crate) fn effects(&self, switch: &Switch, goal: &Values) -> Values {
@@ -118,7 +118,9 @@ impl Routes {
         let mut reached = vec![(current.clone(), Vec::new())];
         for index in 0..MAX_STATES {
             let (values, route) = reached.get(index)?.clone();
-            let is_goal = goal.iter().all(|(address, wanted)| self.has(&values, address, wanted));
+            let is_goal = goal
+                .iter()
+                .all(|(address, wanted)| self.has(&values, address, wanted));
             if is_goal {
                 return Some(route);
             }

@@ -73,7 +73,8 @@ impl Switching<'_> {
             &arguments,
         );
         let no_prior_state = &Value::Null;
-        if let Err(error) = waiting::wait(resource, exchange, &underway, object, no_prior_state).await
+        if let Err(error) =
+            waiting::wait(resource, exchange, &underway, object, no_prior_state).await
         {
             // After a timeout or an interruption the change goes on, and the next run resumes the wait.
             if !matches!(error, WaitFailure::Failed(..)) {
@@ -133,13 +134,15 @@ impl Switching<'_> {
         object: &Value,
     ) -> Result<(), Failure> {
         let exists = self.read(object).await;
-        let is_reached = effects.iter().all(|(address, value)| self.routes.has(&self.current, address, value));
+        let is_reached = effects
+            .iter()
+            .all(|(address, value)| self.routes.has(&self.current, address, value));
         match exists {
-        Ok(true) if is_reached => Ok(()),
-        _ => {
-        let is_gone = matches!(exists, Ok(false));
-        Err(failure.missing(is_gone))
-        }
+            Ok(true) if is_reached => Ok(()),
+            _ => {
+                let is_gone = matches!(exists, Ok(false));
+                Err(failure.missing(is_gone))
+            }
         }
     }
 
@@ -154,7 +157,8 @@ impl Switching<'_> {
             exchange,
             Some(consistency::lag(self.resource.declaration, exchange)),
         );
-        let mut until_timeout = Retries::new(exchange, exchange.context.time_left().or(Some(LIMIT)));
+        let mut until_timeout =
+            Retries::new(exchange, exchange.context.time_left().or(Some(LIMIT)));
         loop {
             if !self.read(object).await? {
                 return Err(not_found());

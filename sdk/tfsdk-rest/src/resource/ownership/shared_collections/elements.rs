@@ -1,4 +1,4 @@
-//! Separates the *managed* elements of value collection, which the plan or the state has, from the *foreign* ones of others,
+//! Separates the *managed* elements of one collection, which the plan or the state has, from the *foreign* ones of others,
 //! and joins them again. Elements are matched by their keys. No IO.
 //!
 //! | Plan or state | Server | Managed | Foreign |
@@ -20,7 +20,7 @@ pub(super) struct Parts {
 }
 
 /// Splits `stored`, the collection on the server. `owned` has versions of the same collection, such as those of the plan
-/// and the prior state. An element is managed if value of them has its key.
+/// and the prior state. An element is managed if one of them has its key.
 pub(super) fn partition(attribute: &Attribute, owned: &[&Value], stored: &Value) -> Parts {
     let (managed, foreign) = match (attribute.kind, stored) {
         (Kind::Map(_), Value::Map(entries)) => {

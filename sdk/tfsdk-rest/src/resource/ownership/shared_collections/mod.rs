@@ -55,7 +55,8 @@ pub(crate) fn is_in_foreign_element(
 ) -> bool {
     // The path does not say which member is the key, so the key is sought as a JSON string anywhere in the state.
     let state_text = untyped::json(state).unwrap_or_default().to_string();
-    let shared_pointers = shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
+    let shared_pointers =
+        shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
     // A resource that is itself one element of its parent shares that collection.
     let in_parent = declaration
         .binding
@@ -63,15 +64,15 @@ pub(crate) fn is_in_foreign_element(
         .map(|element| pointer::of(element.at));
     let path = format!("/{path}");
     shared_pointers.chain(in_parent).any(|collection| {
-    let Some((_, inside_collection)) = path.split_once(&(collection + "/")) else {
-    return false;
-    };
-    let Some((key, _)) = inside_collection.split_once('/') else {
-    return false;
-    };
-    !state_text.contains(&Json::from(key).to_string())
+        let Some((_, inside_collection)) = path.split_once(&(collection + "/")) else {
+            return false;
+        };
+        let Some((key, _)) = inside_collection.split_once('/') else {
+            return false;
+        };
+        !state_text.contains(&Json::from(key).to_string())
     })
-    }
+}
 
 /// The managed and the foreign elements of the collection `stored`. `owned` has that collection in the plan and the state.
 pub(crate) fn split(
@@ -84,7 +85,7 @@ pub(crate) fn split(
         return system_keys::split(owned, stored);
     }
     let parts = if members::has_members(declaration, attribute) {
-    // Each element was added by a request of its own, and the server may have stored `Alice` as `alice`.
+        // Each element was added by a request of its own, and the server may have stored `Alice` as `alice`.
         let respelled = respelled_elements(attribute, owned, stored);
         partition(attribute, &[owned, &[&respelled]].concat(), stored)
     } else {
@@ -95,7 +96,11 @@ pub(crate) fn split(
 
 /// Removes the foreign elements from `stored`, an object that was read: those that none of the `owners`, such as
 /// the plan and the prior state, has.
-pub(crate) fn remove_foreign(declaration: &'static Resource, owners: &[&Value], stored: &mut Value) {
+pub(crate) fn remove_foreign(
+    declaration: &'static Resource,
+    owners: &[&Value],
+    stored: &mut Value,
+) {
     for (address, attribute) in shared_collections(declaration) {
         let owned = Vec::from_iter(owners.iter().map(|object| at(object, address)));
         let (managed, _) = split(
@@ -129,7 +134,9 @@ pub(crate) fn add_missing_elements(
     state: &mut Value,
 ) {
     let shared = shared_collections(declaration);
-    for (address, attribute) in shared.filter(|(_, attribute)| !members::has_members(declaration, attribute)) {
+    for (address, attribute) in
+        shared.filter(|(_, attribute)| !members::has_members(declaration, attribute))
+    {
         let missing = partition(attribute, &[at(state, address)], at(other, address)).foreign;
         put(state, address, joined(at(state, address).clone(), &missing));
     }
@@ -143,16 +150,19 @@ pub(crate) fn shared_in(
 ) -> Vec<(&'static str, &'static Attribute)> {
     let mut collections = Vec::from_iter(shared_collections(declaration));
     if collections.is_empty() {
-    return collections;
+        return collections;
     }
     let (replaced, content) = (decision.replaced_by(update), decision.content());
     collections.retain(|(address, _)| {
-    let top_level = address.split('.').next();
-    let is_replaced = replaced.iter().any(|attribute| top_level == Some(attribute.name));
-    is_replaced && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
+        let top_level = address.split('.').next();
+        let is_replaced = replaced
+            .iter()
+            .any(|attribute| top_level == Some(attribute.name));
+        is_replaced
+            && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
     });
     collections
-    }
+}
 
 /// Whether the collection at `address`, such as `acl.users`, goes away with an object around it, foreign elements and all.
 ///

@@ -74,15 +74,17 @@ pub(super) fn order_of_set(
 ) -> Option<Order> {
     // For `acl.users`, the chain has the attributes `acl` and `users`.
     let parents = address.match_indices('.').map(|(dot, _)| &address[..dot]);
-    let chain = parents.chain([address]).map(|prefix| declared(attributes, prefix));
+    let chain = parents
+        .chain([address])
+        .map(|prefix| declared(attributes, prefix));
     let chain: Vec<&Attribute> = chain.collect::<Option<_>>()?;
     if !matches!(chain.last()?.kind, Kind::Set(_)) {
-    return None;
+        return None;
     }
     let in_response = String::from_iter(chain.iter().copied().map(pointer::of_attribute));
     Some(Order {
-    pointer: chain.iter().copied().map(pointer::in_request).collect(),
-    stored: json.pointer(&in_response)?.as_array()?.to_vec(),
+        pointer: chain.iter().copied().map(pointer::in_request).collect(),
+        stored: json.pointer(&in_response)?.as_array()?.to_vec(),
     })
 }
 

@@ -81,7 +81,9 @@ async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure
     loop {
         // A lagging read may lack what other resources of this run have written, so the reader adds those edits.
         let reader = exchange.capturing(shared_object::recent_edits(write), needs_further_reads);
-        let fetched = read::fetch(declaration, &reader, write.arguments).await.map_err(unread)?;
+        let fetched = read::fetch(declaration, &reader, write.arguments)
+            .await
+            .map_err(unread)?;
         let Some(current) = fetched else {
             return Ok(None);
         };

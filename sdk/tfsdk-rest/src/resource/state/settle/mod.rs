@@ -65,7 +65,8 @@ pub(crate) type Enforced = (&'static str, Value);
 pub(crate) struct Settled {
     pub state: Value,
     pub enforced: Vec<Enforced>,
-    /// Whether a repair has failed to remove values that no plan would show if the state lacked them.
+    /// Whether a repair has failed to remove values that a refresh hides, such as elements of a shared collection. No plan
+    /// would show them again, so the update fails.
     pub has_leftovers: bool,
 }
 
@@ -76,24 +77,12 @@ pub(crate) async fn settle(
     stored: Value,
     diagnostics: &mut Diagnostics,
 ) -> Settled {
-    let resource = written.resource;
     losses::note_lost_foreign(written, &stored);
     let mut observed = observe::observe_in_any_order(written, stored).await;
     let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
 
-    // One failed repair does not show that the server insists on a value, so the next apply tries again.
-    let memory = resource.memory();
-    if repairs.has_failed && memory.has_unknown_origins() && !memory.has_missed_write() {
-        observed.compared.learned.mark_missed_write();
-    } else {
-        if memory.has_unknown_origins() {
-            observed = accept_survivors(written, observed, diagnostics);
-        }
-        if shown::may_be_stale(written, &observed) {
-            written.may_be_stale = true;
-            observed = observe(written, observed.stored, Leniency::Survivors);
-        }
-    }
+    let mut observed = judge_remaining(&mut written, observed, repairs.has_failed, diagnostics);
+    // Later updates then know that the server blanks whatever their bodies omit.
     if repairs.proves_resets {
         observed.compared.learned.mark_blanks_omitted();
     }
@@ -108,6 +97,33 @@ pub(crate) async fn settle(
         enforced: repairs.enforced,
         has_leftovers: repairs.has_leftovers,
     }
+}
+
+/// Decides whether the values that still differ after the repairs count as the server's own.
+///
+/// After an import, for example, the state has values of *unknown origin*: a user or the server may have set them. One that
+/// the write could not remove is a *survivor*, and is taken for the server's.
+fn judge_remaining(
+    written: &mut Written<'_>,
+    mut observed: Observed,
+    has_failed_repair: bool,
+    diagnostics: &mut Diagnostics,
+) -> Observed {
+    let memory = written.resource.memory();
+    // One failed repair does not show that the server insists on a value. The mark lets the next apply try once more.
+    if has_failed_repair && memory.has_unknown_origins() && !memory.has_missed_write() {
+        observed.compared.learned.mark_missed_write();
+        return observed;
+    }
+    if memory.has_unknown_origins() {
+        observed = accept_survivors(*written, observed, diagnostics);
+    }
+    // A read that lacks a change of the update may lag, so nothing is learned from it about the unchanged values.
+    if shown::may_be_stale(*written, &observed) {
+        written.may_be_stale = true;
+        observed = observe(*written, observed.stored, Leniency::Survivors);
+    }
+    observed
 }
 
 /// Warns of each remaining difference, and saves the findings and the new memory. Returns the state.
@@ -129,8 +145,8 @@ fn warn_and_save(written: Written<'_>, observed: Observed, diagnostics: &mut Dia
     value
 }
 
-/// Warns of the unconfigured booleans that were true on the server, and are not after the write. The state hides them, so
-/// they are no difference from the plan. Returns their addresses.
+/// Warns of the *lowered* flags: unconfigured booleans that were true on the server and are not after the write, as when a
+/// new `email` resets `verified`. The state hides them, so they are no difference from the plan. Returns their addresses.
 fn warn_of_lowered(
     written: Written<'_>,
     observed: &Observed,
@@ -141,6 +157,8 @@ fn warn_of_lowered(
     if !memory.has_values() {
         return BTreeSet::new();
     }
+    // The flags that the plan has as true are differences from it, so they are taken out first. Then the memory adds
+    // the values that the state hides, and the flags among those are the result.
     let mut expected = content.plan.clone();
     replace_lowered(attributes, write, &Value::Bool(false), &mut expected);
     restore_filled(attributes, &memory, content.prior, &mut expected);
@@ -157,22 +175,21 @@ fn warn_of_lowered(
     lowered
 }
 
-/// Records the create-only arguments for which the server stored another value.
+/// Records the create-only arguments for which the server stored another value, such as `zone = "a"` for `"b"`. A
+/// replacement would end the same way, so plans warn of them and show no diff.
 fn record_substitutes(written: Written<'_>, observed: &mut Observed) {
     let resource = written.resource;
     if observed.compared.differences.is_empty() {
         return;
     }
     let (state, memory) = (&observed.compared.value, resource.memory());
+    // After an update, a value that the create has not recorded is someone else's change.
     let earlier = match written.content.phase {
         Phase::Create => None,
         Phase::Update => Some(&*memory),
     };
-    let objects = [
-        state,
-        &next_refresh(resource.declaration, state, observed),
-        &observed.stored,
-    ];
+    let refreshed = next_refresh(resource.declaration, state, observed);
+    let objects = [state, &refreshed, &observed.stored];
     let learned = &mut observed.compared.learned;
     substitutes::record(resource.declaration.attributes, earlier, objects, learned);
 }

@@ -14,27 +14,30 @@ use crate::declaration::{Attribute, Resource};
 use crate::value::{is_zero, member};
 use tfsdk::{AttributePath, Value};
 
+/// Compares the object with a plan that has null for each removed argument, and returns the differences in which the
+/// server still has the old value.
 pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Difference> {
     let (declaration, content) = (written.resource.declaration, written.content);
     let plan_with_nulls = written.decision.with_removals(content.plan);
     if plan_with_nulls == *content.plan {
         return Vec::new();
     }
-    let after = next_refresh(declaration, content.plan, observed);
+    let next_state = next_refresh(declaration, content.plan, observed);
     let mut differences = compare(
         declaration.attributes,
         &plan_with_nulls,
-        &after,
+        &next_state,
         Against::Plan,
     )
     .differences;
     // The object just before the write, if someone else has changed it since the plan.
     let changed_by_others = written.exchange.concurrent_changes().state().clone();
+    // The server may have the prior `Web` as `web`, which is still the old value.
     let in_prior_spelling = refreshed(written.resource, content.prior, observed.stored.clone());
 
     differences.retain(|difference| {
         let path = &difference.path;
-        let stored = after.get(path);
+        let stored = next_state.get(path);
         let is_left_to_server = content.plan.get(path).is_some_and(Value::is_unknown);
         if !is_left_to_server || stored.is_some_and(|stored| is_reset(declaration, path, stored)) {
             return false;
@@ -51,6 +54,7 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
     differences
 }
 
+/// Whether `stored` is empty, or an object with only the server's defaults.
 fn is_reset(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
     let attribute = observations::chain(declaration, path).pop();
     is_zero(stored)
@@ -66,10 +70,11 @@ fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
 
 /// Whether each member of an object is empty or has its default.
 fn has_defaults(members: &[Attribute], object: &Value) -> bool {
-    let mut values = members.iter().map(|one| (one, member(object, one.name)));
-    !members.is_empty()
-        && object.as_object().is_some()
-        && values.all(|(one, value)| is_zero(value) || one.server_default().as_ref() == Some(value))
+    let is_default = |attribute: &Attribute| {
+        let value = member(object, attribute.name);
+        is_zero(value) || attribute.server_default().as_ref() == Some(value)
+    };
+    !members.is_empty() && object.as_object().is_some() && members.iter().all(is_default)
 }
 
 /// Whether the server cleared an object as far as it can: only numbers, which have no empty value, are unchanged.
@@ -85,6 +90,9 @@ fn is_half_cleared(stored: &Value, prior: &Value) -> bool {
 
 /// Whether an object still has all its prior members. It may have more: the state hides those that the server fills in.
 fn has_prior_members(stored: &Value, prior: &Value) -> bool {
-    let is_kept = |(name, one): (&String, &Value)| one.is_null() || one == member(stored, name);
-    !is_zero(prior) && prior.as_object().is_some_and(|all| all.iter().all(is_kept))
+    let is_kept = |(name, old): (&String, &Value)| old.is_null() || old == member(stored, name);
+    !is_zero(prior)
+        && prior
+            .as_object()
+            .is_some_and(|members| members.iter().all(is_kept))
 }

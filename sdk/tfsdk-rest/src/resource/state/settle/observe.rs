@@ -16,7 +16,7 @@ use crate::wire;
 use crate::wire::request::Content;
 use tfsdk::{Diagnostics, Value};
 
-/// Compares `stored` with the plan.
+/// Compares `stored`, the object on the server, with the plan. `written.known` is the state so far.
 pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
     let resource = written.resource;
     let declaration = resource.declaration;
@@ -27,6 +27,7 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
         plan,
         ..
     } = written.content;
+    // The id stays as it is known. Without a read operation, `stored` is a write's response, and only a missing id is filled in.
     match declaration.binding.read {
         Some(_) => identity::keep_identity(declaration, &mut stored, written.known),
         None => fill(&mut stored, &wire::identity(declaration), written.known),
@@ -37,9 +38,10 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
         let earlier = removal::without_removed(attributes, &resource.memory(), plan, &earlier);
         keep_secrets(attributes, &earlier, &mut stored);
     }
-    // A removed element that the server has kept is not one of others.
+    // With `prior`, an element that the plan removes and the server has kept is a difference, and not someone else's.
     shared_collections::remove_foreign(declaration, &[plan, prior], &mut stored);
     let values = [config, plan, prior, &stored];
+    // How the server rewrites values is learned only from the attributes that the requests have sent.
     let carried = verify::carried_by(written);
     let compared = compare_write(attributes, &resource.memory(), values, &carried, leniency);
     Observed { stored, compared }
@@ -56,14 +58,15 @@ pub(super) async fn observe_in_any_order(written: Written<'_>, stored: Value) ->
     }
 }
 
-/// Whether a list differs from the plan because the server shuffles it.
+/// Whether a list differs from the plan because the server shuffles it. That takes further reads, and a prior state to
+/// compare their order with.
 async fn shuffles(written: Written<'_>, observed: &Observed) -> bool {
     let resource = written.resource;
     let (prior, stored) = (written.content.prior, &observed.stored);
     if prior.is_null() {
         return false;
     }
-    let read = compare_read(
+    let refreshed = compare_read(
         resource.declaration.attributes,
         &resource.memory(),
         prior,
@@ -73,13 +76,14 @@ async fn shuffles(written: Written<'_>, observed: &Observed) -> bool {
         resource,
         written.exchange,
         written.known,
-        [prior, &read, stored],
+        [prior, &refreshed, stored],
     );
     search.await
 }
 
 /// Compares again, accepting the *survivors*: unconfigured values that the write could not remove, and that the server may
-/// have set itself. After an import, nothing tells who has set them. Warns once of each attribute.
+/// have set itself. After an import, nothing tells who has set them. `strict` is the comparison without that leniency. An
+/// attribute whose next refresh differs between the two has survivors, and gets one warning.
 pub(super) fn accept_survivors(
     written: Written<'_>,
     strict: Observed,
@@ -97,7 +101,7 @@ pub(super) fn accept_survivors(
     for attribute in declaration.attributes {
         let name = attribute.name;
         let has_survivors = member(&strict_state, name) != member(&lenient_state, name);
-        // A value that now counts as similar gets the warning for those.
+        // A value that is stored in a similar spelling has its own warning, or the mapping accepts it (`equal: similar`).
         let has_become_similar = lenient
             .compared
             .similar

@@ -27,6 +27,7 @@ pub(super) struct Repairs {
     pub has_leftovers: bool,
     /// Whether one has proven that the update resets the properties that it omits.
     pub proves_resets: bool,
+    /// The values that the server has kept although a repair sent others.
     pub enforced: Vec<Enforced>,
     /// The addresses of the values that have had a warning.
     pub warned: BTreeSet<String>,
@@ -57,6 +58,7 @@ fn has_failed_wait(written: Written<'_>) -> bool {
 }
 
 impl Repairs {
+    /// Sends up to two repairs by `operation`. A failed one is a warning, since the write itself has succeeded.
     async fn send_with(
         &mut self,
         operation: &'static Operation,
@@ -77,6 +79,7 @@ impl Repairs {
                         repair.report(&failure, diagnostics);
                     }
                     self.has_failed = true;
+                    // `kept` names the attributes with removed values that the server still has.
                     self.has_leftovers |= repair
                         .kept
                         .iter()
@@ -85,6 +88,7 @@ impl Repairs {
                 }
             };
             keep_secrets(declaration.attributes, &observed.stored, &mut stored);
+            // `lost` names the attributes whose planned value the server lacked. It enforces those that are unchanged.
             for name in &repair.lost {
                 let value = member(&stored, name);
                 if value == member(&observed.stored, name) {
@@ -93,6 +97,7 @@ impl Repairs {
             }
             *observed = observe_in_any_order(written, stored).await;
             self.proves_resets |= repair.proves_resets();
+            // The repair has overwritten the `doubtful` values, although someone else may have changed them.
             repair.warn_of_doubtful(diagnostics);
             self.warned
                 .extend(repair.doubtful.iter().map(ToString::to_string));

@@ -15,7 +15,8 @@ pub(crate) fn plan_or_prior(
 ) -> Value {
     let mut state = plan.clone();
     fill_unknown(&mut state, prior);
-    // The comparison of the state with itself leaves no unknown value.
+    // Values may still be unknown, also nested ones. A comparison never returns such a value, so one of the state with
+    // itself removes them.
     let stored = state.clone();
     compare(attributes, &state, &stored, Against::Plan).value
 }
@@ -37,7 +38,11 @@ pub(crate) fn fill_unreturned(
     known: &Value,
 ) -> Value {
     let mut plan = plan.clone();
-    for attribute in declaration.attributes.iter().filter(|a| !a.returned) {
+    for attribute in declaration
+        .attributes
+        .iter()
+        .filter(|attribute| !attribute.returned)
+    {
         let is_unknown = member(&plan, attribute.name).is_unknown();
         if is_unknown && let Some(value) = known.attribute(attribute.name) {
             put(&mut plan, attribute.name, value.clone());

@@ -44,8 +44,8 @@ impl Previous<'_> {
 
 impl Entries {
     pub(crate) fn of(kind: Kind) -> Self {
-        let shown = kind.members().iter().filter(|one| one.is_shown());
-        let pair = key_and_value(&Vec::from_iter(shown.map(|one| one.name)));
+        let in_schema = kind.members().iter().filter(|member| member.is_shown());
+        let pair = key_and_value(&Vec::from_iter(in_schema.map(|member| member.name)));
         Self { kind, pair }
     }
 
@@ -54,7 +54,8 @@ impl Entries {
         self.pair.is_some() || matches!(self.kind, Kind::Map(_))
     }
 
-    /// Converts the provider's argument to the type of the resource's attribute.
+    /// Converts the provider's argument to the type of the resource's attribute, such as `{env = "prod"}` to
+    /// `[{key = "env", value = "prod"}]`.
     pub(crate) fn converted(self, defaults: &Value) -> Value {
         match (defaults, self.pair) {
             (Value::Map(all), Some([key, value])) => {
@@ -103,8 +104,9 @@ impl Entries {
         self.merged(defaults, own, prior)
     }
 
-    /// The resource's own entries among `all`. A key stays on the side on which it was in `previous`. An entry with a new
-    /// key is the resource's own, unless it equals a default.
+    /// The resource's own entries among `all`, such as those that a read has returned. A key that was the resource's or a
+    /// default in `previous` stays so, even if the provider's defaults have changed since. An entry with a new key is the
+    /// resource's own, unless it equals a default.
     pub(crate) fn own(self, all: &Value, defaults: &Value, previous: Previous<'_>) -> Value {
         if all.is_unknown() {
             return Value::unknown();
@@ -112,20 +114,22 @@ impl Entries {
         let (previous_own, previous_all) = (self.entries(previous.own), self.entries(previous.all));
         let defaults = self.entries(defaults);
         let mut own = self.entries(all);
-        let count = own.len();
+        let total = own.len();
         own.retain(|entry| {
             let is_new = !has_key(&previous_all, entry.key);
             has_key(&previous_own, entry.key) || (is_new && !defaults.contains(entry))
         });
 
-        let involves_defaults = own.len() != count || previous_all.len() != previous_own.len();
-        if !involves_defaults {
+        let has_defaults = own.len() != total;
+        let had_defaults = previous_all.len() != previous_own.len();
+        if !has_defaults && !had_defaults {
             return all.clone();
         }
         // Null and `{}` stay as they were configured.
         if own.is_empty() && self.is_empty(previous.own) {
             return previous.own.clone();
         }
+        // The entries were left to the server, which has added none.
         if own.is_empty() && previous.own.is_unknown() {
             return Value::Null;
         }

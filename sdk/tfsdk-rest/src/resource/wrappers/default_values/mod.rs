@@ -60,22 +60,25 @@ impl WithDefaultsType {
 
 /// The computed `*_all` attribute for the collection at `address`; sensitive if that, a parent or a member is.
 fn computed_copy(schema: &Schema, address: &str) -> Option<Attribute> {
+    // The loop walks down the address, so afterwards `members` has those of the collection's elements.
     let mut members = Some(&schema.block.attributes);
     let mut collection = None;
     let mut sensitive = false;
     for name in address.split('.') {
-        let found = members?.get(name)?;
-        members = match &found.kind {
+        let attribute = members?.get(name)?;
+        members = match &attribute.kind {
             AttributeKind::Nested(_, members) => Some(members),
             AttributeKind::Type(_) => None,
         };
-        sensitive |= found.sensitive;
-        collection = Some(found);
+        sensitive |= attribute.sensitive;
+        collection = Some(attribute);
     }
+    let has_sensitive_member =
+        members.is_some_and(|members| members.values().any(|member| member.sensitive));
     let kind = AttributeKind::Type(collection?.value_type());
-    let mut all = Attribute::new(kind, Presence::Computed).keeps_prior_value();
-    all.sensitive = sensitive || members.is_some_and(|all| all.values().any(|one| one.sensitive));
-    Some(all.description(all_description(address)))
+    let mut copy = Attribute::new(kind, Presence::Computed).keeps_prior_value();
+    copy.sensitive = sensitive || has_sensitive_member;
+    Some(copy.description(all_description(address)))
 }
 
 impl ResourceType<Client> for WithDefaultsType {
@@ -108,6 +111,8 @@ impl ResourceType<Client> for WithDefaultsType {
     }
 }
 
+/// Each RPC converts its values to the declared view, calls `inner`, and converts the result back. Where `split` gets
+/// `Value::Null`, there is no prior state.
 struct WithDefaults {
     inner: Box<dyn Resource>,
     split: Split,
@@ -155,7 +160,9 @@ impl Resource for WithDefaults {
             ..request
         };
         let present = |state| split.as_planned(state, request.plan);
-        forward::create(&*self.inner, declared, response, present, |_| {}).await;
+        // Both views have the same attribute paths.
+        let keep_paths = |_: &mut Diagnostics| {};
+        forward::create(&*self.inner, declared, response, present, keep_paths).await;
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {

@@ -1,5 +1,9 @@
-//! Converts a plan to the declared view before the wrapped resource adjusts it, and back afterwards. The framework's
-//! *proposed* plan knows nothing of the defaults, so they are merged in here, and a changed default becomes an update.
+//! Merges the provider's default entries into a plan. The plan that the framework *proposes* knows nothing of them, so this
+//! is where a changed default becomes an update.
+//!
+//! Terraform sees the *presented* view, with the resource's own entries in `labels` and all in `labels_all`. The wrapped
+//! resource adjusts the plan in the *declared* view, with all in `labels`. A *parent* is an object around `labels`, such as
+//! `metadata`.
 //!
 //! ```text
 //! default_labels: {env = "test"} -> {env = "prod"}
@@ -31,11 +35,12 @@ impl Split {
 
     /// The planned value of `labels_all`.
     fn planned_entries(&self, proposed: &Value, config: &Value, prior: &Value) -> Value {
-        let (proposed_own, prior_all) =
-            (planned_at(proposed, self.address), self.all_entries(prior));
-        let configured =
-            self.entries
-                .merged_config(&self.defaults, planned_at(config, self.address), prior_all);
+        let proposed_own = planned_at(proposed, self.address);
+        let prior_all = self.all_entries(prior);
+        let configured_own = planned_at(config, self.address);
+        let configured = self
+            .entries
+            .merged_config(&self.defaults, configured_own, prior_all);
         if configured.is_unknown() {
             return configured;
         }
@@ -46,7 +51,7 @@ impl Split {
         if !configured.is_null() {
             return configured;
         }
-        // There are no defaults either, so the server's entries stay.
+        // There are no defaults either. If the framework keeps the computed `labels`, `labels_all` stays too.
         let is_unchanged =
             self.is_computed(self.address) && proposed_own == at(prior, self.address);
         if is_unchanged {
@@ -79,6 +84,7 @@ impl Split {
     ) -> Value {
         let all = planned_at(&plan, self.address).clone();
         let is_changed = prior.is_null() || all != *self.all_entries(prior);
+        // Configured entries must stay as proposed. Only those that the server chooses follow from the new `labels_all`.
         let own = if is_changed && self.is_server_chosen(config) {
             self.entries.own(&all, &self.defaults, Previous::NONE)
         } else {
@@ -105,7 +111,7 @@ impl Split {
     /// Whether the server chooses the resource's own entries, because they are computed and not configured.
     fn is_server_chosen(&self, config: &Value) -> bool {
         let mut addresses = self.parents().chain([self.address]);
-        let unset = addresses.find(|one| planned_at(config, one).is_null());
-        unset.is_some_and(|one| self.is_computed(one))
+        let outermost_unset = addresses.find(|address| planned_at(config, address).is_null());
+        outermost_unset.is_some_and(|address| self.is_computed(address))
     }
 }

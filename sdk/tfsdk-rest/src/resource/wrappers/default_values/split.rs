@@ -38,7 +38,7 @@ impl Split {
         address: &'static str,
         client: Option<&Client>,
     ) -> Self {
-        let kind = declared(attributes, address).map(|one| one.kind);
+        let kind = declared(attributes, address).map(|attribute| attribute.kind);
         let entries = Entries::of(kind.unwrap_or(crate::declaration::STRING));
         let defaults = client.and_then(|client| client.default_values.get(address));
         Self {
@@ -81,10 +81,12 @@ impl Split {
         // An unknown parent cannot hold entries, so only its computed members stay unknown.
         for parent in self.parents() {
             if at(&object, parent).is_unknown() {
-                let members = self.members(parent).map(|one| match is_computed(one) {
-                    true => (one.name, Value::unknown()),
-                    false => (one.name, Value::Null),
-                });
+                let members = self
+                    .members(parent)
+                    .map(|member| match is_computed(member) {
+                        true => (member.name, Value::unknown()),
+                        false => (member.name, Value::Null),
+                    });
                 put(&mut object, parent, Value::object(members));
             }
         }
@@ -92,9 +94,11 @@ impl Split {
         object
     }
 
+    /// The attributes of the object at the address `parent` that are in the schema.
     pub(super) fn members(&self, parent: &str) -> impl Iterator<Item = &'static Attribute> + use<> {
-        let all = declared(self.attributes, parent).map_or(&[][..], |one| one.kind.members());
-        all.iter().filter(|one| one.is_shown())
+        let members =
+            declared(self.attributes, parent).map_or(&[][..], |object| object.kind.members());
+        members.iter().filter(|member| member.is_shown())
     }
 
     /// `object` with `labels` set to `own` and `labels_all` to `all`.
@@ -159,21 +163,24 @@ impl Split {
 
     /// The presented view of the result of a write, which must match `plan`.
     pub(crate) fn as_planned(&self, declared: Value, plan: &Value) -> Value {
-        let (own, all) = (
-            planned_at(plan, self.address),
-            at(&declared, self.address).clone(),
-        );
+        let own = planned_at(plan, self.address);
+        let all = at(&declared, self.address).clone();
         let mut object = match own.is_wholly_known() {
             true => self.with_entries(declared, own.clone(), all),
             false => self.presented(declared, plan),
         };
-        if let Some(unconfigured) = self.parents().find(|one| planned_at(plan, one).is_null()) {
+        // Terraform rejects a parent that was planned as null, even if it holds only the defaults.
+        if let Some(unconfigured) = self
+            .parents()
+            .find(|parent| planned_at(plan, parent).is_null())
+        {
             put(&mut object, unconfigured, Value::Null);
         }
         object
     }
 }
 
+/// Whether the attribute can have a value without being configured: from the server, or as a default.
 pub(super) fn is_computed(attribute: &Attribute) -> bool {
     attribute.may_be_computed() || attribute.provider_default().is_some()
 }

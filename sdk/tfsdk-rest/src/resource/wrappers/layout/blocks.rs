@@ -22,18 +22,23 @@ pub(crate) struct Node {
     /// `None` if it only contains blocks.
     pub nesting: Option<Nesting>,
     /// Whether the declared value is one object, and the presented one a collection.
-    pub wraps: bool,
+    pub wraps_one_object: bool,
     /// Whether the server may choose the value. It is then presented as an attribute (see `computed_blocks`).
     pub is_computed: bool,
     /// Whether it cannot be configured at all.
     is_read_only: bool,
+    /// The blocks among its members.
     pub inside: Blocks,
 }
 
 impl Blocks {
-    pub(crate) fn new(attributes: &'static [Attribute], all: &[(&'static str, Nesting)]) -> Self {
+    /// `blocks` has the dotted address of each attribute that Terraform sees as a block.
+    pub(crate) fn new(
+        attributes: &'static [Attribute],
+        blocks: &[(&'static str, Nesting)],
+    ) -> Self {
         let mut root = Self::default();
-        for &(address, nesting) in all {
+        for &(address, nesting) in blocks {
             root.insert(attributes, address, nesting);
         }
         root
@@ -41,15 +46,16 @@ impl Blocks {
 
     fn insert(&mut self, attributes: &[Attribute], address: &'static str, nesting: Nesting) {
         let (name, rest) = address.split_once('.').unwrap_or((address, ""));
-        let attribute = attributes.iter().find(|one| one.name == name);
+        let attribute = attributes.iter().find(|attribute| attribute.name == name);
         let node = self.0.entry(name).or_default();
         if !rest.is_empty() {
-            let members = attribute.map_or(&[][..], |one| one.kind.members());
+            let members = attribute.map_or(&[][..], |parent| parent.kind.members());
             return node.inside.insert(members, rest, nesting);
         }
         node.nesting = Some(nesting);
         if let Some(attribute) = attribute {
-            node.wraps = nesting != Nesting::Single && matches!(attribute.kind, Kind::Object(_));
+            node.wraps_one_object =
+                nesting != Nesting::Single && matches!(attribute.kind, Kind::Object(_));
             node.is_read_only = attribute.presence == Presence::Computed;
             node.is_computed = attribute.may_be_computed();
         }
@@ -93,7 +99,8 @@ impl Blocks {
         }
     }
 
-    /// A path into an element of a set ends at the set, because Terraform cannot address the element.
+    /// Adds the index 0 after each list block that wraps one object. A path into such a set block ends at the set, because
+    /// Terraform cannot address its element.
     pub(crate) fn presented_path(&self, declared: &AttributePath) -> AttributePath {
         let (mut path, mut blocks) = (AttributePath::root(), Some(self));
         let mut steps = declared.steps().iter().peekable();
@@ -106,7 +113,7 @@ impl Blocks {
             blocks = node.map(|node| &node.inside);
             let leads_inside = steps.peek().is_some();
             if let Some(node) = node
-                && node.wraps
+                && node.wraps_one_object
                 && leads_inside
             {
                 if node.nesting == Some(Nesting::Set) {
@@ -127,7 +134,7 @@ impl Blocks {
             if let Step::Attribute(name) = step {
                 let node = blocks.and_then(|blocks| blocks.get(name));
                 blocks = node.map(|node| &node.inside);
-                if node.is_some_and(|node| node.wraps) {
+                if node.is_some_and(|node| node.wraps_one_object) {
                     steps.next();
                 }
             }
@@ -141,10 +148,12 @@ impl Node {
     fn is_never_null(&self) -> bool {
         let is_collection = matches!(self.nesting, Some(Nesting::List | Nesting::Set));
         // In an optional and computed list, null leaves the elements to the server, and `[]` removes them.
-        let null_differs_from_empty = !self.wraps && self.is_computed && !self.is_read_only;
+        let null_differs_from_empty =
+            !self.wraps_one_object && self.is_computed && !self.is_read_only;
         is_collection && !null_differs_from_empty
     }
 
+    /// The list or set of this block, with `element` or empty.
     fn collection(&self, element: Option<Value>) -> Value {
         match self.nesting {
             Some(Nesting::Set) => Value::set(element),
@@ -155,14 +164,14 @@ impl Node {
     fn wrapped(&self, declared: Value) -> Value {
         match self.inside.wrapped(declared) {
             Value::Null if self.is_never_null() => self.collection(None),
-            object @ Value::Object(_) if self.wraps => self.collection(Some(object)),
+            object @ Value::Object(_) if self.wraps_one_object => self.collection(Some(object)),
             value => value,
         }
     }
 
     fn unwrapped(&self, presented: Value) -> Value {
         match self.inside.unwrapped(presented) {
-            Value::List(all) | Value::Set(all) if self.wraps => {
+            Value::List(all) | Value::Set(all) if self.wraps_one_object => {
                 all.into_iter().next().unwrap_or_default()
             }
             Value::List(all) | Value::Set(all) if all.is_empty() && self.is_never_null() => {

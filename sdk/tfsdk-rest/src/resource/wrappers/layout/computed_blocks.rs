@@ -1,12 +1,13 @@
-//! Gives a block that the server may fill in a schema that Terraform supports. It has no computed blocks, but accepts block
-//! syntax for an attribute whose type is a list or set of objects ("attributes as blocks").
+//! Gives a block that the server may fill in a schema that Terraform supports. Terraform has no computed blocks, but
+//! accepts block syntax for an attribute whose type is a list or set of objects ("attributes as blocks").
 //!
 //! ```text
 //! configuration: disk { size = 1 }
 //! schema:        disk = list(object({size = number, id = string})), optional and computed
 //! ```
 //!
-//! Such a type has no rules for its members, so an equality and a validator take their place.
+//! The members of such a type cannot be optional or computed, and its length has no limit. [`ContainsConfigured`] and
+//! [`AtMostOne`] make up for that.
 
 use super::blocks::Node;
 use crate::declaration::Nesting;
@@ -29,6 +30,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
             retype(member, inner);
         }
     }
+    // An attribute that only contains blocks keeps its kind.
     let Some(nesting) = node.nesting else {
         return;
     };
@@ -44,7 +46,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
         (_, Nesting::List) => Type::list(object),
         (_, Nesting::Set) => Type::set(object),
     };
-    // A new attribute, because keys apply only to nested ones.
+    // The attribute is built anew to drop its `keyed_by`, which only a nested attribute may have.
     let mut retyped = Attribute::new(AttributeKind::Type(plain), attribute.presence);
     retyped.sensitive = sensitive;
     retyped.description = std::mem::take(&mut attribute.description);
@@ -53,7 +55,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
     retyped.validators = std::mem::take(&mut attribute.validators);
     if attribute.presence != Presence::Computed {
         retyped.equality = Some(Arc::new(ContainsConfigured));
-        if node.wraps {
+        if node.wraps_one_object {
             retyped.validators.push(Arc::new(AtMostOne));
         }
     }
@@ -61,9 +63,9 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
 }
 
 fn has_sensitive(attributes: &BTreeMap<Cow<'static, str>, Attribute>) -> bool {
-    attributes.values().any(|one| {
-        one.sensitive
-            || matches!(&one.kind, AttributeKind::Nested(_, inner) if has_sensitive(inner))
+    attributes.values().any(|attribute| {
+        attribute.sensitive
+            || matches!(&attribute.kind, AttributeKind::Nested(_, inner) if has_sensitive(inner))
     })
 }
 
@@ -76,20 +78,26 @@ impl Equality for ContainsConfigured {
     fn equal(&self, prior: &Value, configured: &Value) -> bool {
         match (prior, configured) {
             (_, Value::Null) => true,
-            (Value::Object(_), Value::Object(members)) => members.iter().all(|(name, one)| {
-                // Terraform passes an omitted nested block as an empty collection.
-                let prior = member(prior, name);
-                let is_omitted = one.as_elements().is_some_and(<[Value]>::is_empty)
-                    && elements(prior).iter().all(|one| one.as_object().is_some());
-                is_omitted || self.equal(prior, one)
-            }),
-            (Value::List(priors), Value::List(all)) => {
-                let mut pairs = priors.iter().zip(all);
-                priors.len() == all.len() && pairs.all(|(prior, one)| self.equal(prior, one))
+            (Value::Object(_), Value::Object(members)) => {
+                members.iter().all(|(name, configured)| {
+                    // Terraform passes an omitted nested block as an empty collection. Blocks hold only objects.
+                    let prior = member(prior, name);
+                    let is_omitted_block =
+                        configured.as_elements().is_some_and(<[Value]>::is_empty)
+                            && elements(prior)
+                                .iter()
+                                .all(|element| element.as_object().is_some());
+                    is_omitted_block || self.equal(prior, configured)
+                })
             }
-            (Value::Set(priors), Value::Set(all)) => {
-                let is_covered = |one| priors.iter().any(|prior| self.equal(prior, one));
-                priors.len() == all.len() && all.iter().all(is_covered)
+            (Value::List(priors), Value::List(configs)) => {
+                let mut pairs = priors.iter().zip(configs);
+                priors.len() == configs.len()
+                    && pairs.all(|(prior, config)| self.equal(prior, config))
+            }
+            (Value::Set(priors), Value::Set(configs)) => {
+                let is_covered = |config| priors.iter().any(|prior| self.equal(prior, config));
+                priors.len() == configs.len() && configs.iter().all(is_covered)
             }
             _ => prior == configured,
         }

@@ -20,17 +20,19 @@ impl Translator {
     /// Removes the derived attributes, after using them to fill in the identifying attributes that are missing.
     pub(crate) fn take_derived(&self, object: &mut Value) {
         for (name, template) in self.layout.derived {
-            let taken = object.as_object_mut().and_then(|all| all.remove(*name));
-            let Some(Value::String(text)) = taken else {
+            let derived = object
+                .as_object_mut()
+                .and_then(|members| members.remove(*name));
+            let Some(Value::String(text)) = derived else {
                 continue;
             };
             let missing = self.missing_identifiers(template, object);
             if missing.is_empty() {
                 continue;
             }
-            for (source, value) in
-                parse_template(self.resource, template, &text).unwrap_or_default()
-            {
+            // A text that does not match the template fills in nothing. `check_derived` reports it.
+            let parts = parse_template(self.resource, template, &text).unwrap_or_default();
+            for (source, value) in parts {
                 if missing.contains(&source.as_str()) {
                     put_into(self.resource.attributes, object, &source, value);
                 }
@@ -91,7 +93,8 @@ impl Translator {
     }
 }
 
-/// Fills in `template`. The result is unknown if a source is unknown, and otherwise null if one is null.
+/// Fills in `template` from its *sources*, the attributes in braces. The result is unknown if a source is unknown, and
+/// otherwise null if one is null.
 fn joined(template: &str, object: &Value) -> Value {
     if parameters(template).any(|source| planned_at(object, source).is_unknown()) {
         return Value::unknown();

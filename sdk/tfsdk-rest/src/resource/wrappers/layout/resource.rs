@@ -6,6 +6,9 @@
 //! RestResource        cup = {size = 1}, and a warning at `cup.size`
 //! Terraform's state   cup = [{size = 1}], and that warning at `cup[0].size`
 //! ```
+//!
+//! The round trip may turn `[]` into null. `restore` then copies the value back from Terraform's plan or state (see `zeros`).
+//! The *predecessor* is a provider that this one replaces. If it used SDKv2, its states have `""` and 0 for unset arguments.
 
 use super::Translator;
 use super::zeros::{Reference, restore};
@@ -82,7 +85,8 @@ impl Resource for LaidOut {
 
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         let translator = &self.translator;
-        let [config, prior] = [request.config, request.prior].map(|one| translator.declared(one));
+        let [config, prior] =
+            [request.config, request.prior].map(|value| translator.declared(value));
         let proposed = take(&mut response.plan);
         let declared_proposal = translator.declared(&proposed);
         response.plan = declared_proposal.clone();
@@ -93,6 +97,7 @@ impl Resource for LaidOut {
             ..request
         };
         self.inner.modify_plan(declared, response).await;
+        // The plan modifiers of single attributes, which the provider's own code declares.
         hooks::plan_attributes(
             translator.layout,
             [&config, &prior],
@@ -120,7 +125,7 @@ impl Resource for LaidOut {
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
         let translator = &self.translator;
-        let [config, plan] = [request.config, request.plan].map(|one| translator.declared(one));
+        let [config, plan] = [request.config, request.plan].map(|value| translator.declared(value));
         let declared = CreateRequest {
             config: &config,
             plan: &plan,
@@ -143,6 +148,7 @@ impl Resource for LaidOut {
         self.inner.read(declared, response).await;
         if let Some(state) = response.state.take() {
             let mut state = translator.presented(state, request.prior);
+            // A refresh from `""` to null would be reported as a change outside Terraform.
             if translator.stores_zeros() {
                 restore(
                     &translator.blocks,
@@ -158,6 +164,7 @@ impl Resource for LaidOut {
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let translator = &self.translator;
+        // A computed block is planned with null for the members that it omits, which the update must not clear.
         let mut plan = request.plan.clone();
         restore(
             &translator.blocks,
@@ -166,8 +173,9 @@ impl Resource for LaidOut {
             &mut plan,
         );
         let [config, mut plan, mut prior] =
-            [request.config, &plan, request.prior].map(|one| translator.declared(one));
+            [request.config, &plan, request.prior].map(|value| translator.declared(value));
         if translator.stores_zeros() {
+            // The zero values that stand for unset arguments must not be sent.
             let attributes = translator.resource.attributes;
             takeover::drop_zeros(attributes, &config, [&mut prior, &mut plan]);
         }

@@ -21,11 +21,12 @@ use tfsdk::{Type, timeouts};
 type Attributes = BTreeMap<Cow<'static, str>, Attribute>;
 
 impl Translator {
+    /// Converts the schema of the declared attributes to the one that Terraform sees.
     pub(crate) fn schema(&self, mut declared: Schema) -> Schema {
         let root = &mut declared.block;
         extract_blocks(root, &self.blocks);
         if self.stores_zeros() {
-            // SDKv2 stores null for unset timeouts, so that block is left out.
+            // SDKv2 stores zero values for unset arguments, but null for unset timeouts, so that block stays as it is.
             let timeouts_block = root.blocks.remove_entry(timeouts::NAME);
             allow_zeros_in_block(root);
             root.blocks.extend(timeouts_block);
@@ -40,7 +41,8 @@ impl Translator {
     }
 }
 
-/// Moves the attributes that `blocks` names into the nested blocks of `parent`. A computed one stays an attribute.
+/// Moves the attributes that `blocks` names into the nested blocks of `parent`. A computed one stays an attribute,
+/// because Terraform has no computed blocks. So does one that only contains blocks.
 fn extract_blocks(parent: &mut Block, blocks: &Blocks) {
     for (name, node) in blocks.iter() {
         let Some(mut attribute) = parent.attributes.remove(name) else {
@@ -60,6 +62,7 @@ fn extract_blocks(parent: &mut Block, blocks: &Blocks) {
     }
 }
 
+/// The block for a nested attribute, with its members, validators and plan rules.
 fn nested_block(attribute: Attribute, nesting: Nesting, node: &Node) -> NestedBlock {
     let replaces = attribute.follows(PlanRule::RequiresReplace);
     let keys = attribute.keys().to_vec();
@@ -76,16 +79,21 @@ fn nested_block(attribute: Attribute, nesting: Nesting, node: &Node) -> NestedBl
         member.sensitive |= attribute.sensitive;
     }
     extract_blocks(&mut contents, &node.inside);
+    let unlimited = 0;
     let min_items = u32::from(attribute.presence == Presence::Required);
     let mut block = match nesting {
         Nesting::Single => {
             NestedBlock::new(BlockNestingMode::Single, contents).items(min_items, min_items)
         }
-        Nesting::List => NestedBlock::new(BlockNestingMode::List, contents).items(min_items, 0),
-        Nesting::Set => NestedBlock::new(BlockNestingMode::Set, contents).items(min_items, 0),
+        Nesting::List => {
+            NestedBlock::new(BlockNestingMode::List, contents).items(min_items, unlimited)
+        }
+        Nesting::Set => {
+            NestedBlock::new(BlockNestingMode::Set, contents).items(min_items, unlimited)
+        }
     };
     block.validators = attribute.validators;
-    if node.wraps {
+    if node.wraps_one_object {
         block = block.holding_one_object();
     }
     if replaces {
@@ -101,8 +109,12 @@ fn allow_zeros_in_block(block: &mut Block) {
     }
 }
 
+/// Lets each optional argument keep a prior `""`, 0 or `[]` without a diff while it is not configured.
 fn allow_zeros(attributes: &mut Attributes) {
-    for attribute in attributes.values_mut().filter(|one| !one.write_only) {
+    for attribute in attributes
+        .values_mut()
+        .filter(|attribute| !attribute.write_only)
+    {
         if let AttributeKind::Nested(_, members) = &mut attribute.kind {
             allow_zeros(members);
         }

@@ -5,6 +5,9 @@
 //! ```text
 //! plan: tags = [], note = ""    result: tags = null, note = null    restored: tags = [], note = ""
 //! ```
+//!
+//! A *zero* or *empty* value is null, `""`, 0, `false` or an empty collection. A *computed block* is one that the server may
+//! fill in. Terraform sees it as one plain value, whose members the provider cannot plan singly (see `computed_blocks`).
 
 use super::blocks::{Blocks, Node};
 use crate::value::{is_zero, member, pair};
@@ -46,6 +49,7 @@ impl Restorer {
         if reference == result {
             return;
         }
+        // An update copies nothing until it reaches a computed block.
         if self.kind == Reference::StateInUpdate && node.is_some_and(|node| node.is_computed) {
             let kind = Reference::InComputedBlock;
             return Self { kind }.restore(None, None, reference, result);
@@ -74,13 +78,14 @@ impl Restorer {
             (Value::Set(elements), Value::Set(results)) => {
                 let partners = pair(results, elements);
                 self.restore_elements(blocks, elements, results, partners.into_iter());
+                // The elements may have changed, so the set is normalised again.
                 *result = Value::set(std::mem::take(results));
             }
             _ => {}
         }
     }
 
-    /// Restores each object in `results` from the element of `reference` at its position in `partners`.
+    /// Restores each object in `results` from its counterpart, whose index in `reference` is given by `partners`.
     fn restore_elements(
         &self,
         blocks: Option<&Blocks>,
