@@ -50,6 +50,7 @@ pub fn keep(context: Context<'_>, lock: &Lock<'_>, provider: &mut Provider) {
     }
 }
 
+/// `None` if the inferred action stays: the lock has nothing to keep, or cannot be merged with it.
 fn merged_action(
     context: Context<'_>,
     lock: &Lock<'_>,
@@ -81,7 +82,8 @@ fn merged_action(
     Some(merged)
 }
 
-/// An action returns nothing, so the server fills in no argument.
+/// The merge makes some arguments optional and computed, as it would for a resource. An action returns nothing, so they
+/// become plain optional ones.
 fn drop_computed(arguments: &mut Attributes) {
     for argument in arguments.values_mut() {
         if argument.presence == Presence::OptionalComputed {
@@ -156,12 +158,15 @@ impl LockedInvocation<'_> {
             ..
         } = *self;
         let documented = lock.index.operation(api, call);
+        // The merge is that of resources, so the one request counts as a create and its response as a read.
         let place = Place {
             create: Body::request(api, documented, &call.wraps),
             read: Body::response(api, documented, &call.unwraps),
             ..Place::nowhere(api)
         };
         let mut locked = self.attributes.clone();
+        // Only the attributes need the document's new parameter names, so the respelled copy of the request is
+        // discarded.
         parameters::respell(api, &lock.index, &mut self.call.clone(), &mut locked);
         let fit = Fit {
             api,
@@ -176,6 +181,7 @@ impl LockedInvocation<'_> {
                 mapping: self.mapping_control(call, moved_properties(&locked, inferred)),
                 requests: RequestNeeds::default(),
                 misfits: &concessions.attributes,
+                // This keeps the locked plan rules of computed attributes; see `attribute::pair::presence`.
                 had_update: true,
                 has_update: false,
             };
@@ -192,7 +198,8 @@ impl LockedInvocation<'_> {
                     attributes: inferred,
                 },
             );
-            match concessions.settle(&misfits, &mut merged, None, inferred) {
+            let no_update = None;
+            match concessions.settle(&misfits, &mut merged, no_update, inferred) {
                 Verdict::Fits => return Some((merged, renames)),
                 Verdict::MergeAgain => {}
                 Verdict::Unfit => return None,

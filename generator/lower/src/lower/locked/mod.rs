@@ -60,8 +60,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The previous model.
 #[derive(Clone, Copy)]
 pub struct Previous<'a> {
-    /// It may lack descriptions and the reasons of nested attributes.
+    /// The lock as it is first read, for speed possibly without descriptions and the reasons of nested attributes.
     pub model: &'a Provider,
+    /// Reads the rest on demand.
     pub file: Option<&'a dyn ModelFile>,
     /// The types of `--update`. An empty name stands for all.
     pub updates: &'a [String],
@@ -140,7 +141,8 @@ impl<'a> Lock<'a> {
         })
     }
 
-    /// The locked version of a type, unless `is_same` holds for it or `--update` names it. Records it as contested.
+    /// The locked version of a type that needs a merge, which is then recorded as contested. `None` if the lock lacks
+    /// the type, if `is_same` holds for it, or if `--update` names it. `types` selects its map, such as the resources.
     fn differing<T>(
         &self,
         name: &str,

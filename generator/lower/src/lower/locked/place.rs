@@ -20,6 +20,18 @@ pub enum Direction {
     Response,
 }
 
+/// Whether a request body or a parameter with these schemas takes values of this type.
+pub fn request_accepts(api: &Api, request: &Body, kind: &Kind) -> bool {
+    let is_response = false;
+    request.fits(api, kind, is_response)
+}
+
+/// Whether values of a response with these schemas can be read into this type.
+fn response_returns(api: &Api, response: &Body, kind: &Kind) -> bool {
+    let is_response = true;
+    response.fits(api, kind, is_response)
+}
+
 /// How a variant of the model is recognised among the schemas of a `oneOf`.
 #[derive(Clone, Copy, PartialEq)]
 enum VariantMatch {
@@ -27,7 +39,8 @@ enum VariantMatch {
     AllMembers,
 }
 
-/// The schemas at one property path, in each body of a type.
+/// The schemas at one property path, in each body of a type. A [`Body`] without schemas means that the property is
+/// absent.
 #[derive(Clone)]
 pub struct Place<'a> {
     pub api: &'a Api,
@@ -56,6 +69,7 @@ impl<'a> Place<'a> {
             |call: &Operation| Body::request(api, index.operation(api, call), &call.wraps);
         let response =
             |call: &Operation| Body::response(api, index.operation(api, call), &call.unwraps);
+        // A follow-up request that supplies attributes is a further read, whose response adds to that of the read.
         let further_reads = operations
             .then
             .iter()
@@ -119,7 +133,8 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// Like [`Self::of_unmatched`], but a free-form object has any member of the type of its values.
+    /// Like [`Self::of_unmatched`], but an object without named properties has every member, with the schema of its
+    /// values.
     pub fn of_retained(&self, attribute: &Attribute) -> Self {
         self.map(|body, direction| {
             if body.is_free_form() && !attribute.inline {
@@ -129,6 +144,7 @@ impl<'a> Place<'a> {
         })
     }
 
+    /// The schemas of `attribute` inside one body of its `object`.
     fn member(
         &self,
         object: &Body,
@@ -138,18 +154,23 @@ impl<'a> Place<'a> {
     ) -> Body {
         let (api, is_request) = (self.api, direction == Direction::Request);
         match &attribute.kind {
+            // A variant that is the whole value, such as the string in "a string or a list", is at the object's own
+            // path.
             _ if attribute.whole => object.clone(),
+            // An object variant is one of the schemas of the `oneOf`.
             Kind::Object(members) if attribute.inline => object.variant(
                 api,
                 members,
                 is_request,
                 variants == VariantMatch::AllMembers,
             ),
+            // The map of additional properties is the object itself.
             _ if attribute.inline => object.clone(),
             _ if !is_request => object
                 .at(api, &attribute.wire)
                 .without(|schema| schema.write_only),
-            // A reference is sent with its id, which the schema of its target often marks as read-only.
+            // The braces in `/rack/{}/id` mark a reference. It is sent with its id, which the schema of its target
+            // often marks as read-only.
             _ if attribute.sent_at.contains("/{") => object.at(api, &attribute.sent_at),
             _ => object
                 .at(api, request_location(attribute))
@@ -194,18 +215,18 @@ impl<'a> Place<'a> {
     }
 
     pub fn accepts(&self, kind: &Kind) -> bool {
-        self.request().fits(self.api, kind, false)
+        request_accepts(self.api, self.request(), kind)
     }
 
     pub fn returns(&self, kind: &Kind) -> bool {
-        self.read.fits(self.api, kind, true)
+        response_returns(self.api, &self.read, kind)
     }
 
     /// Whether the document still accepts or returns the attribute's type here.
     pub fn allows(&self, attribute: &Attribute) -> bool {
         let kind = &attribute.kind;
         if !is_sent(attribute) {
-            return self.returns(kind) || self.created.fits(self.api, kind, true);
+            return self.returns(kind) || response_returns(self.api, &self.created, kind);
         }
         match attribute.presence {
             Presence::Constant => self.is_writable(),

@@ -16,7 +16,8 @@ use crate::mapping::Mapping;
 use crate::model::{Operation, Provider, Resource};
 use crate::openapi::Api;
 
-/// Adds the notes and warnings. If `sink` has errors, rewords those instead.
+/// Runs after lowering, and adds the notes and warnings. If `sink` has errors, `provider` may be partial, so only those
+/// errors are reworded.
 pub fn report(
     api: &Api,
     mapping: &Mapping,
@@ -39,6 +40,7 @@ pub fn report(
     }
 }
 
+/// Adds one note for each locked resource of which the API has removed operations.
 fn note_removed_operations(
     index: &Index,
     previous: &Provider,
@@ -54,6 +56,7 @@ fn note_removed_operations(
                 .flat_map(operations);
             current.any(|(_, other)| is_same_call(other, call))
         };
+        // A mapping may still name an operation that the document lacks.
         let lost = removed_operations(index, locked).filter(|(_, call)| !is_still_called(call));
         let lost = Vec::from_iter(lost.map(|(key, call)| format!("its {key}, `{}`", call.call())));
         if !lost.is_empty() {

@@ -1,5 +1,8 @@
-//! Warns of a new property that a request requires and may lack. The attribute cannot simply be required if only the
-//! update needs it, and it is not sent at all if the mapping states the body.
+//! Warns if a create or an update requires a property that is new since the lock, and the provider may send the request
+//! without it. That happens in two cases:
+//!
+//! - The attribute is optional, because only the update requires it.
+//! - The mapping states the request's `body`, which does not mention the attribute.
 //!
 //! ```text
 //! document    PUT /teams/{id} now requires `region`, POST /teams does not
@@ -26,10 +29,12 @@ struct NewAttribute<'a> {
 pub fn report(api: &Api, index: &Index, previous: &Provider, provider: &Provider, sink: &mut Sink) {
     for (type_name, locked) in &previous.resources {
         let resource = provider.resources.get(type_name);
+        // A resource that is a list element of its parent has the parent's requests, and no bodies of its own.
         let Some(resource) = resource.filter(|resource| resource.element.is_none()) else {
             continue;
         };
         for (name, attribute) in resource.attributes.iter() {
+            // An inline attribute, such as a variant of a `oneOf`, is no property.
             if attribute.inline || has_property(locked, attribute) {
                 continue;
             }
@@ -41,6 +46,7 @@ pub fn report(api: &Api, index: &Index, previous: &Provider, provider: &Provider
             };
             let place = Place::of_resource(api, index, resource).of(attribute);
             new.check("create", &resource.operations.create, &place.create, sink);
+            // An update that the lock lacks has no earlier requirements to compare with.
             if let Some(update) = &resource.operations.update
                 && locked.operations.update.is_some()
             {
@@ -50,6 +56,7 @@ pub fn report(api: &Api, index: &Index, previous: &Provider, provider: &Provider
     }
 }
 
+/// Whether the locked resource has an attribute for the same API property, under any name.
 fn has_property(locked: &Resource, attribute: &Attribute) -> bool {
     locked
         .attributes
@@ -58,7 +65,7 @@ fn has_property(locked: &Resource, attribute: &Attribute) -> bool {
 }
 
 impl NewAttribute<'_> {
-    /// Warns if `call`, which the mapping names by `key`, requires the `property` and may lack it.
+    /// Warns if `call` requires the `property` and may lack it. `key` is `create` or `update`, as in the mapping.
     fn check(&self, key: &str, call: &Operation, property: &Body, sink: &mut Sink) {
         if !property.exists() || !property.is_required {
             return;
@@ -69,9 +76,10 @@ impl NewAttribute<'_> {
             name,
             ..
         } = *self;
-        let is_left_out = !call.sends_object() && call.inputs().all(|input| input != name);
+        let is_missing_from_stated_body =
+            !call.sends_object() && call.inputs().all(|input| input != name);
         let accepts_null = property.schemas.iter().any(|schema| schema.nullable);
-        let help = if is_left_out {
+        let help = if is_missing_from_stated_body {
             format!("add `{name}` to the `body` of its `{key}` in the mapping")
         } else if self.attribute.presence == Presence::Optional && !accepts_null {
             let line =

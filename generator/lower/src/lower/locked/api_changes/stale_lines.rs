@@ -6,6 +6,9 @@
 //! error      the property `fax` of `team` was removed from the API
 //! help       remove this entry
 //! ```
+//!
+//! Three kinds of line are recognised: one that names a removed path, the entry of a resource that has lost an
+//! operation, and the entry of an attribute whose property is gone. Every other diagnostic stays as it is.
 
 use super::removed_operations;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, Target};
@@ -23,6 +26,7 @@ const REMOVE_OR_REPLACE: &str = "remove the line, or name the operation that rep
 
 pub struct StaleLines<'a> {
     pub api: &'a Api,
+    /// Finds the document's operation for a request of the lock.
     pub index: &'a Index,
     pub mapping: &'a Mapping,
     pub previous: Previous<'a>,
@@ -44,6 +48,7 @@ impl StaleLines<'_> {
         }
     }
 
+    /// The new text, if the error is about a mapping line that the lock explains. The first label points at that line.
     fn wording(&self, error: &Diagnostic) -> Option<Wording> {
         let is_unmatched = matches!(
             error.code,
@@ -63,6 +68,7 @@ impl StaleLines<'_> {
     fn of_named_path(&self, position: &Position) -> Option<Wording> {
         let file = self.api.sources.file(position.file);
         let line = file.at(&position.pointer)?;
+        // An operation is written as `update: PUT /teams/{id}` or as `update: {call: PUT /teams/{id}}`.
         let text = line
             .as_str()
             .or_else(|| line.get("call").and_then(Tree::as_str))?;
@@ -134,10 +140,13 @@ impl StaleLines<'_> {
         }
     }
 
+    /// For the entry of an attribute whose property no body of the resource `name` has any more.
     fn of_attribute(&self, name: &str, locked: &Resource, address: &str) -> Option<Wording> {
+        // The entry has the address before any `rename`, and the lock the one after it.
         let address = renaming::followed(address, self.mapping.resources.get(name)?);
         let root = Place::of_resource(self.api, self.index, locked);
         let (attribute, place) = root.find(&locked.attributes, &address)?;
+        // A path parameter is in no body, so its absence there proves nothing.
         if place.exists() || attribute.is(Fact::PathParameter) {
             return None;
         }

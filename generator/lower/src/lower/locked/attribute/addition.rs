@@ -33,6 +33,8 @@ pub fn adapted(
     scope: &Scope<'_>,
 ) -> Option<Attribute> {
     let inferred_address = scope.inferred_address(name);
+    // The results of a data source cannot break a configuration. In the other cases, the mapping or an earlier merge
+    // that did not fit the document has overruled the lock.
     let is_taken_as_inferred = merge.usage == Usage::Read
         || merge.mapping.decides(&inferred_address)
         || merge.misfits.contains(&scope.address(name))
@@ -40,6 +42,7 @@ pub fn adapted(
     if is_taken_as_inferred {
         return Some(inferred.clone());
     }
+    // It would only fill a parameter or a request that the lock has discarded.
     if merge.requests.unused.contains(&inferred_address) {
         return None;
     }
@@ -52,7 +55,8 @@ pub fn adapted(
     with_harmless_presence(inferred, siblings.locked, scope)
 }
 
-/// The new `variant` without the members whose properties an existing attribute sends.
+/// The new `variant` of a `oneOf` without the members whose properties an existing attribute sends. A `whole` variant,
+/// such as the string in "a string or a list", has no properties in the enclosing object.
 fn without_duplicates(variant: &Attribute, scope: &Scope<'_>) -> Attribute {
     let is_duplicate = |member: &Attribute| {
         is_sent(member) && scope.sent_pointers.contains(&request_pointer(member))
@@ -68,6 +72,7 @@ fn without_duplicates(variant: &Attribute, scope: &Scope<'_>) -> Attribute {
     added
 }
 
+/// Whether an existing attribute sends the same property, a part of it or the object around it.
 fn is_already_sent(attribute: &Attribute, siblings: &AttributeMap, scope: &Scope<'_>) -> bool {
     if !is_sent(attribute) || attribute.inline {
         return false;
@@ -80,6 +85,7 @@ fn is_already_sent(attribute: &Attribute, siblings: &AttributeMap, scope: &Scope
 fn overlaps(path: &[String], object: &AttributeMap) -> bool {
     let mut sent = object.values().filter(|member| is_sent(member));
     sent.any(|member| match &member.kind {
+        // The members of a variant are properties of the same JSON object.
         Kind::Object(variant) if member.inline && !member.whole => overlaps(path, variant),
         _ if member.inline => false,
         _ => {
@@ -108,24 +114,28 @@ fn with_harmless_presence(
     let may_be_omitted = place.is_writable() && !place.is_required() && !scope.mapped.presence;
     let mut added = inferred.clone();
     match inferred.presence {
+        // A new constant would change the requests of existing configurations.
         Presence::Constant if may_be_omitted => return None,
         Presence::Required if may_be_omitted => leave_to_server(&mut added),
         // `fit::mend` sends it as a constant, so that users need not set it.
         Presence::Required if is_implied_tag(inferred, locked_siblings, &scope.place) => {
             return None;
         }
-        // An existing object keeps a secret that its configuration does not have.
+        // Without a reset, an existing object keeps a secret that its configuration does not have, and no default
+        // overwrites it.
         _ if added.sensitive && added.is_enforced() => added.reset = None,
         _ => {}
     }
     Some(added)
 }
 
-/// Whether the attribute only selects a variant of the create's body, and the `locked` attributes imply which.
+/// Whether the attribute only selects a variant of the create's body, and the `locked` attributes imply which: a locked
+/// `number` implies `type: "card"` if only the card variant has a number.
 fn is_implied_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_>) -> bool {
     let mut variants = requirements::of(place.api, &place.create);
     let property = attribute.request_property();
     let is_tag = variants.len() > 1 && variants.iter().all(|variant| variant.has_tag(&property));
     let sent = Vec::from_iter(locked.values().filter(|member| is_sent(member)));
+    // `sort` returns whether one variant fits these attributes better than all others.
     is_tag && requirements::sort(&mut variants, sent.into_iter())
 }

@@ -6,6 +6,9 @@
 //! integer           number            number
 //! string            object            not compatible
 //! ```
+//!
+//! A `Scalar` is a value for which the API takes several types, such as a string or a number. Terraform has it as a
+//! string.
 
 use crate::model::Kind;
 

@@ -29,7 +29,8 @@ pub struct Matching<'a> {
     pub only_inferred: Vec<&'a str>,
 }
 
-/// The tests for the same property, in the order in which they are tried.
+/// The tests for the same property, in the order in which they are tried. An attribute's `wire` is its path in
+/// responses.
 const ROUNDS: [fn(&Candidate<'_>) -> bool; 7] = [
     is_unchanged,
     is_parameter_of_same_name,
@@ -56,6 +57,7 @@ impl<'a> Matching<'a> {
         place: &Place<'_>,
         usage: Usage,
     ) -> Self {
+        // A data source shows only the attributes that are read back.
         let in_schema = locked
             .iter()
             .filter(|(_, attribute)| usage == Usage::Configured || attribute.is_readable());
@@ -73,6 +75,7 @@ impl<'a> Matching<'a> {
         for test in ROUNDS {
             matching.take_best(|names| usize::from(is_same_property(&candidate(names), test)));
         }
+        // The variants of a `oneOf` have no property, and are matched by their content.
         matching.take_best(|names| {
             let variants = candidate(names);
             likeness(variants.locked, variants.inferred, variants.has_same_name)
@@ -123,6 +126,7 @@ fn is_unchanged(candidate: &Candidate<'_>) -> bool {
         && is_sent(candidate.locked) == is_sent(candidate.inferred)
 }
 
+/// A path or query parameter is in no body, so only its name identifies it.
 fn is_parameter_of_same_name(candidate: &Candidate<'_>) -> bool {
     candidate.has_same_name && (is_parameter(candidate.locked) || is_parameter(candidate.inferred))
 }
@@ -153,7 +157,8 @@ fn has_moved(candidate: &Candidate<'_>) -> bool {
     candidate.has_same_name && !place.of_unmatched(locked).allows(locked)
 }
 
-/// The name is the same, and the paths differ because of the mapping, or only below the same request property.
+/// The name is the same, and the paths differ because of the mapping, or only below the same request property, as
+/// `owner` and `owner.id` do.
 fn is_placed_differently(candidate: &Candidate<'_>) -> bool {
     let Candidate {
         locked, inferred, ..

@@ -77,10 +77,13 @@ pub fn merge(
     scope: &Scope<'_>,
     renames: &mut Renames,
 ) -> Attributes {
+    // The members of a newly read object need the merge even if they are equal; see `pair::presence`.
     if !scope.is_newly_read && equivalence::attributes(locked, inferred) {
         return inferred.clone();
     }
+    // The document may have respelled properties, such as `userName` to `user_name`.
     let locked = &*properties::respelled(locked, inferred, &scope.place);
+    // An object that has become a `oneOf` stays flat, unless a changed key such as `variants` decides its shape.
     let flattened = match merge.mapping.reshapes_type() {
         true => None,
         false => variants::flat::flattened(locked, inferred),
@@ -140,7 +143,7 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// Merges each match. Returns the inferred members that must be added besides; see [`is_displaced`].
+    /// Merges each match. Returns the inferred members that must also be added as new attributes; see [`is_displaced`].
     fn merge_matches(&mut self, matches: &[Match<'a>], renames: &mut Renames) -> Vec<&'a str> {
         let mut displaced = Vec::new();
         let mut named_by_mapping = Vec::new();
@@ -235,7 +238,8 @@ impl<'a> Object<'a> {
 }
 
 /// Whether the match stays computed with its locked type, while requests take its property in another type. The
-/// inferred argument then needs an attribute of its own.
+/// inferred argument then needs an attribute of its own. For example, the lock has the computed object `owner`, and the
+/// create has begun to take `owner` as a string.
 fn is_displaced(locked: &Attribute, inferred: &Attribute, merged: &Attribute) -> bool {
     merged.presence == Presence::Computed
         && is_sent(inferred)

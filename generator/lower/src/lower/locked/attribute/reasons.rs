@@ -7,8 +7,8 @@
 use super::kinds;
 use crate::model::{Attribute, Fact, Topic, Validator};
 
-/// Marks an attribute and its members as taken whole from the lock. Its nested objects are rebuilt, so they lose the
-/// names under which the lock shared them.
+/// Marks an attribute and its members as taken whole from the lock. The lock stores a nested object that several
+/// attributes share once, under a name. Rebuilding the members drops that name.
 pub fn marked_as_kept(mut attribute: Attribute) -> Attribute {
     if let Some(members) = attribute.kind.object_mut() {
         *members = members
@@ -26,35 +26,35 @@ pub fn marked_as_kept(mut attribute: Attribute) -> Attribute {
 /// Adds a reason that lists the decisions in which `merged` differs from `inferred`, and removes inference's reasons
 /// for those.
 pub fn explained(mut merged: Attribute, inferred: &Attribute, is_renamed: bool) -> Attribute {
-    let mut kept = Vec::new();
+    let mut locked_decisions = Vec::new();
     if is_renamed {
-        kept.push("name");
+        locked_decisions.push("name");
     }
     if kinds::combined(&merged.kind, &inferred.kind) != inferred.kind {
-        kept.push("type");
+        locked_decisions.push("type");
     }
     if (merged.sent, merged.returned) != (inferred.sent, inferred.returned) {
-        kept.push("bodies");
+        locked_decisions.push("bodies");
     }
     if !has_same_presence(&merged, inferred) {
-        kept.push("presence");
+        locked_decisions.push("presence");
         Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], &mut merged.reasons);
     }
     if merged.replaces != inferred.replaces {
-        kept.push("update in place");
+        locked_decisions.push("update in place");
         Topic::retract(&[Topic::REPLACE], &mut merged.reasons);
     }
     if merged.sensitive != inferred.sensitive {
-        kept.push("sensitivity");
+        locked_decisions.push("sensitivity");
     }
     if merged.equality != inferred.equality {
-        kept.push("comparison");
+        locked_decisions.push("comparison");
     }
     if !value_validators(&merged).eq(value_validators(inferred)) {
-        kept.push("validation");
+        locked_decisions.push("validation");
     }
-    if !kept.is_empty() {
-        let because = format!("the lock decides its {}", kept.join(", "));
+    if !locked_decisions.is_empty() {
+        let because = format!("the lock decides its {}", locked_decisions.join(", "));
         merged.reasons.push(Fact::Kept.because(because));
     }
     merged

@@ -44,30 +44,28 @@ impl Renames {
     }
 }
 
-/// Rewrites the names in the relations that the `merged` members have from inference. `merged_names` has the merged
-/// name for each inferred one.
+/// Rewrites the names in the relations, such as `ConflictsWith`, that the `merged` members have from inference.
+/// `merged_names` has the merged name for each inferred one.
 pub fn in_relations(
     merged: &mut AttributeMap,
     inferred: &AttributeMap,
     merged_names: &BTreeMap<&str, String>,
 ) {
-    let changed = merged_names
-        .iter()
-        .filter(|(from, to)| **from != to.as_str());
-    let changed = Vec::from_iter(changed);
+    let mut changed = Vec::from_iter(merged_names);
+    changed.retain(|(from, to)| **from != to.as_str());
     if changed.is_empty() {
         return;
     }
-    let with_relations = merged_names
-        .iter()
-        .filter(|(from, _)| {
-            inferred[**from]
-                .validators
-                .iter()
-                .any(Validator::is_relation)
-        })
-        .filter_map(|(_, name)| Some((name.clone(), merged.get(name)?.clone())));
-    let mut with_relations = AttributeMap::from_iter(with_relations);
+    // Only these members have inferred names in their relations. One that only the lock has is left alone.
+    let mut with_relations = AttributeMap::default();
+    for (inferred_name, name) in merged_names {
+        let validators = &inferred[*inferred_name].validators;
+        if validators.iter().any(Validator::is_relation)
+            && let Some(member) = merged.get(name)
+        {
+            with_relations.insert(name.clone(), member.clone());
+        }
+    }
 
     let mut rename = |from: &str, to: &str| {
         relations::follow(&mut with_relations, from, Some(to));

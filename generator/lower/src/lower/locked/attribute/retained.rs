@@ -26,9 +26,11 @@ pub fn unmatched(
     scope: &Scope<'_>,
 ) -> Option<Attribute> {
     let address = scope.address(name);
+    // An earlier merge that retained it did not fit the document.
     if merge.misfits.contains(&address) {
         return None;
     }
+    // A locked request uses it, for example as a path parameter, so it need not be in any body.
     if merge.requests.unchanged.contains(&address) {
         return Some(marked_as_kept(locked.clone()));
     }
@@ -55,24 +57,29 @@ pub fn if_working(
         return None;
     }
 
-    let mut kept = locked.clone();
-    if let Some(members) = kept.kind.object_mut() {
+    let mut retained = locked.clone();
+    if let Some(members) = retained.kind.object_mut() {
         *members = working_members(merge, address, locked, &place.inside(&locked.kind))?.into();
     }
     // An update that the resource has gained must not send what only the create takes.
     let gains_update = merge.has_update && !merge.had_update;
-    let is_create_only = is_sent(&kept) && kept.replaces && !place.update.exists();
-    if gains_update && is_create_only && kept.sent == Sent::Always {
-        kept.sent = Sent::OnCreate;
+    let is_create_only = is_sent(&retained) && retained.replaces && !place.update.exists();
+    if gains_update && is_create_only && retained.sent == Sent::Always {
+        retained.sent = Sent::OnCreate;
     }
-    let is_password = kept.kind.is_text() && place.is_password() && !kept.is_sensitivity_mapped();
+    // Lowering has not seen this attribute, so the mapping's `sensitive` and a new `format: password` are applied here.
+    let is_password =
+        retained.kind.is_text() && place.is_password() && !retained.is_sensitivity_mapped();
     if hidden == Hidden::Value || is_password {
-        (kept.sensitive, kept.example) = (true, None);
+        (retained.sensitive, retained.example) = (true, None);
     }
-    if kept.description.is_empty() && !kept.inline && kept.presence != Presence::Constant {
-        kept.description = place.description();
+    if retained.description.is_empty()
+        && !retained.inline
+        && retained.presence != Presence::Constant
+    {
+        retained.description = place.description();
     }
-    Some(marked_as_kept(kept))
+    Some(marked_as_kept(retained))
 }
 
 /// The members of the `locked` object that still work. `None` if the API has removed them all.
@@ -89,8 +96,8 @@ fn working_members(
             return Some((name.clone(), member.clone()));
         }
         let place = place.of_retained(member);
-        let kept = if_working(merge, &format!("{address}.{name}"), member, &place)?;
-        Some((name.clone(), kept))
+        let retained = if_working(merge, &format!("{address}.{name}"), member, &place)?;
+        Some((name.clone(), retained))
     });
     let mut working = AttributeMap::from_iter(working);
     validators::drop_dangling(&mut working);
@@ -98,41 +105,44 @@ fn working_members(
     (!has_lost_all).then_some(working)
 }
 
-/// Copies the mapping's settings from the `inferred` attribute to the one that is `kept` in its place. `None` if a
-/// setting cannot be copied, because it depends on the type.
+/// Copies the mapping's settings from the `inferred` attribute to the locked one that is `retained` in its place.
+/// `None` if a setting cannot be copied, because it depends on the type.
 pub fn with_mapped_settings(
-    mut kept: Attribute,
+    mut retained: Attribute,
     inferred: &Attribute,
     mapped: MappedDecisions,
 ) -> Option<Attribute> {
-    if depends_on_type(&kept, inferred, mapped) {
+    if depends_on_type(&retained, inferred, mapped) {
         return None;
     }
     if mapped.presence {
-        (kept.presence, kept.plan, kept.clear) = (inferred.presence, inferred.plan, inferred.clear);
+        (retained.presence, retained.plan, retained.clear) =
+            (inferred.presence, inferred.plan, inferred.clear);
     }
     if mapped.replacement {
-        kept.replaces = inferred.replaces;
+        retained.replaces = inferred.replaces;
     }
-    let stays_sensitive = kept.sensitive && !mapped.sensitivity;
-    kept.sensitive = inferred.sensitive || stays_sensitive;
-    if kept.is_mapped() || inferred.is_mapped() {
-        kept.description.clone_from(&inferred.description);
+    let stays_sensitive = retained.sensitive && !mapped.sensitivity;
+    retained.sensitive = inferred.sensitive || stays_sensitive;
+    if retained.is_mapped() || inferred.is_mapped() {
+        retained.description.clone_from(&inferred.description);
         let of_mapping = inferred.reasons.iter().filter(|reason| reason.is_mapped());
-        kept.reasons.retain(|reason| !reason.is_mapped());
-        kept.reasons.extend(of_mapping.cloned());
+        retained.reasons.retain(|reason| !reason.is_mapped());
+        retained.reasons.extend(of_mapping.cloned());
     }
-    kept.deprecated.clone_from(&inferred.deprecated);
-    Some(kept)
+    retained.deprecated.clone_from(&inferred.deprecated);
+    Some(retained)
 }
 
-/// Whether the mapping has a setting that `kept` lacks, and that was only applied to the type of `inferred`.
-fn depends_on_type(kept: &Attribute, inferred: &Attribute, mapped: MappedDecisions) -> bool {
-    let in_lock = MappedDecisions::of(kept, kept);
+/// Whether the mapping has a setting that `retained` lacks, and that was only applied to the type of `inferred`. A new
+/// `validate` for a string cannot be copied to a locked object.
+fn depends_on_type(retained: &Attribute, inferred: &Attribute, mapped: MappedDecisions) -> bool {
+    // Comparing the attribute with itself gives the decisions of the keys that it had in the lock.
+    let in_lock = MappedDecisions::of(retained, retained);
     let has_new_validators = mapped.validators && !in_lock.validators;
     let has_new_equality = mapped.equality && !in_lock.equality;
-    let is_set_alike = kept.presence.is_argument() == inferred.presence.is_argument()
-        && kept.default == inferred.default;
+    let is_set_alike = retained.presence.is_argument() == inferred.presence.is_argument()
+        && retained.default == inferred.default;
     let has_new_presence = mapped.presence && !is_set_alike;
     has_new_validators || has_new_equality || has_new_presence
 }

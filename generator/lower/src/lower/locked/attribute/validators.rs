@@ -17,10 +17,11 @@ use std::mem::{Discriminant, discriminant};
 
 /// Drops the new validators of a value that a configuration may fail although it passed the `locked` ones.
 pub fn drop_new(locked: &[Validator], inferred: &mut Vec<Validator>) {
-    let changed = locked
+    let edited_or_removed = locked
         .iter()
         .filter(|validator| !inferred.contains(validator));
-    let changed = Vec::from_iter(changed.map(Family::of));
+    let changed = Vec::from_iter(edited_or_removed.map(Family::of));
+    // A validator stays if it is a relation, if it is the new form of a locked one, or if the locked ones imply it.
     inferred.retain(|validator| {
         validator.is_relation()
             || changed.contains(&Family::of(validator))
@@ -69,6 +70,7 @@ pub fn drop_new_relations(
             _ => None,
         };
         attribute.validators.retain_mut(|validator| {
+            // "One of these must be set" is safe only if existing configurations already had to set one of them.
             if let Some(group) = required_group(name, validator) {
                 return group.iter().any(|member| demanded.contains(member));
             }
@@ -102,11 +104,13 @@ fn narrow(
             names.retain(|sibling| was_related(sibling) || is_new_name(sibling));
             !names.is_empty()
         }
+        // A new requirement would fail existing configurations. A sibling that the mapping has renamed is not new.
         Validator::Requires(names) => {
             let is_renamed = |sibling: &String| is_new_name(sibling) && existing.contains(sibling);
             names.retain(|sibling| was_related(sibling) || is_renamed(sibling));
             !names.is_empty()
         }
+        // Any other relation stays only if the locked argument had one of its kind.
         _ => !validator.is_relation() || !of_same_kind.is_empty(),
     }
 }

@@ -10,6 +10,7 @@ use super::LockedSource;
 use crate::compare::equivalence;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::index::is_same_call;
+use crate::lower::locked::place::request_accepts;
 use crate::lower::locked::request::LockedRequest;
 use crate::lower::locked::role::Role;
 use crate::model::{Attribute, AttributeMap, DataSource, Presence};
@@ -25,7 +26,8 @@ pub(super) fn serves(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
         && !requires_more(source, merged)
 }
 
-/// Whether it has the locked operation, and no envelope that must give way to the locked one.
+/// Whether `merged` has the locked operation, and reads the object from a property of the response that the lock
+/// accepts. It does not if the locked envelope, such as `data`, still fits better than the inferred one.
 fn has_same_read(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
     let DataSource {
         read, attributes, ..
@@ -41,7 +43,8 @@ fn has_same_read(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
         && request.is_none_or(|request| !request.keeps_response_envelope(&merged.read))
 }
 
-/// Whether the locked read has become the list in which `merged` searches its object, and no attribute is lost.
+/// Whether the locked read has become the list in which `merged` searches its object, and no attribute is lost. For
+/// example, the lock finds a team in `GET /teams`, and the API has added `GET /teams/{id}`.
 fn searches_locked_list(locked: &DataSource, merged: &DataSource) -> bool {
     let Some(search) = &merged.search else {
         return false;
@@ -50,6 +53,7 @@ fn searches_locked_list(locked: &DataSource, merged: &DataSource) -> bool {
         && has_all_readable(&locked.attributes, &merged.attributes)
 }
 
+/// Whether both look an object up by name, but in different lists.
 fn has_other_search(locked: &DataSource, merged: &DataSource) -> bool {
     match (&locked.search, &merged.search) {
         (Some(locked), Some(merged)) => !is_same_call(&locked.list, &merged.list),
@@ -66,7 +70,7 @@ fn has_locked_arguments(locked: &LockedSource<'_>, merged: &DataSource) -> bool 
             return false;
         };
         let parameter = Body::parameter(api, operation, &argument.wire);
-        parameter.exists() && !parameter.fits(api, &argument.kind, false)
+        parameter.exists() && !request_accepts(api, &parameter, &argument.kind)
     };
     locked
         .source

@@ -20,7 +20,8 @@ use crate::model::{AttributeMap, Attributes, DataSource, Fact, Lookup, Operation
 use std::collections::BTreeSet;
 
 impl LockedSource<'_> {
-    /// [`Self::merged_into`], unless that breaks configurations and the locked requests still work.
+    /// The inferred data source with the locked attributes. If that would break configurations and the locked requests
+    /// still work, the locked data source with what inference adds.
     pub(super) fn compatible_with(&self, inferred: &DataSource) -> DataSource {
         let merged = self.merged_into(inferred);
         if compatibility::serves(self, &merged) || !self.requests_work(Some(inferred)) {
@@ -33,6 +34,7 @@ impl LockedSource<'_> {
     pub(super) fn merged_into(&self, inferred: &DataSource) -> DataSource {
         let mut merged = inferred.clone();
         keep_validators(&self.source.arguments, &mut merged.arguments);
+        // A plural data source keeps the name of its list of results, unless a new argument has that name.
         if let (Lookup::Many(list_name), Lookup::Many(_)) = (&self.source.lookup, &merged.lookup)
             && !merged.arguments.contains_key(list_name)
         {
@@ -44,37 +46,39 @@ impl LockedSource<'_> {
 
     /// The locked data source without the attributes that the API has removed.
     pub(super) fn restored(&self) -> DataSource {
-        let mut kept = self.source.clone();
-        kept.attributes = self.merged_attributes(&kept, &Attributes::default());
-        mark_as_kept(&mut kept);
-        kept
+        let mut result = self.source.clone();
+        result.attributes = self.merged_attributes(&result, &Attributes::default());
+        mark_as_kept(&mut result);
+        result
     }
 
     /// The locked data source with the new filters and attributes of the inferred one.
     fn extended_by(&self, inferred: &DataSource) -> DataSource {
-        let mut kept = DataSource {
+        let mut result = DataSource {
             description: inferred.description.clone(),
             hooks_of: inferred.hooks_of.clone(),
             ..self.source.clone()
         };
-        new_scopes::add(self.new_scopes, &mut kept, inferred);
-        if is_same_call(&kept.read, &inferred.read) {
-            new_filters::add(&mut kept, inferred);
+        new_scopes::add(self.new_scopes, &mut result, inferred);
+        if is_same_call(&result.read, &inferred.read) {
+            new_filters::add(&mut result, inferred);
         }
-        kept.attributes = self.merged_attributes(&kept, &self.returned_attributes(&kept, inferred));
-        mark_as_kept(&mut kept);
-        kept
+        result.attributes =
+            self.merged_attributes(&result, &self.returned_attributes(&result, inferred));
+        mark_as_kept(&mut result);
+        result
     }
 
-    /// The inferred attributes that the read of `kept` returns too.
-    fn returned_attributes(&self, kept: &DataSource, inferred: &DataSource) -> Attributes {
-        let place = self.response_of(&kept.read);
-        let reads_same_object =
-            is_same_call(&kept.read, &inferred.read) && kept.read.unwraps == inferred.read.unwraps;
+    /// The inferred attributes that the locked read of `result` returns too: those that the document shows in its
+    /// response, and all of them if both read the same object, except the arguments that `result` does not have.
+    fn returned_attributes(&self, result: &DataSource, inferred: &DataSource) -> Attributes {
+        let place = self.response_of(&result.read);
+        let reads_same_object = is_same_call(&result.read, &inferred.read)
+            && result.read.unwraps == inferred.read.unwraps;
         let returned = inferred.attributes.iter().filter(|(name, attribute)| {
             let is_documented = place.of_unmatched(attribute).returns(&attribute.kind);
             let is_dropped_argument =
-                inferred.arguments.contains_key(*name) && !kept.arguments.contains_key(*name);
+                inferred.arguments.contains_key(*name) && !result.arguments.contains_key(*name);
             is_documented || (reads_same_object && !is_dropped_argument)
         });
         returned
@@ -96,7 +100,8 @@ impl LockedSource<'_> {
     fn merged_attributes(&self, result: &DataSource, inferred: &Attributes) -> Attributes {
         let locked = &self.source.attributes;
         let mut requests = RequestNeeds::default();
-        // The arguments of a singular data source are among its attributes.
+        // The arguments of a singular data source are among its attributes. Those that inference lacks must stay,
+        // although no response may have them.
         if result.lookup == Lookup::One {
             let only_locked = result
                 .arguments
@@ -147,12 +152,14 @@ fn keep_validators(locked: &AttributeMap, arguments: &mut AttributeMap) {
     }
 }
 
+/// Records that the lock has decided the request and its arguments, for `gen explain`.
 fn mark_as_kept(source: &mut DataSource) {
     for argument in source.arguments.values_mut() {
         *argument = marked_as_kept(argument.clone());
     }
     if !Fact::Kept.is_among(&source.reasons) {
         let because = "the lock keeps its request, although inference would now decide otherwise";
+        // `entry::record` writes the current digests of the mapping entry afterwards.
         source
             .reasons
             .retain(|reason| !reason.is(Fact::EntryDigests));

@@ -34,7 +34,9 @@ struct LockedSource<'a> {
     name: &'a str,
     source: DataSource,
     entry: Option<&'a ResourceMapping>,
+    /// The keys of `entry` that have changed since the lock was written.
     changed: Changed,
+    /// See [`new_scopes`].
     new_scopes: &'a [String],
 }
 
@@ -61,7 +63,7 @@ pub fn keep(
         };
         let entry = entry::of_data_source(context, proposals, name, &source.read);
         let mut digests = Digests::of_data_source(context, entry);
-        // A scope that inference has added is no edit of the mapping.
+        // A provider argument that inference has added is no edit of the mapping, so it must not change a digest.
         digests.set_parameters(context.mapping, new_scopes);
         let locked = LockedSource {
             context,
@@ -77,6 +79,7 @@ pub fn keep(
             .index
             .find(&source.read)
             .is_some_and(|index| !is_excluded(index));
+        // After any edit of the entry, the mapping and inference decide the request.
         let may_keep_request = has_operation && locked.changed.is_empty();
         let mut result = match inferred {
             Some(inferred) if may_keep_request => locked.compatible_with(inferred),
@@ -84,8 +87,11 @@ pub fn keep(
             None if may_keep_request && locked.can_be_restored(proposals) => locked.restored(),
             None => continue,
         };
+        // An invalid result is dropped, which leaves the inferred data source, if there is one.
         if check::is_sound_data_source(&result) {
+            // A nested object that equals one of another type is held only once, to save memory.
             context.share(&mut result.attributes);
+            // The replaced version is stored, to report what `--update` would change.
             let inferred = provider.data_sources.insert(type_name, result);
             lock.inferred
                 .borrow_mut()
@@ -114,6 +120,7 @@ fn respelled(context: Context<'_>, lock: &Lock<'_>, mut source: DataSource) -> D
 impl LockedSource<'_> {
     /// Whether only inference has dropped the data source, and its requests still work.
     fn can_be_restored(&self, proposals: &[Proposal]) -> bool {
+        // If the mapping gave the data source or its hooks, the author has dropped it by removing those lines.
         let came_from_mapping =
             self.source.reasons.iter().any(Reason::is_mapped) || !self.source.hooks_of.is_empty();
         !came_from_mapping
@@ -122,10 +129,11 @@ impl LockedSource<'_> {
             && self.requests_work(None)
     }
 
-    /// Whether the mapping has given the resource with its read a name that no longer leads to this data source.
+    /// Whether the mapping has renamed the resource that has this read. After `team` becomes `squad`, the data sources
+    /// `team`, `teams` and `team_list` must not come back.
     fn is_renamed_by_mapping(&self, proposals: &[Proposal]) -> bool {
         let reads = self.lock.index.all(&self.source.read);
-        let leads_here = |resource: &str| {
+        let is_named_after = |resource: &str| {
             self.name == resource
                 || self.name == naming::plural(resource)
                 || self.name == format!("{resource}_list")
@@ -133,11 +141,11 @@ impl LockedSource<'_> {
         proposals.iter().any(|proposal| {
             proposal.operations().any(|index| reads.contains(&index))
                 && self.context.mapping.resources.contains_key(&proposal.name)
-                && !leads_here(&proposal.name)
+                && !is_named_after(&proposal.name)
         })
     }
 
-    /// Whether an entry under `data_sources` names its read.
+    /// Whether an entry under `data_sources` names its read, so that the data source lives on under that entry's name.
     fn is_read_claimed_by_mapping(&self) -> bool {
         let reads = self.lock.index.all(&self.source.read);
         let entries = self.context.mapping.data_sources.values();

@@ -9,7 +9,9 @@
 
 use crate::model::{DataSource, Lookup, Presence};
 
+/// `kept` is the locked data source. Both have the same read operation.
 pub fn add(kept: &mut DataSource, inferred: &DataSource) {
+    // Pagination needs the list at the same place in the response, and parameters that no locked argument fills.
     if kept.read.unwraps == inferred.read.unwraps
         && let Some(paging) = &inferred.read.paging
         && !kept.read.query.keys().any(|name| paging.uses(name))
@@ -17,6 +19,7 @@ pub fn add(kept: &mut DataSource, inferred: &DataSource) {
         kept.read.paging = Some(paging.clone());
     }
     for (parameter, value) in &inferred.read.query {
+        // A filter must not take a parameter or a name that is in use.
         let is_sent = kept.read.query.contains_key(parameter) || kept.read.pages_by(parameter);
         if let Some(name) = value.attribute()
             && let Some(argument) = inferred.arguments.get(name)

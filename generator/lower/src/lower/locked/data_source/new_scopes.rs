@@ -18,8 +18,9 @@ pub fn of(mapping: &Mapping, locked: &Provider) -> Vec<String> {
     scopes
 }
 
-/// Makes `kept` send those `scopes` that `inferred` sends to the same operations.
+/// Makes the locked data source, `kept`, send those `scopes` that `inferred` sends to the same operations.
 pub fn add(scopes: &[String], kept: &mut DataSource, inferred: &DataSource) {
+    // `from_provider` maps an argument's name to the provider argument that is its default.
     for (name, scope) in &inferred.from_provider {
         let Some(argument) = inferred.arguments.get(name) else {
             continue;
@@ -33,6 +34,7 @@ pub fn add(scopes: &[String], kept: &mut DataSource, inferred: &DataSource) {
                 copy_parameters(name, inferred_call, call);
             }
         }
+        // The argument is only added if the read has got a parameter for it.
         if kept.read.inputs().any(|input| input == name) {
             kept.arguments.insert(name.clone(), argument.clone());
             kept.from_provider.insert(name.clone(), scope.clone());

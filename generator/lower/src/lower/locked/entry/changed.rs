@@ -9,7 +9,8 @@
 use crate::lower::locked::role::{self, Role};
 use std::collections::BTreeSet;
 
-/// The keys that may add, remove or reshape any attribute.
+/// The keys that may add, remove or reshape any attribute. `further reads` stands for a list of operations under a key
+/// such as `read`, and `templates` for the entry's body templates.
 const RESHAPING: [&str; 6] = [
     "element",
     "etag",
@@ -19,7 +20,8 @@ const RESHAPING: [&str; 6] = [
     "variants",
 ];
 
-/// The keys that apply to every request of a type.
+/// The keys that apply to every request of a type. `shared parameters` stands for the mapping's top-level `parameters`
+/// and the provider's query parameters and headers.
 const REQUEST_KEYS: [&str; 5] = [
     "defaults.unwrap",
     "parameters",

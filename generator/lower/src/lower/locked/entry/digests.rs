@@ -64,13 +64,15 @@ const WRITE_KEYS: [&str; 12] = [
 ];
 
 /// The keys that describe one operation.
-const STEPS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
+const OPERATION_KEYS: [&str; 6] = ["create", "read", "update", "delete", "list", "open"];
 
 /// The digest of each key's value.
 #[derive(Debug, Default)]
 pub struct Digests(BTreeMap<String, String>);
 
 impl Digests {
+    /// The digests of a resource's entry. An ignored delete is recorded too, so that removing it from `ignore` gives
+    /// the resource its delete; `operations::restored` would otherwise keep it without one.
     pub fn of_resource(
         context: Context<'_>,
         entry: Option<&ResourceMapping>,
@@ -83,7 +85,8 @@ impl Digests {
         digests
     }
 
-    /// A data source's arguments follow its resource's attributes and record no keys, so those are added here.
+    /// The digests of the keys that apply to a data source. Its arguments do not record their own mapping keys as a
+    /// resource's attributes do, so each line or rule that removes or renames one is recorded here.
     pub fn of_data_source(context: Context<'_>, entry: Option<&ResourceMapping>) -> Self {
         let mapping = context.mapping;
         let mut digests = Self::of_entry(context, entry.map(|entry| &entry.position));
@@ -127,7 +130,8 @@ impl Digests {
             digests.add_entry(entry);
         }
         digests.add_defaults(context);
-        digests.set_parameters(context.mapping, &[]);
+        let no_exceptions = &[];
+        digests.set_parameters(context.mapping, no_exceptions);
         digests.add_all("extensions", context.mapping.extensions.iter());
         digests
     }
@@ -140,11 +144,12 @@ impl Digests {
             if let Some(template) = body_template(key, value) {
                 templates.push(format!("{key} {}", template.in_order().to_json()));
             }
-            let is_step = STEPS.contains(&key);
+            let describes_operation = OPERATION_KEYS.contains(&key);
             match value {
-                Tree::Array(_) if is_step => self.add("further reads", &text),
-                _ if is_step && only_names_operation(value) => {}
-                _ if is_step || RECORDED.contains(&key) => self.add(key, &text),
+                // `read: [getTeam, getQuota]` lists further reads, which add attributes.
+                Tree::Array(_) if describes_operation => self.add("further reads", &text),
+                _ if describes_operation && only_names_operation(value) => {}
+                _ if describes_operation || RECORDED.contains(&key) => self.add(key, &text),
                 _ => {}
             }
         }
@@ -152,6 +157,7 @@ impl Digests {
         self.add_all("templates", templates.iter());
     }
 
+    /// Adds the mapping's `defaults`, where they differ from the built-in ones.
     fn add_defaults(&mut self, context: Context<'_>) {
         let defaults = &context.mapping.defaults;
         if defaults.collections != Collections::default() {
@@ -177,6 +183,8 @@ impl Digests {
     }
 
     /// Sets the digests of the parameters that all types share, `except` for some of the provider's.
+    /// `shared parameters` governs the queries and headers of requests, and `provider.parameters` the attributes that
+    /// the provider block fills.
     pub fn set_parameters(&mut self, mapping: &Mapping, except: &[String]) {
         use ParameterPlace::{Body, Header, Path, Query};
         let of_provider = |place| {
@@ -216,7 +224,7 @@ impl Digests {
     }
 
     fn add(&mut self, key: &str, text: &str) {
-        // A property path is the same with dots and as a pointer.
+        // `"/a/b"` and `"a.b"` are the same property path, so they get the same digest.
         let text = text.replace("\"/", "\"").replace('/', ".");
         let digest = format!("{:08x}", crc32fast::hash(text.as_bytes()));
         self.0.insert(key.to_owned(), digest);
@@ -241,7 +249,7 @@ impl Digests {
 fn body_template<'t>(key: &str, value: &'t Tree) -> Option<&'t Tree> {
     let body = match key {
         "body" => value,
-        _ if STEPS.contains(&key) => value.get("body")?,
+        _ if OPERATION_KEYS.contains(&key) => value.get("body")?,
         _ => return None,
     };
     let is_style = body.as_str().is_some_and(|word| !word.contains('{'));

@@ -29,8 +29,8 @@ pub fn of_resource<'a>(
     name: &str,
     resource: &Resource,
 ) -> Option<&'a ResourceMapping> {
-    let split = resource.reasons.iter().find_map(Reason::split_entry);
-    context.mapping.resources.get(split.unwrap_or(name))
+    let shared_entry = resource.reasons.iter().find_map(Reason::split_entry);
+    context.mapping.resources.get(shared_entry.unwrap_or(name))
 }
 
 /// The entry of a data source: that with its name, or else that of the resource which has its `read`.

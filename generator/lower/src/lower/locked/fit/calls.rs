@@ -6,45 +6,59 @@
 //! | It does not take a parameter that is sent | `?api-version=2021`, which the `enum` no longer has |
 //! | It requires a parameter that may be missing | `?region=` from an optional argument |
 //! | A body lacks the envelope | The response has no `data` |
+//!
+//! The `Check` collects the misfits. A `Fault::Call` makes the next merge use the inferred request, and a
+//! `Fault::Optional` makes the attribute required.
 
 use crate::fit::{Check, Fault, Role, is_described};
 use crate::lower::locked::Lock;
 use crate::lower::locked::body::Body;
+use crate::lower::locked::place::request_accepts;
 use crate::lower::locked::request::{accepts, parameters};
 use crate::lower::locked::spelling::paths;
 use crate::lower::operation::parameter::{given, is_named, is_ours};
 use crate::model::{Attribute, Kind, Operation, Presence};
 use crate::openapi::{self, Api};
 
+/// The path of no envelope.
+const WHOLE_BODY: &str = "";
+
 pub fn check(check: &mut Check<'_>, lock: &Lock<'_>, role: Role, call: &Operation) {
     let api = check.api;
     check.role = role;
     let Some(documented) = lock.index.operation(api, call) else {
-        return check.add(Fault::Call, "", &call.path);
+        return reject(check, &call.path);
     };
-    if let Some(previous) = lock.previous
-        && !paths::other_keys(
+    if let Some(previous) = lock.previous {
+        let other_keys = paths::other_keys(
             api,
             previous.model,
             call,
             check.attributes,
             &documented.path,
-        )
-        .is_empty()
-    {
-        check.add(Fault::Call, "", &call.path);
+        );
+        if !other_keys.is_empty() {
+            reject(check, &call.path);
+        }
     }
     sent_parameters(check, call, documented);
     required_parameters(check, call, documented);
     if !has_request_envelope(api, documented, &call.wraps) {
-        check.add(Fault::Call, "", &call.wraps);
+        reject(check, &call.wraps);
     }
     if !has_response_envelope(api, documented, &call.unwraps) {
-        check.add(Fault::Call, "", &call.unwraps);
+        reject(check, &call.unwraps);
     }
     check.request(call, &Body::request(api, Some(documented), &call.wraps));
 }
 
+/// Records a misfit of the request as a whole, which has no attribute's address. `cause` is the path, the parameter or
+/// the envelope that does not fit.
+fn reject(check: &mut Check<'_>, cause: &str) {
+    check.add(Fault::Call, "", cause);
+}
+
+/// Checks that the operation takes each parameter that the request sends, from an attribute or as a constant.
 fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi::Operation) {
     let api = check.api;
     for (location, arguments) in parameters(call) {
@@ -53,7 +67,7 @@ fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi
                 .parameters_in(location)
                 .find(|parameter| is_named(parameter, name));
             let fits = match (declared, value.attribute()) {
-                // A media type or the mapping may be the source of a constant.
+                // The document need not declare a constant, because a media type or the mapping may be its source.
                 (None, None) => true,
                 (None, Some(_)) => false,
                 (Some(parameter), None) => accepts(api, parameter, value),
@@ -64,7 +78,7 @@ fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi
                 }
             };
             if !fits {
-                check.add(Fault::Call, "", name);
+                reject(check, name);
             }
         }
     }
@@ -72,13 +86,17 @@ fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi
 
 /// A parameter's value is text, so any scalar is a string, and one value is a list of one.
 fn takes_type(api: &Api, parameter: &Body, kind: &Kind) -> bool {
-    if !parameter.exists() || *kind == Kind::String || parameter.fits(api, &Kind::String, false) {
+    if !parameter.exists()
+        || *kind == Kind::String
+        || request_accepts(api, parameter, &Kind::String)
+    {
         return true;
     }
     let list_or_element = parameter.clone().join(parameter.elements(api));
-    list_or_element.fits(api, kind, false)
+    request_accepts(api, &list_or_element, kind)
 }
 
+/// Checks that the request always has a value for each parameter that the operation requires.
 fn required_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi::Operation) {
     let may_be_null = |attribute: &Attribute| {
         attribute.presence == Presence::Optional && attribute.default.is_none()
@@ -89,10 +107,11 @@ fn required_parameters(check: &mut Check<'_>, call: &Operation, documented: &ope
             .filter(|parameter| parameter.required)
         {
             let Some(value) = given(call, parameter) else {
+                // The runtime fills pagination parameters and credentials itself.
                 let is_sent_by_runtime =
                     call.pages_by(&parameter.name) || is_ours(check.api, parameter);
                 if !is_sent_by_runtime {
-                    check.add(Fault::Call, "", &parameter.name);
+                    reject(check, &parameter.name);
                 }
                 continue;
             };
@@ -107,7 +126,7 @@ fn required_parameters(check: &mut Check<'_>, call: &Operation, documented: &ope
 
 /// Whether the request has the `envelope` and requires nothing beside it, as far as the document describes it.
 fn has_request_envelope(api: &Api, documented: &openapi::Operation, envelope: &str) -> bool {
-    let request = Body::request(api, Some(documented), "");
+    let request = Body::request(api, Some(documented), WHOLE_BODY);
     if envelope.is_empty() || !is_described(&request) {
         return true;
     }
@@ -118,5 +137,5 @@ fn has_request_envelope(api: &Api, documented: &openapi::Operation, envelope: &s
 
 fn has_response_envelope(api: &Api, documented: &openapi::Operation, envelope: &str) -> bool {
     let response = |envelope| Body::response(api, Some(documented), envelope);
-    !is_described(&response("")) || response(envelope).exists()
+    !is_described(&response(WHOLE_BODY)) || response(envelope).exists()
 }

@@ -16,8 +16,10 @@ use std::collections::BTreeSet;
 /// What the next merge leaves to inference.
 #[derive(Clone, Default, PartialEq)]
 pub struct Concessions {
+    /// The addresses of the attributes.
     pub attributes: BTreeSet<String>,
     requests: BTreeSet<Role>,
+    /// Whether inference decides the resource's key.
     key: bool,
 }
 
@@ -51,7 +53,7 @@ impl Concessions {
         for misfit in remaining {
             self.concede(misfit, &earlier);
         }
-        // One new concession may also end the other misfits.
+        // Any new concession is worth another merge, because it may also end the other misfits.
         if *self == earlier {
             Verdict::Unfit
         } else {
@@ -66,6 +68,7 @@ impl Concessions {
             }
             Fault::Key => self.key = true,
             _ => {
+                // If the attribute was conceded in vain, the next object around it is conceded.
                 let mut address = misfit.address.as_str();
                 while earlier.attributes.contains(address) {
                     address = address.rsplit_once('.').map_or("", |(parent, _)| parent);

@@ -6,6 +6,8 @@
 //! | No request uses a part that users must set | `/orgs/{org}/teams` has become `/teams` |
 //! | The read needs more than the key, so no import works | It requires the new argument `region` |
 //! | A list's elements lack what they are matched by | They have lost `name` |
+//!
+//! The key is the list of attributes in the import ID, `Resource::import`. Each of them is a *part*.
 
 use crate::fit::{Check, Fault, is_described};
 use crate::lower::locked::place::Place;
@@ -27,6 +29,7 @@ pub fn check(check: &mut Check<'_>, resource: &Resource, root: &Place<'_>) {
     let Some(read) = &resource.operations.read else {
         return;
     };
+    // An import knows only the key, so the read must not need a new required argument beside it.
     for input in read.inputs() {
         let is_new = check.former.find(input).is_none();
         let is_in_key = resource.import.iter().any(|part| part == input);
@@ -38,6 +41,7 @@ pub fn check(check: &mut Check<'_>, resource: &Resource, root: &Place<'_>) {
             check.add(Fault::Key, input, input);
         }
     }
+    // A read that is a list selects its element by comparing each of these properties with an attribute.
     for (property, address) in &read.among {
         if is_described(&root.read) && !root.read.at(root.api, property).exists() {
             check.add(Fault::Key, address, property);
@@ -45,8 +49,9 @@ pub fn check(check: &mut Check<'_>, resource: &Resource, root: &Place<'_>) {
     }
 }
 
+/// Whether the server assigns this part, and the create's response no longer has it.
 fn cannot_be_learnt(part: &str, resource: &Resource, root: &Place<'_>) -> bool {
-    // A header or a search may give the key instead of the create's response.
+    // A header such as `Location` (`told`) or a search (`find`) may give the key instead of the response's body.
     let has_other_source = resource.operations.create.told.is_some() || resource.find.is_some();
     if has_other_source || !is_described(&root.created) {
         return false;
@@ -57,15 +62,16 @@ fn cannot_be_learnt(part: &str, resource: &Resource, root: &Place<'_>) -> bool {
     attribute.presence == Presence::Computed && attribute.is_readable() && !place.created.exists()
 }
 
+/// Whether users must set this part, although no body, parameter or list match uses it.
 fn is_unused_parameter(part: &str, resource: &Resource) -> bool {
     let Some(attribute) = resource.attributes.find(part) else {
         return false;
     };
-    let uses_it = |call: &Operation| {
+    let uses_part = |call: &Operation| {
         call.inputs().any(|input| input == part)
             || call.among.values().any(|address| address == part)
     };
     attribute.sent == Sent::Never
         && attribute.presence == Presence::Required
-        && !role::calls(&resource.operations).any(|(_, call)| uses_it(call))
+        && !role::calls(&resource.operations).any(|(_, call)| uses_part(call))
 }

@@ -27,6 +27,7 @@ pub fn try_repair(
     repair(misfit, merged, update, inferred.find(&misfit.address)).is_some()
 }
 
+/// `None` if no repair applies. `inferred` is the attribute that inference has at the misfit's address.
 fn repair(
     misfit: &Misfit,
     merged: &mut AttributeMap,
@@ -36,8 +37,10 @@ fn repair(
     let address = misfit.address.as_str();
     let is_in_body = PropertyPath::new(&misfit.place).is_pointer();
     match (&misfit.fault, misfit.role) {
+        // The root object lacks a required property that allows only one value.
         (Fault::Lacks(property, Some(value)), role) if address.is_empty() => {
             let name = add_constant(merged, property, value, role)?;
+            // A partial update has only the changed attributes and those in `always`.
             if role == Role::Update
                 && let Some(update) = update
                 && !update.sends_full_object()
@@ -45,17 +48,21 @@ fn repair(
                 update.always.push(name);
             }
         }
+        // A nested object lacks such a property.
         (Fault::Lacks(property, Some(value)), role) => {
             let object = merged.find_mut(address)?.kind.object_mut()?;
             add_constant(object, property, value, role)?;
         }
+        // The request requires a value that it may lack: in the body of an update, or anywhere else.
         (Fault::Optional, Role::Update) if is_in_body => update?.always.push(address.to_owned()),
         (Fault::Optional, _) => make_required(merged.find_mut(address)?),
+        // Responses lack a computed attribute or have it in another type, and inference has no substitute.
         (Fault::Absent | Fault::Refused, Role::Read)
             if inferred.is_none() && merged.find(address)?.presence == Presence::Computed =>
         {
             remove_member(merged, address)?;
         }
+        // Responses lack an argument, and inference does not read it from elsewhere.
         (Fault::Absent, Role::Read) if !inferred.is_some_and(Attribute::is_readable) => {
             let argument = merged
                 .find_mut(address)
@@ -80,6 +87,7 @@ fn add_constant(
         if existing.presence != Presence::Constant || existing.default.as_ref() != Some(value) {
             return None;
         }
+        // The other request already sends the same constant, so both do.
         existing.sent = Sent::Always;
         return Some(name.clone());
     }

@@ -29,7 +29,7 @@ use crate::fit::{Check, Fault, Misfit, Role};
 use crate::model::{AttributeMap, DataSource, Operation, Resource};
 use crate::openapi::Api;
 
-/// The document and the lock.
+/// Checks the merged versions of one locked type.
 #[derive(Clone, Copy)]
 pub struct Fit<'a> {
     pub api: &'a Api,
@@ -40,6 +40,7 @@ pub struct Fit<'a> {
 /// The inferred versions of a resource. Their misfits are not the lock's fault.
 pub struct Baseline {
     pub as_inferred: Resource,
+    /// Lowered again with the envelopes of the lock; see `resource::attempt`.
     pub with_locked_envelopes: Resource,
 }
 
@@ -59,7 +60,7 @@ impl<'a> Fit<'a> {
             return misfits;
         }
         let mut excused = self.all_of_resource(&baseline.with_locked_envelopes, None);
-        // Those may come from the locked envelopes.
+        // A request of that baseline may misfit because of a locked envelope, which is the lock's fault after all.
         excused.retain(|misfit| misfit.fault != Fault::Call);
         excused.extend(self.all_of_resource(&baseline.as_inferred, None));
         misfits.retain(|misfit| !misfit.is_among(&excused));
@@ -68,8 +69,8 @@ impl<'a> Fit<'a> {
 
     /// The misfits that the lock has caused in an action or an ephemeral resource.
     pub fn of_invocation(self, merged: Invocation<'a>, inferred: Invocation<'a>) -> Vec<Misfit> {
-        let all_of = |invocation: Invocation<'a>, skipped| {
-            let mut check = self.check(invocation.attributes, skipped);
+        let all_of = |invocation: Invocation<'a>, trusted| {
+            let mut check = self.check(invocation.attributes, trusted);
             calls::check(&mut check, self.lock, Role::Create, invocation.call);
             check.found
         };
@@ -93,16 +94,17 @@ impl<'a> Fit<'a> {
             .all(|misfit| misfit.is_among(&excused))
     }
 
+    /// Every misfit of the resource, whatever its cause. An attribute that equals one in `trusted` is not checked.
     fn all_of_resource(
         self,
         resource: &'a Resource,
-        skipped: Option<&'a AttributeMap>,
+        trusted: Option<&'a AttributeMap>,
     ) -> Vec<Misfit> {
-        // The bodies of an element are those of its parent.
+        // A resource that is a list element of its parent has the parent's requests, and no bodies of its own.
         if resource.element.is_some() {
             return Vec::new();
         }
-        let mut check = self.check(&resource.attributes, skipped);
+        let mut check = self.check(&resource.attributes, trusted);
         let find = resource.find.iter().map(|call| (Role::Find, call));
         let follow_ups = resource
             .operations
@@ -138,13 +140,13 @@ impl<'a> Fit<'a> {
         check.found
     }
 
-    /// An empty check of `attributes`, which passes over those that equal one in `skipped`.
-    fn check(self, attributes: &'a AttributeMap, skipped: Option<&'a AttributeMap>) -> Check<'a> {
+    /// An empty check of `attributes`, which passes over those that equal one in `trusted`.
+    fn check(self, attributes: &'a AttributeMap, trusted: Option<&'a AttributeMap>) -> Check<'a> {
         Check {
             api: self.api,
             former: self.locked_attributes,
             attributes,
-            inferred: skipped,
+            inferred: trusted,
             role: Role::Create,
             found: Vec::new(),
         }

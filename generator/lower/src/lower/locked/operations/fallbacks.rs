@@ -4,6 +4,8 @@
 //! | --- | --- |
 //! | A new update needs a path parameter that no configuration has | [`without_new_operations`] |
 //! | The read no longer returns the object | [`with_list_as_read`] |
+//!
+//! A proposal's reasons include facts that lowering branches on, so a removed operation takes its reasons with it.
 
 use super::{have_same_operations, reasons};
 use crate::infer::Proposal;
@@ -19,6 +21,7 @@ pub fn without_new_operations(proposal: &Proposal, locked: &Resource) -> Option<
     let can_read = reduced.read.is_some() || reduced.list.is_some();
     if locked.operations.read.is_none() && can_read {
         (reduced.read, reduced.list) = (None, None);
+        // That a resource has no read (`Fact::Unread`) is a fact about its create, so the locked ones are restored.
         Topic::retract(&[Topic::READ, Topic::CREATE], &mut reduced.reasons);
         reduced
             .reasons

@@ -24,7 +24,8 @@ pub(super) fn find(
     let has_create =
         |position: &usize| is_same(proposals[*position].create, Some(&operations.create));
     let with_create = Vec::from_iter((0..proposals.len()).filter(has_create));
-    // Operations that differ only in a fragment have the same path in the model.
+    // Operations that differ only in a fragment, as `POST /#CreateUser` and `POST /#CreateRole` do, have the same path
+    // in the model. If several proposals have one of them, none is certain.
     let is_ambiguous = locked.index.all(&operations.create).len() > 1;
     match with_create[..] {
         [only] => return Some(only),
@@ -45,19 +46,23 @@ pub(super) fn find(
             .position(|proposal| is_free(proposal) && test(proposal))
     };
     let (read, delete) = (operations.read.as_ref(), operations.delete.as_ref());
-    first_free(&|proposal| is_same(proposal.read, read))
-        .or_else(|| first_free(&|proposal| is_same(proposal.delete, delete)))
-        .or_else(|| {
-            first_free(&|proposal| proposal.create.is_none() && is_same(proposal.list, read))
-        })
+    let has_read = |proposal: &Proposal| is_same(proposal.read, read);
+    let has_delete = |proposal: &Proposal| is_same(proposal.delete, delete);
+    // The locked resource searches a list, of which inference makes only a data source.
+    let only_lists =
+        |proposal: &Proposal| proposal.create.is_none() && is_same(proposal.list, read);
+    first_free(&has_read)
+        .or_else(|| first_free(&has_delete))
+        .or_else(|| first_free(&only_lists))
 }
 
 /// Whether `proposal` is another resource, which only shares operations with one that the mapping defines by naming its
-/// create and read.
+/// create and read. Such a proposal must not get the locked operations.
 pub(super) fn is_lookalike(locked: LockedResource<'_>, proposal: &Proposal) -> bool {
     let Some(entry) = locked.context.mapping.resources.get(locked.name) else {
         return false;
     };
+    // `at` is the path by which an entry selects an inferred proposal.
     let has_no_proposal = locked.resource.at.is_empty() && entry.at.is_none();
     let names_operations = entry.create.is_some() && entry.read.is_some();
     has_no_proposal && names_operations && proposal.name != locked.name

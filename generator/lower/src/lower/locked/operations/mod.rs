@@ -46,6 +46,7 @@ pub fn restore(
         return Vec::new();
     };
     let resources = previous.model.resources.iter();
+    // A resource that is a list element of its parent has no proposal of its own.
     let resources = resources.filter(|(_, resource)| resource.element.is_none());
     let creates = resources
         .clone()
@@ -71,20 +72,23 @@ pub fn restore(
         }
         let inferred = position.map(|position| &proposals[position]);
         let restored = match inferred {
+            // `--update` accepts the inferred operations, provided that they still make a resource.
             Some(inferred) if inferred.create.is_some() && lock.is_updated(name) => None,
             Some(inferred) if only_edited(context, &lock.index, resource, inferred) => None,
             _ => restored::proposal(locked, inferred),
         };
+        // The resource with this create inherits the locked names. A variant that was split from a `oneOf` shares its
+        // create with the others, so it cannot claim it.
         if let Some(proposal) = restored.as_ref().or(inferred)
             && let Some(create) = proposal.create
             && !Fact::SplitVariant.is_among(&resource.reasons)
         {
-            // The resource with this create inherits the locked names.
             context.objects.pinned.succeed(create, name);
         }
         let Some(restored) = restored else { continue };
         match position {
             Some(position) => overruled.push(std::mem::replace(&mut proposals[position], restored)),
+            // Inference proposes nothing for these operations any more, so the lock adds the proposal.
             None => {
                 visited.insert(proposals.len());
                 proposals.push(restored);
@@ -94,8 +98,9 @@ pub fn restore(
     overruled
 }
 
-/// Whether the create of the `locked` resource only edits the object that the create of `proposal` makes. Nothing of it
-/// is kept then: its key is an argument, which would address somebody else's object.
+/// Whether the create of the `locked` resource only edits the object that the create of `proposal` makes, as a
+/// `PUT /teams/{id}` with the title "Update a team" does. Nothing of the lock is kept then: its key is an argument,
+/// which would address somebody else's object.
 pub fn only_edited(
     context: Context<'_>,
     index: &Index,

@@ -5,6 +5,9 @@
 //! inferred    create: POST /keys        Fact::PostOnCollection
 //! restored    create: PUT /keys/{id}    Fact::PutOnItem, "the lock keeps `PUT /keys/{id}`"
 //! ```
+//!
+//! A `Topic` groups the reasons and doubts about one operation. A proposal's `form` says whether the resource is an
+//! item of a collection or a singleton.
 
 use super::{LockedResource, lifecycle};
 use crate::infer::{Form, Proposal};
@@ -50,12 +53,14 @@ pub(super) fn restore(locked: LockedResource<'_>, restored: &mut Proposal, infer
     let locked_reasons = &locked.resource.reasons;
     // Inference derived the form from another read, or proposed only a data source.
     if restored.read != inferred.read || inferred.create.is_none() {
+        // A locked resource that has a read, and no id in a path parameter (`FillsId`), is a singleton.
         let is_item = restored.read.is_none() || Fact::FillsId.is_among(locked_reasons);
         restored.form = if is_item { Form::Item } else { Form::Singleton };
         restored
             .reasons
             .retain(|reason| !reason.is_about(Topic::DATA_SOURCE));
     }
+    // `WholeSet` says that the create writes a whole list at once, which need not hold for the locked create.
     if restored.create != inferred.create && !Fact::WholeSet.is_among(locked_reasons) {
         restored.reasons.retain(|reason| !reason.is(Fact::WholeSet));
     }
@@ -84,16 +89,17 @@ fn replace(
     restored.reasons.push(topic.because("locked", because));
 }
 
-/// [`Fact::Paired`] has the mapping entry that the search found for the operations, so it is only valid with those.
+/// Inference's search finds some resources by simulated requests, and stores its result as a mapping entry in
+/// [`Fact::Paired`]. That entry is only valid with the operations that it names, so the locked one normally wins.
 fn restore_pairing(locked: &Resource, restored: &mut Proposal, inferred: &Proposal) {
     let locked_pairing = locked.reasons.iter().find(|reason| reason.is(Fact::Paired));
-    let position = restored
+    let inferred_position = restored
         .reasons
         .iter()
         .position(|reason| reason.is(Fact::Paired));
     let has_inferred_operations = lifecycle(restored) == lifecycle(inferred);
     let gains_update = locked.operations.update.is_none() && restored.update.is_some();
-    match (locked_pairing, position) {
+    match (locked_pairing, inferred_position) {
         // Only the inferred pairing covers the new update.
         (_, Some(_)) if gains_update && has_inferred_operations => {}
         (Some(pairing), Some(position)) => restored.reasons[position] = pairing.clone(),

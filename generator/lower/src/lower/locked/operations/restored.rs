@@ -26,13 +26,15 @@ pub(super) fn proposal(
     let inferred = inferred.unwrap_or(&blank);
 
     let mut restored = locked.with_operations(inferred)?;
-    // The read of a list that is written as a whole lists no objects.
+    // Where a resource writes a whole list, its read returns that list. Inference may have taken the same operation for
+    // a list of objects, which the locked resource does not have.
     let has_other_read = is_inferred && restored.read != inferred.read;
     if has_other_read && restored.list == restored.read && locked.resource.operations.list.is_none()
     {
         restored.list = None;
     }
     reasons::restore(locked, &mut restored, inferred);
+    // A proposal that only the lock has starts blank, and needs a name.
     if !is_inferred {
         locked.name.clone_into(&mut restored.name);
         restored.noun = infer::noun(api, &restored);
@@ -45,6 +47,7 @@ pub(super) fn proposal(
 
     let restored = without_harmful_writes(api, restored, inferred);
     let is_harmful = restored.doubts.iter().any(|doubt| doubt.is(Fact::Harmful));
+    // An entry in the mapping shows that the author wants the resource despite the doubt.
     let is_confirmed = locked.context.mapping.resources.contains_key(locked.name);
     (!is_harmful || is_confirmed).then_some(restored)
 }
@@ -53,9 +56,9 @@ impl LockedResource<'_> {
     /// `inferred` with each locked operation that can stay. `None` if that has no create.
     fn with_operations(self, inferred: &Proposal) -> Option<Proposal> {
         let locked = &self.resource.operations;
-        let create = self.kept(Topic::CREATE, Some(&locked.create), inferred.create);
-        let update = self.kept(Topic::UPDATE, locked.update.as_ref(), inferred.update);
-        let delete = self.kept(Topic::DELETE, locked.delete.as_ref(), inferred.delete);
+        let create = self.locked_operation(Topic::CREATE, Some(&locked.create), inferred.create);
+        let update = self.locked_operation(Topic::UPDATE, locked.update.as_ref(), inferred.update);
+        let delete = self.locked_operation(Topic::DELETE, locked.delete.as_ref(), inferred.delete);
 
         let mut restored = inferred.clone();
         restored.create = Some(create.or(inferred.create)?);
@@ -65,11 +68,13 @@ impl LockedResource<'_> {
             restored.delete = delete;
         }
         if restored.list.is_none() {
-            restored.list = self.kept(Topic::LIST, locked.list.as_ref(), None);
+            restored.list = self.locked_operation(Topic::LIST, locked.list.as_ref(), None);
         }
         Some(restored)
     }
 
+    /// Restores the read. A locked read that selects its object `among` the elements of a list is the proposal's
+    /// `list`.
     fn restore_read(self, restored: &mut Proposal) {
         let Some(read) = &self.resource.operations.read else {
             return;
@@ -77,20 +82,22 @@ impl LockedResource<'_> {
         let searches_list = !read.among.is_empty();
         if !searches_list {
             restored.read = self
-                .kept(Topic::READ, Some(read), restored.read)
+                .locked_operation(Topic::READ, Some(read), restored.read)
                 .or(restored.read);
             return;
         }
         // A mapping that names the list leaves no reason, only a digest.
         let was_mapped = Digests::recorded(&self.resource.reasons).has("read");
-        if !was_mapped && let Some(list) = self.kept(Topic::READ, Some(read), restored.list) {
+        if !was_mapped
+            && let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list)
+        {
             (restored.read, restored.list) = (None, Some(list));
         }
     }
 
     /// The index of the locked `call` in the document, unless the API has removed it or the mapping had chosen it. If
     /// several operations match, the `inferred` one decides.
-    fn kept(
+    fn locked_operation(
         self,
         topic: Topic,
         call: Option<&Operation>,
@@ -121,6 +128,7 @@ impl LockedResource<'_> {
             .filter(|(name, entry)| is_its_entry(name, entry))
             .any(|(_, entry)| entry.on_destroy.is_some() || entry.delete.is_some());
         let recorded = Digests::recorded(&self.resource.reasons);
+        // If `skip` or `ignore` removed the delete, the API had one, and removing that line must bring it back.
         let was_excluded_by_mapping = recorded.has("skip") || recorded.has("ignore");
         Fact::NoDelete.is_among(&self.resource.reasons) && !is_mapped && !was_excluded_by_mapping
     }
@@ -130,6 +138,8 @@ impl LockedResource<'_> {
 fn without_harmful_writes(api: &Api, mut restored: Proposal, inferred: &Proposal) -> Proposal {
     let (update, delete) = (restored.update, restored.delete);
     safety::screen(api, std::slice::from_mut(&mut restored));
+    // The screen has removed harmful operations. The inferred ones can replace them only if they belong to the same
+    // create.
     if restored.create == inferred.create {
         if update.is_some() && restored.update.is_none() {
             restored.update = inferred.update;

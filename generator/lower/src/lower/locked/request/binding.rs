@@ -25,6 +25,7 @@ pub fn bind(call: &mut Operation, locked: &[&Operation]) {
     if same_operation.is_empty() {
         bind_query(call, locked);
     }
+    // The locked request for the same operation comes first, so its binding of a prefix wins.
     let by_preference = same_operation.into_iter().chain(locked);
     let known = Vec::from_iter(by_preference.flat_map(|other| bindings(other)));
     for inferred in bindings(call) {
@@ -54,8 +55,9 @@ fn bind_query(call: &mut Operation, locked: &[&Operation]) {
     }
 }
 
-/// Whether the lock fills a parameter with the key of another object, and inference with the right one. Beside
-/// `/piers/{pier_id}/boats/{id}`, releases up to 0.1.6 could delete `/boats/{pier_id}`.
+/// Whether the lock fills a parameter with the key of another object, and inference with the right one. For a resource
+/// that is read at `/piers/{pier_id}/boats/{id}`, releases up to 0.1.6 could fill `DELETE /boats/{id}` from `pier_id`.
+/// The lock must not keep that.
 fn is_mixed_up(locked: &Binding, inferred: &Binding, known: &[Binding]) -> bool {
     let is_same_collection = |other: &Binding| other.collection() == inferred.collection();
     let locked_selects_other_object = known
@@ -78,6 +80,7 @@ impl Binding {
     }
 }
 
+/// One for each path parameter that an attribute fills. `{path+}` is the parameter `path`.
 fn bindings(call: &Operation) -> Vec<Binding> {
     let binding = |prefix: &str| {
         let parameter = prefix.rsplit_once('{')?.1.trim_end_matches(['}', '+']);

@@ -36,9 +36,10 @@ impl LockedRequest<'_> {
         let (locked_body, inferred_body) = (inside(locked), inside(inferred));
         let in_locked = self.count(self.attributes, &locked_body, direction);
         let in_inferred = self.count(self.attributes, &inferred_body, direction);
-        // A free-form object may have any of them.
+        // An envelope without named properties may have any of the attributes.
         let is_free_form = !locked.is_empty() && locked_body.is_free_form();
-        is_free_form || in_locked >= in_inferred.max(1)
+        let fits_as_well = in_locked > 0 && in_locked >= in_inferred;
+        is_free_form || fits_as_well
     }
 
     /// Counts the `attributes`, including members of variants, that the locked body had and `body` has too.
@@ -46,6 +47,7 @@ impl LockedRequest<'_> {
         let is_response = direction == Direction::Response;
         let count = |attribute: &Attribute| match &attribute.kind {
             _ if !is_response && self.is_only_in_other_write(attribute) => 0,
+            // A variant is either the whole body, or an object whose members are properties of the body.
             kind if attribute.whole => usize::from(body.fits(self.api, kind, is_response)),
             Kind::Object(members) if attribute.inline => self.count(members, body, direction),
             _ => usize::from(self.has_property(body, attribute, direction)),
@@ -53,6 +55,7 @@ impl LockedRequest<'_> {
         attributes.values().map(count).sum()
     }
 
+    /// Whether only the create sends the attribute while this is the update, or the other way round.
     fn is_only_in_other_write(self, attribute: &Attribute) -> bool {
         match self.role {
             Role::Update => attribute.sent == Sent::OnCreate,

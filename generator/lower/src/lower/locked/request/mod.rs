@@ -67,23 +67,27 @@ impl<'a> LockedRequest<'a> {
             &mut inferred.cookies,
         ];
         for ((location, locked), arguments) in parameters(self.call).into_iter().zip(by_location) {
+            // First the new parameters that would change the request are dropped, and then the locked ones are put
+            // back.
             arguments.retain(|name, value| {
                 locked.contains_key(name) || self.may_gain(location, name, value)
             });
             for (name, value) in locked {
-                let is_succeeded = arguments
+                let has_successor = arguments
                     .get(name)
                     .is_some_and(|inferred| succeeds(inferred, value, attributes));
-                if !is_succeeded && self.can_send(location, name, value, paging) {
+                if !has_successor && self.can_send(location, name, value, paging) {
                     arguments.insert(name.clone(), value.clone());
                 }
             }
         }
     }
 
+    /// Whether the locked style, such as the full object or only its changes, still suits the request's body.
     fn keeps_body_style(self, inferred: &Operation) -> bool {
         let locked = self.call;
-        // A delete without the body that inference has found may remove the objects of others.
+        // The body that inference has found for a delete may select the object. Without it, the request may remove the
+        // objects of others. `ByMethod` is the default style, in which a delete has no body.
         let is_bodiless_delete = locked.method == Method::Delete && locked.body == Body::ByMethod;
         locked.media_type == inferred.media_type
             && locked.wraps == inferred.wraps
@@ -124,7 +128,7 @@ fn succeeds(inferred: &Argument, locked: &Argument, attributes: &AttributeMap) -
     match (locked.attribute(), inferred.attribute()) {
         // A locked attribute that is gone was renamed.
         (Some(locked), Some(inferred)) => locked == inferred || attributes.find(locked).is_none(),
-        // Another constant comes from the document.
+        // Both are constants. If they differ, the document has changed the value, as it may for `api-version`.
         (None, None) => true,
         _ => false,
     }

@@ -27,14 +27,17 @@ use crate::source::Position;
 
 #[derive(Clone, Copy)]
 pub struct Attempt<'a> {
+    /// The proposal with its mapping entry.
     pub subject: Subject<'a>,
     pub lock: &'a Lock<'a>,
     pub locked: &'a Resource,
+    /// Selects one of the resources that are split from a `oneOf`.
     pub variant: Option<&'a str>,
 }
 
 impl<'a> Attempt<'a> {
-    /// The merged resource, with as much of the lock as fits the document. `None` if it would be invalid.
+    /// The merged resource, with as much of the lock as fits the document. `None` if it would be invalid. A `Trial`
+    /// holds back its diagnostics until the caller adopts the result.
     pub fn run(self) -> Option<Trial<Resource>> {
         let fit = Fit {
             api: self.subject.context.api,
@@ -66,10 +69,11 @@ impl<'a> Attempt<'a> {
         let mut entry = self.subject.entry.cloned().unwrap_or_else(blank);
         if self.add_locked_envelopes(&as_inferred, &changed, &mut entry) {
             inferred = self.lower_with(Some(&entry))?;
-            // A stated envelope would silence the doubts about it.
+            // Lowering has no doubts about an envelope that an entry states, but the author has not stated this one.
             inferred.outcome.doubts.clone_from(&as_inferred.doubts);
         }
         let mut deferred = ResourceMapping::at(&entry.position);
+        // The errors may be about entries for attributes that only the lock has. Those are applied after the merge.
         if inferred.sink.has_errors() {
             deferred.attributes = deferred::take(self, &mut entry)?;
             inferred = self.lower_with(Some(&entry))?;
@@ -112,6 +116,7 @@ impl<'a> Attempt<'a> {
         changed
     }
 
+    /// Lowers the proposal with `entry` in place of its own. `None` if that gives no resource.
     pub fn lower_with(self, entry: Option<&ResourceMapping>) -> Option<Trial<Resource>> {
         let Trial { outcome, sink } = try_lower(self.subject.with_entry(entry), self.variant);
         let mut outcome = outcome.ok()?;

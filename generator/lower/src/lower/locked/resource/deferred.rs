@@ -15,6 +15,7 @@ use crate::model::{Fact, Resource};
 
 /// Removes such entries from the resource's `entry`, and returns them by their locked addresses. `None` if it has none.
 pub fn take(attempt: Attempt<'_>, entry: &mut ResourceMapping) -> Option<Entries> {
+    // A lowering without attribute entries shows which names inference has.
     let without_attributes = ResourceMapping {
         attributes: Default::default(),
         ..entry.clone()
@@ -27,6 +28,7 @@ pub fn take(attempt: Attempt<'_>, entry: &mut ResourceMapping) -> Option<Entries
 
     let (mut taken, mut deferred) = (Vec::new(), Entries::default());
     for (address, settings) in &entry.attributes {
+        // Lowering accepts an entry that creates its attribute (`extra`, `from` or `to`), or names an inferred one.
         let defines_attribute = settings.extra || settings.from.is_some() || settings.to.is_some();
         if defines_attribute || inferred.find(address).is_some() {
             continue;
@@ -38,6 +40,7 @@ pub fn take(attempt: Attempt<'_>, entry: &mut ResourceMapping) -> Option<Entries
             settings.rename = None;
             deferred.insert(renamed, settings);
         } else if is_locked(address) {
+            // Any `rename` is new, and is applied after the merge.
             deferred.insert(address.clone(), settings);
         } else {
             continue;
@@ -66,7 +69,8 @@ pub fn apply(deferred: &ResourceMapping, name: &str, merged: &mut Resource, sink
     }
     overrides::entry::apply(&mut merged.attributes, name, &entries, sink);
     renaming::follow(merged, deferred);
-    // `Fact::Kept` would otherwise depend on whether an earlier run has already renamed the attribute.
+    // `Fact::Kept` marks what the lock has decided. Here it would depend on whether an earlier run has already renamed
+    // the attribute, so it is removed to make both runs write the same model.
     for address in entries.keys() {
         if let Some(attribute) = merged
             .attributes

@@ -31,7 +31,8 @@ pub fn choose(
     needs: &mut RequestNeeds,
 ) -> Choice {
     let locked = attempt.locked;
-    // A switch refers to its request by index, and all requests up to that are the mapping's.
+    // A switch refers to its request by index, so no request before the last switch may be dropped. All of those are
+    // the mapping's.
     let mapped_count = inferred
         .switches()
         .last()
@@ -45,6 +46,7 @@ pub fn choose(
             || index < mapped_count
             || request.when == When::Update
             || has_only_new_attributes;
+        // Without the request, its locked attributes must be sent as before, and its new ones have no use.
         if !is_adopted {
             needs
                 .unchanged
@@ -79,6 +81,7 @@ fn is_retained(
     mapping: TypeMapping<'_>,
 ) -> bool {
     let is_removed_by_api = attempt.lock.index.all(&request.call).is_empty();
+    // Only the mapping defines switches, so a locked one that inference lacks has lost its line.
     let is_removed_by_mapping = attempt.locked.switch_of(request).is_some()
         || attributes(request).any(|address| mapping.hidden(address) == Hidden::Attribute);
     let is_updatable = |address| {
@@ -87,6 +90,7 @@ fn is_retained(
             .find(address)
             .is_some_and(|attribute| !attribute.replaces)
     };
+    // The inferred resource can update all of the request's attributes in another way.
     let is_superseded = request.when == When::Update && attributes(request).all(is_updatable);
     !has_request(inferred, request)
         && !is_removed_by_api
@@ -107,7 +111,8 @@ impl Choice {
     }
 }
 
-/// The attributes that the request sends or returns, apart from those that only address the object.
+/// The attributes that the request has in its body, changes one element of, or returns. Those that only address the
+/// object are not among them.
 pub fn attributes(request: &Then) -> impl Iterator<Item = &str> {
     let supplied = request.supplied().iter().map(String::as_str);
     request

@@ -5,6 +5,8 @@
 //! | Inference has come to prefer `id` to `slug` for `/teams/{team}` | [`Key::Locked`] |
 //! | The mapping has gained `id: name` | [`Key::Mapped`] |
 //! | `/users/{id}` has become `/users/{username}` | [`Key::Inferred`] |
+//!
+//! The key is the list of attributes in the import ID, `Resource::import`. Each of them is a *part*.
 
 use crate::infer;
 use crate::lower::locked::entry::Changed;
@@ -30,6 +32,8 @@ impl Key {
         changed: &Changed,
         root: &Place<'_>,
     ) -> Self {
+        // A read that searches a list identifies the object by the properties that it matches, so an edit of those
+        // changes the key.
         let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
         if changed.reshapes() || changed.has("id") || has_new_list_match {
             return Self::Mapped;
@@ -50,8 +54,8 @@ fn has_other_list_match(locked: &Resource, inferred: &Resource) -> bool {
     locked != inferred
 }
 
-/// Whether the read, update and delete have their locked paths. After `spelling`, a path parameter has another name only
-/// if it asks for another key.
+/// Whether the read, update and delete have their locked paths. `spelling` has already undone harmless renames, so a
+/// path parameter has another name only if it asks for another key.
 fn has_locked_paths(locked: &Resource, inferred: &Resource) -> bool {
     let is_same_path = |left: &Operation, right: &Operation| {
         infer::key(&left.path) == infer::key(&right.path)
@@ -86,6 +90,7 @@ pub fn differing_parts<'a>(
         .filter(move |part| differs(part, locked, inferred))
 }
 
+/// Whether the inferred key lacks this part of the locked key, or has it in a form that the lock overrules.
 fn differs(part: &String, locked: &Resource, inferred: &Resource) -> bool {
     if !inferred.import.contains(part) {
         return true;

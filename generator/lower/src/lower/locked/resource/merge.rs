@@ -48,11 +48,13 @@ pub fn merged(
     // The requests are chosen first, because the attributes must serve them.
     let key = Key::choose(locked, &resource, changed, &place);
     let mut needs = requests::needs(attempt, &resource, changed, key);
+    // States hold the locked key, so the attribute merge must not change the parts for which inference differs.
     if key == Key::Locked {
         needs
             .unchanged
             .extend(key::differing_parts(locked, &resource).cloned());
     }
+    // After an edit of the mapping, the inferred follow-up requests stay as they are.
     let mut follow_ups = None;
     if !changed.reshapes() && !changed.affects_follow_ups() {
         follow_ups = Some(follow_ups::choose(attempt, &resource, of_type, &mut needs));
@@ -92,6 +94,8 @@ pub fn merged(
     if resource.operations.update.is_none() {
         force_replacement(&mut resource);
     }
+    // The caller then tries again without the new operations. A key that the mapping has changed may ask for new
+    // arguments.
     if key != Key::Mapped && needs_new_argument(locked, &resource) {
         return None;
     }
@@ -121,7 +125,8 @@ fn decided_by_mapping(resources: [&Resource; 2], changed: &Changed, key: Key) ->
     decided
 }
 
-/// Without an update, a body argument can only change by replacement, unless a follow-up request sends it.
+/// Without an update, a body argument can only change by replacement, unless a follow-up request sends it. A write-only
+/// argument is in no state, so no plan sees it change.
 fn force_replacement(resource: &mut Resource) {
     let mut updatable = follow_ups::updated(&resource.operations.then);
     updatable.extend(follow_ups::switched(resource));
@@ -129,9 +134,10 @@ fn force_replacement(resource: &mut Resource) {
         let is_stored_body_argument = attribute.presence.is_argument()
             && attribute.sent != Sent::Never
             && !attribute.write_only;
-        let is_settled = attribute.replaces || attribute.is_mapped() || updatable.contains(name);
+        let needs_no_change =
+            attribute.replaces || attribute.is_mapped() || updatable.contains(name);
         if is_stored_body_argument
-            && !is_settled
+            && !needs_no_change
             && let Some(attribute) = resource.attributes.find_mut(name)
         {
             attribute.replaces = true;
@@ -139,7 +145,8 @@ fn force_replacement(resource: &mut Resource) {
     }
 }
 
-/// Whether an operation that the lock lacks has a path parameter that only a new argument can fill.
+/// Whether an operation that the lock lacks has a path parameter that only a new argument can fill, as
+/// `PUT /orgs/{org}/teams/{id}` has for a team without `org`. An update that repeats the create needs nothing new.
 fn needs_new_argument(locked: &Resource, merged: &Resource) -> bool {
     let is_new_argument =
         |name: &String| locked.attributes.find(name).is_none() && !merged.import.contains(name);

@@ -52,6 +52,7 @@ pub fn lower(
     let Some(mut merged) = try_merge(subject, lock, variant, inferred.outcome.as_ref().ok()) else {
         return inferred.adopt(sink);
     };
+    // The requests that the lock has restored also need the type's scopes and required parameters.
     needed_parameters::complete(subject.context, &mut merged.outcome);
     if let Ok(inferred) = inferred.outcome {
         let name = subject.proposal.name.clone();
@@ -80,28 +81,34 @@ fn try_merge(
     let (context, proposal) = (subject.context, subject.proposal);
     let is_same = |locked: &Resource| inferred.is_some_and(|inferred| is_same(locked, inferred));
     let locked = lock.differing(&proposal.name, |model| &model.resources, is_same)?;
+    // The locked create would overwrite an existing object, so nothing of it is kept.
     if operations::only_edited(context, &lock.index, locked, proposal) {
         return None;
     }
     let locked = &respelled(context.api, lock, locked.clone());
 
-    let mut reduced = Vec::from_iter(fallbacks::without_new_operations(proposal, locked));
+    let mut fallback_proposals =
+        Vec::from_iter(fallbacks::without_new_operations(proposal, locked));
     if inferred.is_none() {
-        reduced.extend(fallbacks::with_list_as_read(proposal));
+        fallback_proposals.extend(fallbacks::with_list_as_read(proposal));
     }
-    [proposal].into_iter().chain(&reduced).find_map(|proposal| {
-        let subject = subject.with_proposal(proposal);
-        Attempt {
-            subject,
-            lock,
-            locked,
-            variant,
-        }
-        .run()
-    })
+    [proposal]
+        .into_iter()
+        .chain(&fallback_proposals)
+        .find_map(|proposal| {
+            let subject = subject.with_proposal(proposal);
+            Attempt {
+                subject,
+                lock,
+                locked,
+                variant,
+            }
+            .run()
+        })
 }
 
-/// Ignores the list operation and the state history, which are added later.
+/// Whether the lock has nothing to keep. The list operation and the state history are ignored, because they are added
+/// later.
 fn is_same(locked: &Resource, inferred: &Resource) -> bool {
     locked.operations.steps() == inferred.operations.steps()
         && locked.operations.then == inferred.operations.then

@@ -14,6 +14,7 @@ pub fn rename(resource: &mut Resource, renames: &Renames) {
     if renames.is_empty() {
         return;
     }
+    // These are the attributes that follow-up requests set, as the mapping states with `sets`.
     resource.rename_switched(&|address| renames.apply(address));
     let follow_ups = resource
         .operations
@@ -31,9 +32,11 @@ pub fn rename(resource: &mut Resource, renames: &Renames) {
             *address = renames.apply(address);
         }
     }
+    // `import` is the key, and `owns_listed` has the collections of which only the configured elements are managed.
     for address in resource.import.iter_mut().chain(&mut resource.owns_listed) {
         *address = renames.apply(address);
     }
+    // These maps have the defaults from the provider block, the versions of write-only values, and the nested blocks.
     rename_keys(&mut resource.from_provider, renames);
     rename_keys(&mut resource.versions, renames);
     rename_keys(&mut resource.state.blocks, renames);
@@ -50,6 +53,7 @@ fn rename_keys<T>(by_address: &mut BTreeMap<String, T>, renames: &Renames) {
 pub fn drop_dangling(resource: &mut Resource) {
     let exists = |address: &String| resource.attributes.find(address).is_some();
     for (_, call) in role::calls_mut(&mut resource.operations) {
+        // `always` lists the attributes that a partial body has although they are unchanged.
         call.always.retain(exists);
     }
     resource.waiting.waits.retain(|wait| match &wait.sign {

@@ -35,6 +35,7 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
     let locked_calls = Vec::from_iter(role::calls(&locked.operations).map(|(_, call)| call));
     for (role, call) in role::calls_mut(&mut resource.operations) {
         if let Some(request) = attempt.locked_request(role, call) {
+            // `among` and `entries` select the object in a list or a map, and `told` says where a response has its id.
             let Operation {
                 among,
                 entries,
@@ -48,6 +49,7 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
     for follow_up in &mut resource.operations.then {
         bind(&mut follow_up.call, &locked_calls);
     }
+    // `find` searches an object whose id is unknown. The inferred search stays if it gives the locked key.
     let finds_locked_key = resource.find.is_some() && resource.import == locked.import;
     if !changed.has("find") && !finds_locked_key {
         let is_documented = |call: &Operation| !attempt.lock.index.all(call).is_empty();
@@ -67,6 +69,7 @@ pub fn needs(
     restore(attempt, &mut restored, changed, key);
     let (inferred_inputs, restored_inputs) = (inputs(inferred), inputs(&restored));
 
+    // An attribute is unused if only the inferred requests refer to it, and no body has it.
     let mut unused = &addresses(&inferred_inputs) - &addresses(&restored_inputs);
     unused.retain(|address| {
         inferred
@@ -74,6 +77,7 @@ pub fn needs(
             .find(address)
             .is_some_and(is_only_parameter)
     });
+    // These attributes fill the create's path both before and after the restoring.
     let in_create_path = restored.operations.create.path_parameters.values();
     let in_create_path = in_create_path.filter(|address| {
         inferred_inputs.contains(&Input {
@@ -82,6 +86,7 @@ pub fn needs(
         })
     });
     RequestNeeds {
+        // Inference does not use these attributes in this way, so it must not reshape them.
         unchanged: addresses(&(&restored_inputs - &inferred_inputs)),
         unused,
         in_create_path: in_create_path.cloned().collect(),

@@ -15,7 +15,9 @@ use crate::lower::locked::place::Place;
 use crate::model::{Resource, SoftDelete};
 use crate::openapi::Api;
 
-/// `merged` has the inferred mark. `root` is its object in the document.
+/// `merged` has the inferred mark. A resource without a locked mark gets none. Otherwise the inferred mark stays if it
+/// is at the same property, and the locked one is restored if responses still have it and it is certain. `name` is that
+/// of the resource, and `root` is its object in the document.
 pub fn keep(locked: &Resource, name: &str, merged: &mut Resource, root: &Place<'_>) {
     let Some(mark) = &locked.soft_delete else {
         merged.soft_delete = None;
@@ -36,6 +38,7 @@ fn is_certain(api: &Api, resource_name: &str, mark: &SoftDelete) -> bool {
     if mark.values.is_empty() {
         return true;
     }
+    // `is_own` takes an attribute's address: `/billing/planStatus` becomes `billing.plan_status`.
     let steps = json_pointer::steps(&mark.field);
     let address = Vec::from_iter(steps.iter().map(|step| split(step).join("_"))).join(".");
     mark.values.iter().all(|value| states::means_deleted(value))

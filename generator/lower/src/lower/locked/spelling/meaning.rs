@@ -8,6 +8,10 @@
 //! | `{id}` | `{team}` | Yes: the new name asks for no particular key |
 //! | `{id}` | `{uuid}` | Unless the object has both properties |
 //! | `{id}` | `{username}` | No |
+//!
+//! A *key* is a property by which an object can be selected. Names are compared *folded*: in lower case, without
+//! separators. `id::OPAQUE` has the words for assigned keys (`id`, `uuid`), and `id::NATURAL` those for chosen ones
+//! (`name`, `slug`).
 
 use crate::model::{Attribute, Kind};
 use crate::naming::{self, fold};
@@ -40,6 +44,8 @@ impl Selected {
         let Some(wanted) = self.keys(rename.new) else {
             return false;
         };
+        // Two things show which key states hold: the parameter's old name, and the property that its attribute is read
+        // from.
         let by_old_name = self.keys(rename.old);
         let by_property = match rename.attribute {
             Some(attribute) if attribute.is_readable() => self.keys(&attribute.wire),
@@ -60,7 +66,8 @@ impl Selected {
             .any(|key| self.may_mean(key, &stored, rename.attribute))
     }
 
-    /// Whether `key` is a word such as `id`, which may stand for the `stored` key unless the object shows it to be another.
+    /// Whether the `key` that the new name asks for may be the `stored` one under another name. Only a generic word
+    /// such as `id` or `uuid` can be.
     fn may_mean(&self, key: &String, stored: &Keys, attribute: Option<&Attribute>) -> bool {
         let is_generic = |key: &String| id::OPAQUE.contains(&key.as_str()) || key == "key";
         let is_property = |key: &String| self.properties.contains(key);
@@ -71,13 +78,15 @@ impl Selected {
             // `{slug}` may become `{id}` if the object is known to have no `id`.
             return !self.properties.is_empty() && !is_property(key);
         }
+        // Two generic words mean the same, unless the object has a property for each, or a stored integer cannot be a
+        // UUID.
         let has_both = is_property(key) && stored.iter().any(is_property);
         let stores_number = attribute.is_some_and(|attribute| attribute.kind == Kind::Integer);
         let wants_uuid_for_number = stores_number && key.ends_with("uid");
         !has_both && !wants_uuid_for_number
     }
 
-    /// Whether the object has a property with the new name in place of that of the attribute.
+    /// Whether the key's top-level property was renamed along with the parameter: the object has `team_id` and no `id`.
     pub fn has_renamed_property(&self, rename: Rename<'_>) -> bool {
         let Some(key) = rename.attribute else {
             return false;
@@ -95,7 +104,8 @@ impl Selected {
             .collect()
     }
 
-    /// `slug` for the words of `team_slug`.
+    /// The key that one name asks for: `slug` for the words of `team_slug`. It is a property of the object, or else a
+    /// usual last word.
     fn key(&self, words: &[String]) -> Option<String> {
         let noun = fold(&self.noun);
         let noun_length = (1..words.len()).find(|length| fold(&words[..*length].concat()) == noun);

@@ -4,6 +4,9 @@
 //! ```text
 //! error: `/users/{username}` takes `username` in place of `id`, so the stored `id` of `user` may no longer find its object
 //! ```
+//!
+//! The paths are compared after `paths` has undone harmless renames. The error does not appear if the entry has an
+//! upgrade to a newer schema version, or if it has an `id` and states already hold that attribute.
 
 use super::paths;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -21,7 +24,9 @@ struct OtherKey<'a> {
     path: &'a str,
     locked_parameter: String,
     parameter: String,
+    /// The attribute that fills the parameter in the lock.
     locked_attribute: &'a String,
+    /// The attribute that fills it in the new resource.
     attribute: &'a String,
     /// Whether it is the object's own key and states already have the new attribute, so that they need no upgrade.
     is_settled_by_id: bool,
@@ -38,6 +43,7 @@ pub fn report(
         let Some(resource) = provider.resources.get(type_name) else {
             continue;
         };
+        // The resources that were split from one `oneOf` share an entry.
         let split_entry = resource.reasons.iter().find_map(Reason::split_entry);
         let name = split_entry.unwrap_or(without_prefix(&previous.model.name, type_name));
         let mut keys = find(api, previous.model, locked, resource);
@@ -74,6 +80,7 @@ fn find<'a>(
         };
         let has_renamed_parameters =
             locked_call.path != call.path && is_same_call(locked_call, call);
+        // The create does not address a stored object.
         if role == Role::Create || !has_renamed_parameters {
             continue;
         }
@@ -88,6 +95,7 @@ fn find<'a>(
                     .iter()
                     .all(|key| key.locked_attribute != locked_attribute)
             {
+                // The import ID has the parents' keys first, and the object's own key last.
                 let is_own_key = locked.import.last() == Some(locked_attribute);
                 keys.push(OtherKey {
                     path: &call.path,

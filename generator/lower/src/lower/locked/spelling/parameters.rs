@@ -1,5 +1,8 @@
-//! Gives the query parameters, headers and cookies of a locked request the names that the document has for them now, where
-//! that is evident. The merge then finds their attributes as if nothing had changed.
+//! Gives the query parameters, headers and cookies of a locked request the names that the document has for them now,
+//! where that is evident. The merge then finds their attributes as if nothing had changed.
+//!
+//! A removed parameter is paired with an added one that has the same letters, or else the same description, or else is
+//! required in its place. The pair must be the only one of its kind, and take the same values.
 //!
 //! ```text
 //! locked      GET /teams?orgName={org_name}
@@ -11,6 +14,7 @@ use super::meaning::{Rename, Selected};
 use super::only;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::index::Index;
+use crate::lower::locked::place::request_accepts;
 use crate::lower::locked::request::Arguments;
 use crate::lower::operation::parameter::is_ours;
 use crate::lower::schema::validators;
@@ -55,6 +59,7 @@ pub fn respell(api: &Api, index: &Index, call: &mut Operation, attributes: &mut 
             let Some(value) = arguments.remove(&old) else {
                 continue;
             };
+            // An attribute that exists only for this parameter has the parameter's name as its `wire`.
             if let Some(address) = value.attribute()
                 && let Some(attribute) = attributes.find_mut(address)
                 && attribute.wire == old
@@ -103,6 +108,7 @@ fn successors(
         }
     }
     let mut added = declared.to_vec();
+    // The runtime fills credentials and its own headers (`is_ours`), so those succeed no attribute's parameter.
     added.retain(|parameter| !locked.contains_key(&parameter.name) && !is_ours(api, parameter));
 
     let mut pairs = Vec::new();
@@ -133,13 +139,19 @@ fn takes_same_values(
     new: &Parameter,
 ) -> bool {
     let has_type = new.schema.is_none()
-        || Body::parameter(api, documented, &new.name).fits(api, &old.attribute.kind, false);
+        || request_accepts(
+            api,
+            &Body::parameter(api, documented, &new.name),
+            &old.attribute.kind,
+        );
     let rename = Rename {
         old: old.name,
         new: &new.name,
         attribute: Some(old.attribute),
     };
-    has_type && !Selected::default().is_other_key(rename)
+    // Nothing shows which object such a parameter selects, so only the two names are compared.
+    let unknown_object = Selected::default();
+    has_type && !unknown_object.is_other_key(rename)
 }
 
 fn has_same_letters(old: Removed<'_>, new: &Parameter) -> bool {
@@ -151,6 +163,7 @@ fn has_same_description(old: Removed<'_>, new: &Parameter) -> bool {
     !description.is_empty() && fold(description) == fold(&new.description)
 }
 
+/// Whether the operation requires `new`, and requests always had a value for `old`.
 fn is_required_instead(old: Removed<'_>, new: &Parameter) -> bool {
     new.required
         && old.attribute.presence != Presence::Optional

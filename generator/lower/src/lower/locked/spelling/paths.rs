@@ -30,18 +30,19 @@ struct Parameter {
 /// The locked names of the document's parameters.
 #[derive(Default)]
 struct Names {
-    /// For the paths that the lock has.
+    /// For each path of the document that the lock has too, the locked names in their order.
     by_path: BTreeMap<String, Vec<String>>,
-    /// For other paths that start alike.
+    /// The same by parameter, for new paths that start like a locked one.
     by_parameter: BTreeMap<Parameter, String>,
-    /// Those that ask for another value now.
-    refused: BTreeSet<Parameter>,
+    /// The parameters that keep the document's name; see [`needs_new_name`].
+    keeping_new_name: BTreeSet<Parameter>,
 }
 
+/// Edits the document's paths. This runs before inference.
 pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
     version_segment::restore(api, previous);
     let names = Names::of(api, previous);
-    if names.match_the_document() {
+    if names.are_unchanged() {
         return;
     }
     for operation in &mut api.operations {
@@ -49,6 +50,7 @@ pub fn restore(api: &mut Api, mapping: &Mapping, previous: &Provider) {
             rename(operation, &renames);
         }
     }
+    // Lookups rely on the order by path, which the new names may have changed.
     api.operations
         .sort_by(|a, b| (&a.path, a.method).cmp(&(&b.path, b.method)));
 }
@@ -73,9 +75,9 @@ impl Names {
                     names.keep_documented(&operation.path);
                 } else {
                     let path = &operation.path;
-                    let refused =
+                    let positions =
                         renamed_positions(api, previous, call, attributes, path, needs_new_name);
-                    names.refuse(path, refused);
+                    names.keep_new_names(path, positions);
                     names.add(&call.path, path);
                 }
             }
@@ -88,14 +90,15 @@ impl Names {
             .insert(path.to_owned(), infer::parameters(path));
     }
 
-    fn refuse(&mut self, path: &str, positions: Vec<usize>) {
+    fn keep_new_names(&mut self, path: &str, positions: Vec<usize>) {
         let documented = parameters(path);
         for position in positions {
-            self.refused.insert(documented[position].clone());
+            self.keeping_new_name.insert(documented[position].clone());
         }
     }
 
-    /// Where the lock has several names, the document's wins, and otherwise the first.
+    /// Records the locked names for `path`. Several locked requests may name one parameter differently. A name that
+    /// equals the document's then wins, and otherwise the first.
     fn add(&mut self, locked_path: &str, path: &str) {
         let locked_names = infer::parameters(locked_path);
         let documented = parameters(path);
@@ -111,7 +114,7 @@ impl Names {
         }
     }
 
-    fn match_the_document(&self) -> bool {
+    fn are_unchanged(&self) -> bool {
         let (mut parameters, mut paths) = (self.by_parameter.iter(), self.by_path.iter());
         parameters.all(|(parameter, locked)| parameter.name == *locked)
             && paths.all(|(path, locked)| infer::parameters(path) == *locked)
@@ -126,7 +129,7 @@ impl Names {
     ) -> Option<BTreeMap<String, String>> {
         let (mut renames, mut taken) = (BTreeMap::new(), BTreeSet::new());
         for (position, parameter) in parameters(path).into_iter().enumerate() {
-            let keeps_name = self.refused.contains(&parameter)
+            let keeps_name = self.keeping_new_name.contains(&parameter)
                 || is_new_provider_argument(&parameter.name, mapping, previous);
             let name = match self.locked_name(path, position, &parameter) {
                 Some(locked) if !keeps_name => locked.clone(),
@@ -216,7 +219,7 @@ fn renamed_positions(
     positions
 }
 
-/// The object that a read of `prefix` returns: a team for `/teams/{}`.
+/// The object that a read of `prefix` returns: a team for `/teams/{}`. The locked read shows its envelope.
 fn selected(api: &Api, previous: &Provider, prefix: &str) -> Selected {
     let fixed = Template::new(prefix).prefix();
     let is_its_path =

@@ -6,6 +6,8 @@
 //! user_name (property `userName`)   user_name               user_name (property `user_name`)
 //! id, the key of a gear             gear_id, and no `id`    id (property `gear_id`)
 //! ```
+//!
+//! An attribute's `wire` is its property in responses, and `sent_at` its path in requests if that differs.
 
 use super::meaning::{Rename, Selected};
 use super::only;
@@ -33,7 +35,8 @@ pub fn respelled<'a>(
     let mut members = Cow::Borrowed(locked);
     for (name, member) in locked.iter().filter(|(_, member)| !member.inline) {
         let mut spelling = Spelling::default();
-        // A spelling that an inferred member still sends may be that of a parameter.
+        // If an inferred member is still sent under the old name, that name is still valid. It may be that of a
+        // parameter.
         if is_sent(member) && !sends_at(inferred, request_location(member)) {
             spelling.request = successor(request_location(member), &in_requests, locked);
         }
@@ -102,6 +105,7 @@ fn successor<'d>(
     let is_taken = locked
         .values()
         .any(|member| member.wire == *new && member.request_property() != old);
+    // The name becomes part of a JSON pointer, in which these two characters are special.
     let needs_escaping = new.contains(['/', '~']);
     (!is_taken && !needs_escaping).then_some(new)
 }
@@ -116,6 +120,7 @@ pub fn respell_key(api: &Api, index: &Index, locked: &mut Resource) {
     }
 }
 
+/// The only property of the read's response that can have replaced that of the computed key `name`.
 fn successor_of_key(api: &Api, index: &Index, locked: &Resource, name: &str) -> Option<String> {
     let path = &index.operation(api, locked.operations.read.as_ref()?)?.path;
     let key = locked.attributes.get(name)?;
@@ -131,6 +136,7 @@ fn successor_of_key(api: &Api, index: &Index, locked: &Resource, name: &str) -> 
     let as_path_parameter = fold(&infer::parameters(path).pop()?);
     let with_noun = format!("{}{old}", object.noun);
     let without_noun = old.trim_start_matches(&object.noun).to_owned();
+    // For `GET /gears/{serial}`, `id` may have become `serial` or `gear_id`, and `gear_id` may have become `id`.
     let spellings = [as_path_parameter, with_noun, without_noun];
     only(documented.into_iter().filter(|new| {
         let rename = Rename {

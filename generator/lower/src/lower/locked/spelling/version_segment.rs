@@ -19,6 +19,7 @@ pub fn restore(api: &mut Api, previous: &Provider) {
     let has_leading_parameter = first_segments
         .iter()
         .any(|segment| segment.starts_with('{'));
+    // A locked path already starts with a parameter, so users set that value and must keep their argument.
     if has_leading_parameter {
         return;
     }
@@ -32,7 +33,8 @@ pub fn restore(api: &mut Api, previous: &Provider) {
     }
 }
 
-/// The index of the leading parameter, and the path with its default in its place.
+/// The index of the leading parameter among the operation's parameters, and the path with the version in its place.
+/// `None` unless the parameter's default, or else its first enum value, starts a locked path and has a digit.
 fn with_locked_version(
     api: &Api,
     operation: &Operation,

@@ -28,6 +28,7 @@ pub struct MappedDecisions {
     pub presence: bool,
     pub replacement: bool,
     pub sensitivity: bool,
+    /// How a configured value is compared with the server's, such as ignoring case.
     pub equality: bool,
     pub validators: bool,
 }
@@ -74,11 +75,14 @@ impl MappedDecisions {
             .fold(Self::default(), Self::or)
     }
 
+    /// The decisions that one key of an attribute's entry makes.
     fn of_key(key: &str) -> Self {
         let mut mapped = Self::default();
         match key {
+            // These change none of the decisions, or are handled elsewhere.
             "description" | "deprecated" | "example" | "ignore" | "block" | "inferred" => {}
             "rename" => mapped.name = true,
+            // Another property may have another type.
             "from" | "to" => (mapped.location, mapped.kind) = (true, true),
             "read" => (mapped.location, mapped.presence) = (true, true),
             "type" => (mapped.kind, mapped.equality) = (true, true),
@@ -91,6 +95,7 @@ impl MappedDecisions {
             "sensitive" => mapped.sensitivity = true,
             "equal" => mapped.equality = true,
             "validate" => mapped.validators = true,
+            // Any other key may affect everything.
             _ => mapped = Self::ALL,
         }
         mapped
@@ -116,7 +121,8 @@ impl MappedDecisions {
         self != Self::default()
     }
 
-    /// What the members of an object inherit from these decisions about it: `computed` applies to all of them.
+    /// The decisions that the members of an object inherit from these decisions about it. If the mapping makes an
+    /// object computed, or stops doing so, that applies to all its members.
     pub fn for_members(self, locked: &Attribute, inferred: &Attribute) -> Self {
         let is_either_computed = [locked.presence, inferred.presence].contains(&Presence::Computed);
         let is_inherited = self.presence && is_either_computed;
@@ -133,7 +139,9 @@ impl MappedDecisions {
 fn has_other_origin(locked: &Attribute, inferred: &Attribute) -> bool {
     // A vendor extension that was added or removed is a change of the API.
     let has_other_extensions = !extension_reasons(locked).eq(extension_reasons(inferred));
+    // `inferred: keep` decides whether the field conventions apply to an attribute that has an entry.
     let has_other_conventions = locked.is(Fact::KeepsInferred) != inferred.is(Fact::KeepsInferred);
+    // The mapping has supplied the schema, or has turned an object into its id.
     let has_mapped_schema = |attribute: &Attribute| {
         attribute.is(Fact::MappedSchema) || attribute.is(Fact::MappedReference)
     };

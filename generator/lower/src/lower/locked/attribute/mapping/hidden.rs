@@ -62,12 +62,14 @@ impl TypeMapping<'_> {
         hidden
     }
 
+    /// A rule applies settings to every attribute that its pattern matches, in any type.
     fn hidden_by_rules(self, address: &str) -> Hidden {
         // A data source may have the entry of a resource with another name.
         let entry_name = self.entry.map(|entry| entry.position.pointer.last());
         let mut hidden = Hidden::Nothing;
         for rule in &self.mapping.rules {
-            // Only inferred attributes have the schemas that `where` tests.
+            // A rule's conditions (`where`) test a schema, and only inferred attributes have one. So such a rule is
+            // skipped, unless it has `ignore`, which may be the reason why inference lacks the attribute.
             let can_apply = rule.conditions.is_empty() || rule.settings.ignore;
             let mut names = [Some(self.name), entry_name.as_deref()]
                 .into_iter()

@@ -16,8 +16,8 @@ use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::overrides::settings::make_computed;
 use crate::model::{Attribute, AttributeMap, Attributes, Fact, Presence, Resource};
 
-/// Like [`keep`]. If that makes an argument computed which a request must `always` send, the request sends the locked
-/// attribute for the same property instead.
+/// Like [`keep`], and also corrects each request's `always`, the attributes that it sends although they are unchanged.
+/// If such an argument has become computed, the locked attribute that sends the same property takes its place.
 pub fn keep_in_resource(locked: &Resource, resource: &mut Resource) {
     let edited = resource.attributes.clone();
     keep(&locked.attributes, &mut resource.attributes);
@@ -53,20 +53,22 @@ pub fn keep(locked_object: &AttributeMap, inferred_object: &mut Attributes) {
         if equivalence::attribute(locked, inferred) {
             continue;
         }
-        let mut kept = with_literal_meaning(locked, inferred).unwrap_or_else(|| inferred.clone());
+        let mut restored =
+            with_literal_meaning(locked, inferred).unwrap_or_else(|| inferred.clone());
         if let Some(locked_members) = locked.kind.object()
-            && let Some(members) = kept.kind.object_mut()
+            && let Some(members) = restored.kind.object_mut()
         {
             keep(locked_members, members);
         }
-        // Inserting would unshare the object, so an equal attribute is left alone.
-        if kept != *inferred {
-            inferred_object.insert(name.clone(), kept);
+        // Several attributes may share one nested object. Inserting would copy it, so an equal attribute is left alone.
+        if restored != *inferred {
+            inferred_object.insert(name.clone(), restored);
         }
     }
 }
 
-/// `None` if the line was edited, or means the same in the lock.
+/// The inferred attribute as the literal meaning gives it. `None` if the author has changed the line's keys, or if the
+/// lock shows no literal meaning.
 fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attribute> {
     if !locked.mapped_keys().eq(inferred.mapped_keys()) || inferred.has_mapped("to") {
         return None;
@@ -84,7 +86,8 @@ fn with_literal_meaning(locked: &Attribute, inferred: &Attribute) -> Option<Attr
     Some(literal)
 }
 
-/// `size: {from: actual_size}` made `size` computed if `actual_size` is read-only.
+/// Whether the lock has the first literal meaning: `size: {from: actual_size}` made `size` computed, because
+/// `actual_size` is read-only. `wire` is an attribute's property in responses.
 fn was_computed_by_from(locked: &Attribute, inferred: &Attribute) -> bool {
     let states_presence = ["computed", "optional", "required", "default"]
         .iter()
@@ -96,7 +99,8 @@ fn was_computed_by_from(locked: &Attribute, inferred: &Attribute) -> bool {
         && inferred.presence != Presence::Computed
 }
 
-/// `owner_id: {undocumented: true}` was read from `owner_id`, although the document has it at `owner.id`.
+/// Whether the lock has the second literal meaning: `owner_id: {undocumented: true}` was read from `owner_id`, although
+/// responses have it at `owner.id`. An empty `sent_at` means that requests and responses have the same path.
 fn was_read_where_sent(locked: &Attribute, inferred: &Attribute) -> bool {
     let is_undocumented = inferred.is(Fact::MappedSchema) && inferred.has_mapped("undocumented");
     is_undocumented

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 /// Each property name in the `from` and `to` paths that were added or removed since the lock was written.
 pub fn moved_properties(locked: &AttributeMap, inferred: &AttributeMap) -> BTreeSet<String> {
     let (locked, inferred) = (at_any_depth(locked), at_any_depth(inferred));
+    // The symmetric difference has the paths that only the lock or only the current mapping states.
     let mut paths = &mapped_paths(&locked) ^ &mapped_paths(&inferred);
 
     // A new `inferred: keep` lets the conventions pair properties again, for which the lock has separate attributes.

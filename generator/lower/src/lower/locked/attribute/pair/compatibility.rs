@@ -8,6 +8,9 @@
 //! owner, read from `owner`   owner, read from `owner.id`    another property path
 //! size: optional             size: computed                 configurations could not set it
 //! ```
+//!
+//! A *constant* is a value that requests always have, such as `type: "card"`. It is not in the Terraform schema.
+//! `pair.mapped` has the decisions that the mapping makes, which are never an obstacle.
 
 use super::Pair;
 use super::presence::{accepts_constant, is_added_tag};
@@ -43,6 +46,7 @@ fn has_other_path(pair: Pair<'_>) -> bool {
     let Pair {
         locked, inferred, ..
     } = pair;
+    // An inline attribute, such as a variant, has no property path.
     if pair.mapped.location || locked.inline {
         return false;
     }
@@ -85,30 +89,36 @@ fn is_configured_use_lost(pair: Pair<'_>, place: &Place<'_>) -> bool {
         (Computed, Computed) | (Constant, Constant) => false,
         // It would not be sent any more.
         (_, Computed) => true,
-        // The constant would become a default, which no refresh would give to existing objects.
+        // The constant would become the default of an argument. The states of existing objects lack that value, and no
+        // refresh would supply it, so plans would show a change.
         (Constant, _) => {
             let is_never_refreshed = !inferred.is_readable() || is_added_tag(locked);
             is_never_refreshed && accepts_constant(inferred, locked)
         }
-        // It would leave the Terraform schema.
+        // It would leave the Terraform schema. That must be accepted if the create requires the constant.
         (_, Constant) => !place.is_required(),
         _ => false,
     }
 }
 
 /// The inferred argument as a computed attribute, if the locked one is computed and must stay so. A computed attribute
-/// normally becomes optional once the API takes it, but that is not always harmless.
+/// normally becomes optional once the API takes it, but not if that would constrain existing configurations; see
+/// [`can_be_optional`].
 pub fn kept_computed(pair: Pair<'_>, place: &Place<'_>) -> Option<Attribute> {
     let Pair {
         locked, inferred, ..
     } = pair;
     let becomes_argument = locked.presence == Presence::Computed && inferred.presence.is_argument();
+    // The create needs the value, the mapping decides, or it is a data source's result, which nobody configures.
     let follows_inference = pair.is_in_create_path()
         || pair.mapped.presence
         || place.is_required()
         || pair.merge.usage == Usage::Read;
-    let stays_readable = inferred.is_readable() || !locked.is_readable();
-    if !becomes_argument || follows_inference || !stays_readable || can_be_optional(inferred) {
+    if !becomes_argument || follows_inference || can_be_optional(inferred) {
+        return None;
+    }
+    // The inferred attribute cannot stand in for a locked one whose value it does not read.
+    if locked.is_readable() && !inferred.is_readable() {
         return None;
     }
     let mut computed = inferred.clone();

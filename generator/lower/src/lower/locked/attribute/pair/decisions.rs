@@ -8,6 +8,9 @@
 //! inferred    tags: set, forces replacement, with a new description
 //! combined    tags: list, sensitive, updated in place if the update still takes it, with the new description
 //! ```
+//!
+//! `mapped` has a flag for each decision that the mapping makes, and `place` has the property's schemas in the current
+//! document.
 
 use super::{Pair, presence};
 use crate::lower::locked::attribute::{Usage, kinds, validators};
@@ -28,6 +31,7 @@ pub fn combine(pair: Pair<'_>, place: &Place<'_>) -> Attribute {
     if !mapped.sensitivity && locked.sensitive && !merged.sensitive {
         (merged.sensitive, merged.example) = (true, None);
     }
+    // The remaining decisions are about requests and configurations, which a data source's results are not part of.
     if pair.merge.usage == Usage::Read {
         return merged;
     }
@@ -80,12 +84,13 @@ fn is_comparison_mapped(pair: Pair<'_>) -> bool {
 
 /// Keeps reading the attribute back while responses have it, and keeps a secret unread.
 fn keep_returned(locked: &Attribute, place: &Place<'_>, merged: &mut Attribute) {
+    // Responses may mask a secret. A value that child resources change after the create would show as drift.
     let must_stay_unread = merged.sensitive || merged.is(Fact::ChangedByChildren);
     match locked.returned {
         Returned::Always if place.returns(&merged.kind) && !must_stay_unread => {
             merged.returned = Returned::Always;
         }
-        // A server may return a secret as a hash.
+        // A server may return a secret as a hash, which would never equal the configured value.
         Returned::Never if locked.sensitive && is_sent(locked) => merged.returned = Returned::Never,
         _ => {}
     }
@@ -129,6 +134,7 @@ fn is_in_update(sent: Sent) -> bool {
 /// Keeps an attribute that did not force replacement from starting to do so, where the API allows that.
 fn keep_update_in_place(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
     let locked = pair.locked;
+    // No update can change a `QueryScope`, because the update's query locates the object by it.
     if locked.replaces || pair.inferred.is(Fact::QueryScope) {
         return;
     }
@@ -137,6 +143,7 @@ fn keep_update_in_place(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribut
     if pair.scope.replaces && merged.replaces && is_sent(locked) {
         (merged.replaces, merged.sent) = (false, Sent::Always);
     }
+    // A computed attribute was never updated, so the lock is no evidence that an update works.
     if is_updated && locked.presence != Presence::Computed {
         merged.replaces = false;
     }
@@ -154,6 +161,7 @@ pub fn keep_element_key(pair: Pair<'_>, merged: &mut Attribute) {
     let (Kind::List(_), Some(members)) = (&merged.kind, merged.kind.object()) else {
         return;
     };
+    // The key is the name of a member, or that of its property.
     let by_property = || members.values().find(|member| member.wire == *key);
     let key_member = members.get(key).or_else(by_property);
     if key_member.is_some_and(|member| member.kind.is_scalar()) {

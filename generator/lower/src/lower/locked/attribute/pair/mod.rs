@@ -28,11 +28,12 @@ pub struct Pair<'a> {
     pub merge: &'a Merge<'a>,
     /// The object that has them.
     pub scope: &'a Scope<'a>,
-    /// The name of the result.
+    /// The name of the result: the locked one, unless the mapping renames it.
     pub name: &'a str,
     pub inferred_name: &'a str,
     pub locked: &'a Attribute,
     pub inferred: &'a Attribute,
+    /// The decisions that the mapping makes, of which the lock keeps none.
     pub mapped: MappedDecisions,
 }
 
@@ -45,13 +46,16 @@ pub fn merge(pair: Pair<'_>, renames: &mut Renames) -> Attribute {
     }
 
     let place = pair.scope.place.of(locked);
+    // If a computed attribute must not become an argument, the rest of the merge sees the inferred one as computed.
     let computed = compatibility::kept_computed(pair, &place);
     let adjusted = Pair {
         inferred: computed.as_ref().unwrap_or(pair.inferred),
         ..pair
     };
+    // A locked request uses the attribute, for example in its path.
     if merge.requests.unchanged.contains(&address) && !pair.mapped.has_any() {
-        return adjusted.locked_or_inferred(Some(reasons::marked_as_kept(locked.clone())));
+        let whole = reasons::marked_as_kept(locked.clone());
+        return adjusted.locked_or_inferred(Some(whole));
     }
     if !compatibility::can_combine(adjusted, &place) {
         return adjusted.locked_or_inferred(retained::if_working(merge, &address, locked, &place));
@@ -87,8 +91,9 @@ impl Pair<'_> {
         was_unread && merged.returned == Returned::Always && !self.is_read_by_mapping()
     }
 
+    /// Whether the mapping asks for the attribute to be read back, with a key such as `from` or `read`.
     fn is_read_by_mapping(self) -> bool {
-        // `to` alone does not ask for the read.
+        // `to` also counts as a mapped location, but it only specifies where requests have the value.
         let has_only_to = [self.locked, self.inferred].iter().all(|attribute| {
             attribute.has_mapped("to")
                 && !attribute.has_mapped("from")
@@ -97,6 +102,7 @@ impl Pair<'_> {
         self.mapped.location && (self.mapped.presence || !has_only_to)
     }
 
+    /// Adds the reason that lists what the lock has decided, for `gen explain`.
     fn explained(self, merged: Attribute) -> Attribute {
         reasons::explained(merged, self.inferred, self.name != self.inferred_name)
     }
@@ -130,6 +136,7 @@ impl Pair<'_> {
             mapped: self.mapped.for_members(self.locked, self.inferred),
             is_newly_read,
             replaces: self.scope.replaces || merged.replaces,
+            // The members of a variant are sent in the JSON object around it.
             sent_pointers: match self.locked.inline {
                 true => self.scope.sent_pointers.clone(),
                 false => BTreeSet::new(),

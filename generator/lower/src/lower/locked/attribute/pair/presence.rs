@@ -17,24 +17,34 @@ use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
 use crate::model::{Attribute, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent};
 
-/// Restores the locked presence, default and plan rule in `merged`, which has the inferred ones.
+/// Restores the locked presence, default and plan rule in `merged`, which has the inferred ones. An empty arm therefore
+/// lets inference decide.
+///
+/// The *plan rule* says whether an update leaves a computed value known. The *reset* says what the value becomes when
+/// the argument is removed from the configuration.
 pub fn keep(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
     use Presence::{Computed, Constant, OptionalComputed, Required};
     let Pair {
         locked, inferred, ..
     } = pair;
     match (locked.presence, inferred.presence) {
+        // Only a lock with an update has decided whether updates change the value.
         (Computed, Computed) if pair.merge.had_update => merged.plan = locked.plan,
         // No configuration omits it, or none can set it.
         (Required, _) | (_, Constant | Computed) => {}
+        // The constant becomes the argument's default, so that requests stay the same.
         (Constant, _) if accepts_constant(inferred, locked) => {
             (merged.presence, merged.plan) = (OptionalComputed, PlanRule::KeepsPriorValue);
             (merged.default, merged.reset) = (locked.default.clone(), None);
         }
+        // The API no longer accepts the constant's value.
         (Constant, _) => {}
-        // An update would otherwise undo what other resources have done.
+        // The elements of this collection are also resources of their own. With the locked presence, an update would
+        // undo what those have done.
         _ if inferred.is(Fact::ManagedByChildren) => {}
+        // The API rejects a request without the value, so configurations must set it.
         _ if is_required_by_api(pair, place) && !has_usable_default(locked, place) => {}
+        // No existing configuration sets it, so omitting it must leave the server's value.
         (Computed, _) => {
             leave_to_server(merged);
             (merged.presence, merged.plan) = (OptionalComputed, locked.plan);
@@ -53,6 +63,7 @@ fn keep_optional(pair: Pair<'_>, merged: &mut Attribute) {
     } = pair;
     (merged.presence, merged.plan, merged.clear) = (locked.presence, locked.plan, locked.clear);
     (merged.default, merged.reset) = (locked.default.clone(), locked.reset.clone());
+    // A follow-up request can reset the value on removal, which the locked attribute may not have known.
     if inferred.is(Fact::ResetByFollowUp) && locked.presence == inferred.presence {
         merged.reset = merged.reset.take().or(inferred.reset.clone());
     }
@@ -60,6 +71,7 @@ fn keep_optional(pair: Pair<'_>, merged: &mut Attribute) {
     if pair.is_newly_read(merged) && merged.default.is_none() && !merged.is_form() {
         leave_to_server(merged);
     }
+    // The document no longer allows the locked default.
     if let Some(default) = &merged.default
         && !passes_validators(merged, default)
     {
@@ -84,7 +96,8 @@ fn is_required_by_api(pair: Pair<'_>, place: &Place<'_>) -> bool {
     !place.is_writable() && (is_parameter || is_sent(inferred))
 }
 
-/// Whether the locked default can fill a required property: the document still has one, or it was a constant.
+/// Whether the locked default can fill a required property: the document still has a default, or an earlier merge has
+/// made this one from a constant and marked it as `Kept`.
 fn has_usable_default(locked: &Attribute, place: &Place<'_>) -> bool {
     locked.default.is_some() && (place.has_default() || locked.is(Fact::Kept))
 }
@@ -116,6 +129,7 @@ fn value_if_omitted(attribute: &Attribute) -> Option<&Literal> {
 /// Makes the attribute an optional argument whose omission plans no change to an existing object.
 pub fn leave_to_server(attribute: &mut Attribute) {
     attribute.default = None;
+    // A computed attribute needs a response that supplies its value.
     if !attribute.is_readable() {
         (attribute.presence, attribute.plan) = (Presence::Optional, PlanRule::AsConfigured);
         return;
@@ -125,6 +139,8 @@ pub fn leave_to_server(attribute: &mut Attribute) {
     if attribute.plan == PlanRule::AsConfigured {
         attribute.plan = PlanRule::KeepsPriorValue;
     }
+    // Removing the argument later lets the server choose again. A boolean or a secret just keeps its value, and a
+    // nullable property is still sent as null.
     attribute.reset = match attribute.reset.take() {
         _ if attribute.kind == Kind::Boolean || attribute.sensitive => None,
         Some(Reset::Null) => Some(Reset::Null),

@@ -21,6 +21,8 @@ pub fn add(locked: &AttributeMap, merged: &mut AttributeMap, place: &Place<'_>) 
         .iter()
         .filter(|(_, member)| is_optional_property(member));
     let optional = Vec::from_iter(optional.map(|(name, _)| name.clone()));
+    // A new argument may get any conflict, and a locked one only those that it had. `may_have_conflicts` tests the same
+    // for all siblings at once, so that most objects need no look at the document.
     let may_conflict = |name: &String, other: &String| match locked.get(name) {
         Some(existing) => has_conflict(existing, other),
         None => true,

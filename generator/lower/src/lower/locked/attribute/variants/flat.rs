@@ -17,6 +17,7 @@ use std::mem::discriminant;
 /// has such members and no variants.
 pub fn flattened(locked: &AttributeMap, inferred: &Attributes) -> Option<Attributes> {
     let variants = Vec::from_iter(inferred.values().filter_map(inline_members));
+    // These are the locked properties that the inferred object does not have directly.
     let missing = &properties(locked) - &properties(inferred);
     let have_moved_into_variants = variants.iter().any(|variant| has_any(variant, &missing));
     if !have_moved_into_variants || locked.values().any(Attribute::is_form) {
@@ -29,6 +30,7 @@ pub fn flattened(locked: &AttributeMap, inferred: &Attributes) -> Option<Attribu
     for name in BTreeSet::from_iter(variants.iter().flat_map(|variant| variant.keys())) {
         let occurrences = Vec::from_iter(variants.iter().filter_map(|variant| variant.get(name)));
         let has_property = |member: &&Attribute| member.wire == occurrences[0].wire;
+        // A member that all variants share already has the name or the property.
         if flat.contains_key(name) || flat.values().any(|member| has_property(&member)) {
             continue;
         }
@@ -55,6 +57,7 @@ fn combined(
     locked: Option<&Attribute>,
 ) -> Option<Attribute> {
     let is_constant = |member: &&Attribute| member.presence == Presence::Constant;
+    // A discriminator is only exposed if the lock has it.
     if occurrences.iter().any(is_constant) {
         return discriminator(occurrences, locked?);
     }
@@ -70,13 +73,15 @@ fn combined(
             .all(|other| other.presence == member.presence);
     let is_always_sent =
         member.presence == Presence::Required || member.default.is_some() || member.is_enforced();
+    // A value that one variant requires or defaults must not be sent with the others.
     if is_always_sent && !is_alike_in_all {
         leave_to_server(&mut member);
     }
-    if occurrences
+    // The limits of one variant would reject valid values of another.
+    let validators_differ = occurrences
         .iter()
-        .any(|other| other.validators != member.validators)
-    {
+        .any(|other| other.validators != member.validators);
+    if validators_differ {
         member.validators.clear();
     }
     Some(member)
@@ -93,6 +98,7 @@ fn discriminator(constants: &[&Attribute], locked: &Attribute) -> Option<Attribu
         _ => None,
     });
     let tags = tags.collect::<Option<BTreeSet<_>>>()?;
+    // One value leaves nothing to choose. A tag that the lock added itself is never read back, so it stays a constant.
     if tags.len() < 2 || is_added_tag(locked) {
         return None;
     }

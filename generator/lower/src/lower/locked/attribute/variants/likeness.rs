@@ -17,30 +17,41 @@ use std::mem::discriminant;
 /// Shares are counted in thousandths.
 const WHOLE_SHARE: usize = 1000;
 
+/// The scale of the tie-break, which must stay below [`WHOLE_SHARE`].
+const TIE_BREAK_SHARE: usize = 200;
+
 /// Zero if they are not the same variant. Otherwise, a higher score is a better match.
 pub fn likeness(locked: &Attribute, inferred: &Attribute, has_same_name: bool) -> usize {
+    // Both must be variants (`is_form`), and both must be objects or both `whole` values such as a string.
     if !locked.is_form() || !inferred.is_form() || locked.whole != inferred.whole {
         return 0;
     }
-    let Some(members) = inline_members(locked).zip(inline_members(inferred)) else {
+    let Some((locked_members, inferred_members)) =
+        inline_members(locked).zip(inline_members(inferred))
+    else {
         return of_whole_values(locked, inferred, has_same_name);
     };
-    let overlap = Overlap::of(members.0, members.1);
+    let overlap = Overlap::of(locked_members, inferred_members);
     if !overlap.is_same_variant(has_same_name) {
         return 0;
     }
+    // The shares say how much of the locked variant the inferred one has: first of its properties, and then of their
+    // types and limits. The tie-break prefers the inferred variant with the fewest other properties, and then the name.
     let locked_share = WHOLE_SHARE * overlap.shared / overlap.locked.max(1);
     let structure_share =
         WHOLE_SHARE * shared_structure(locked, inferred) / shared_structure(locked, locked);
-    let tie_break = 200 * overlap.shared / overlap.inferred.max(1) + usize::from(has_same_name);
+    let tie_break =
+        TIE_BREAK_SHARE * overlap.shared / overlap.inferred.max(1) + usize::from(has_same_name);
 
-    // Each criterion outweighs all later ones: tags, locked properties, structure, and then the tie-break.
+    // Each factor exceeds the largest value of the next term, so each criterion outweighs all later ones: tags, locked
+    // properties, structure, and then the tie-break. The final 1 keeps the score above zero.
     let score = 10 * WHOLE_SHARE * overlap.equal_tags + locked_share;
     let score = score * (WHOLE_SHARE + 1) + structure_share;
     score * WHOLE_SHARE + tie_break + 1
 }
 
-/// The score of variants that are the whole value, as the string in "a string or a list".
+/// The score of variants that are the whole value, as the string in "a string or a list". One more agreement in
+/// structure (4) outweighs the name (2), which outweighs the mere kind of type (1).
 fn of_whole_values(locked: &Attribute, inferred: &Attribute, has_same_name: bool) -> usize {
     let for_name = if has_same_name { 2 } else { 0 };
     if discriminant(&locked.kind) != discriminant(&inferred.kind) {
