@@ -7,6 +7,8 @@
 //! | An object in the create | A free-form object in the update | [`of_object`]: the create's object |
 //! | A string in the create | A list in the update | [`are_incompatible`] |
 //! | A string in a request | An integer in the response | They [`agree`] |
+//!
+//! `Shapes` holds the value's schema in each body. A *free-form* object has no named properties.
 
 use super::per_body::Shapes;
 use crate::infer::keywords::choice;
@@ -14,7 +16,8 @@ use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
 use std::collections::HashSet;
 use std::rc::Rc;
 
-/// The object's schemas, with the create's schema in place of a free-form update.
+/// The object's schemas, with the create's schema in place of a free-form update. Such an update takes the create's
+/// members too, so they need not force replacement.
 pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
     let mut shapes = shapes.clone();
     if let (Some(create), Some(update)) = (&shapes.create, &mut shapes.update)
@@ -55,14 +58,18 @@ pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
         return Some(Rc::clone(create));
     }
     let mut wide = Schema::clone(create);
+    // `values` is the `enum`. Two different single values are each request's own constant, and no choice for users.
     if !create.values.is_empty() && !are_different_constants(create, update) {
-        let known: HashSet<_> = create.values.iter().collect();
-        let new = update.values.iter().filter(|value| !known.contains(value));
+        let creatable: HashSet<_> = create.values.iter().collect();
+        let new = update
+            .values
+            .iter()
+            .filter(|value| !creatable.contains(value));
         wide.values.extend(new.cloned());
         // Examples and tests use the first values, so those should suit both requests.
         let updatable: HashSet<_> = update.values.iter().collect();
         wide.values
-            .sort_by_key(|value| !(known.contains(value) && updatable.contains(value)));
+            .sort_by_key(|value| !(creatable.contains(value) && updatable.contains(value)));
     }
     let number = |digits: &String| digits.parse::<f64>().ok();
     widen(&mut wide.minimum, &update.minimum, |a, b| {
@@ -78,6 +85,7 @@ pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
     Some(Rc::new(wide))
 }
 
+/// Replaces `limit` with the `other` one if both exist and that is wider.
 fn widen<T: Clone>(limit: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T, &T) -> bool) {
     if let (Some(limit), Some(other)) = (limit, other)
         && is_wider(other, limit)
@@ -96,7 +104,8 @@ pub fn is_closed(request: &Schema) -> bool {
     matches!(&request.shape, Shape::Object(object) if object.additional == Additional::Forbidden)
 }
 
-/// Whether they take different ones of a scalar, a list and an object, which no server converts.
+/// Whether the two requests take different ones of a scalar, a list and an object, which no server converts. Of two
+/// lists, the elements are compared: a list of ids is incompatible with a list of objects.
 pub fn are_incompatible(api: &Api, create: &Schema, update: &Schema) -> bool {
     if let (Shape::Array(Some(left)), Shape::Array(Some(right))) = (&create.shape, &update.shape) {
         let (left, right) = (api.schema(left), api.schema(right));
@@ -130,8 +139,8 @@ impl Structure {
     }
 }
 
-/// Gives a string field of the create's form body the type on which the update and the read agree. A form sends every
-/// value as text anyway.
+/// Gives a string field of the create's form body the type on which the update and the read agree: `size` becomes an
+/// integer if only the form calls it a string. A form sends every value as text anyway.
 pub fn type_form_fields(api: &Api, shapes: &mut Shapes) {
     let (Some(create), Some(update), Some(read)) =
         (&mut shapes.create, &shapes.update, &shapes.read)

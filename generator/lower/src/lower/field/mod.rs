@@ -33,7 +33,8 @@ use crate::source::Position;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// A field in one body. The schema is converted on demand, because the size budget may cut it off.
+/// A field in one body. It has the schema's position in the document, which `Api::schema` resolves on demand, because a
+/// limit on the size of types may stop lowering before it needs the schema.
 #[derive(Clone, Debug)]
 pub struct Occurrence {
     pub required: bool,
@@ -58,7 +59,8 @@ impl Occurrence {
         }
     }
 
-    /// The same with a changed schema. `label` identifies the change.
+    /// The same with a changed copy of its schema. `label` becomes part of the copy's position, so different changes of
+    /// one schema need different labels.
     pub fn changed(&self, api: &Api, label: &str, change: impl FnOnce(&mut Schema)) -> Self {
         let mut schema = Schema::clone(&api.schema(&self.schema));
         change(&mut schema);
@@ -130,7 +132,7 @@ impl Field {
         path
     }
 
-    /// The request path of the object or list that only wraps its ids, if it is a reference.
+    /// The request path of the object or list that only wraps its ids, if it is a reference: `tags` for `tags.*.{}.id`.
     pub fn reference_path(&self) -> Option<Vec<String>> {
         let path = steps_of(self.sent_at.as_ref()?);
         let wrapper = path.iter().position(|step| wraps_id(step))?;
@@ -170,7 +172,8 @@ fn wraps_id(step: &str) -> bool {
     step == "{}" || (step.starts_with('{') && step.contains('='))
 }
 
-/// The request property that `attribute` stands for, also where a convention reads it elsewhere.
+/// The request property that `attribute` stands for, also where a convention reads it elsewhere: `owner_id` for an
+/// attribute that is read from `owner.id`.
 pub fn property_of(attribute: &Attribute) -> String {
     match attribute.request_path() {
         path if attribute.is_conventional() && path.len() == 1 => path.concat(),

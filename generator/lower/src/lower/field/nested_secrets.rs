@@ -19,6 +19,9 @@ use std::rc::Rc;
 /// The most schemas to search, outermost first. Mutual references can make the whole document reachable.
 const MAX_SCHEMAS: usize = 32;
 
+/// The name of a schema that is no property, such as an element or a variant.
+const UNNAMED: &str = "";
+
 /// The results of the searches so far.
 #[derive(Debug, Default)]
 pub struct NestedSecrets(RefCell<HashMap<Search, bool>>);
@@ -33,10 +36,12 @@ struct Search {
 impl NestedSecrets {
     /// Whether a value of `kind` has a secret that none of its nested attributes hides.
     pub fn is_inside(&self, api: &Api, shapes: &Shapes, kind: &Kind) -> bool {
+        // The members of an object are attributes, each of which can be sensitive.
         if kind.object().is_some() {
             return false;
         }
-        // A position does not identify a schema that a rule has changed, and a scalar needs no cache.
+        // The cache's key has positions, which do not identify a schema that a rule has changed. A scalar needs no
+        // cache.
         let can_be_cached = |schema: &Rc<Schema>| {
             is_structure(schema) && schema.shape == api.schema(&schema.position).shape
         };
@@ -54,13 +59,13 @@ impl NestedSecrets {
 
 /// Searches breadth-first.
 fn search(api: &Api, shapes: &Shapes) -> bool {
-    if shapes.all().any(|schema| is_secret("", schema)) {
+    if shapes.all().any(|schema| is_secret(UNNAMED, schema)) {
         return true;
     }
     let is_sent = shapes.request().is_some();
     let mut seen = HashSet::new();
     let mut should_visit = |schema: &Schema| {
-        // In responses, "an id or the object" is the id: the provider asks for no expansion.
+        // A response that has "an id or the object" has the id, because the provider never asks to expand it.
         let is_only_id = !is_sent && may_be_string(schema);
         is_structure(schema)
             && !is_only_id
@@ -120,6 +125,6 @@ fn children(schema: &Schema) -> Vec<(&str, &Position)> {
         .chain(schema.element());
     properties
         .map(|property| (property.name.as_str(), &property.schema))
-        .chain(unnamed.map(|position| ("", position)))
+        .chain(unnamed.map(|position| (UNNAMED, position)))
         .collect()
 }

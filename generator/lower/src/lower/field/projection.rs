@@ -21,12 +21,13 @@ pub fn in_body(api: &Api, body: &Schema, path: &[String]) -> Option<Occurrence> 
     follow(api, &body.property(first)?.into(), rest)
 }
 
-/// The value at `steps` in `whole`. It is required if every step is.
+/// The value at `steps` in `whole`. It is required if every step is. `None` if the schemas have no such path.
 pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurrence> {
     let Some((step, rest)) = steps.split_first() else {
         return Some(whole.clone());
     };
     let outer = api.schema(&whole.schema);
+    // In an array or a map, a step selects one element or all of them. In any other schema, it names a property.
     let (element, selects_one) = match &outer.shape {
         Shape::Array(Some(element)) => (element, step.parse::<usize>().is_ok()),
         Shape::Object(map)
@@ -52,6 +53,8 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
     if step != EACH {
         return None;
     }
+    // The result is the same collection with the selected part of each element. Its example and default showed whole
+    // elements.
     Some(whole.changed(api, &format!("{steps:?}"), |collection| {
         match &mut collection.shape {
             Shape::Object(map) => map.additional = Additional::Schema(in_element.schema),
@@ -63,6 +66,7 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
 
 /// The path of the array whose elements `path` goes through, or all of it: `roles` for `roles.*.id`.
 pub fn before_each(path: &[String]) -> &[String] {
+    // The first step is always a property, even if its name is `*`.
     let each = path.iter().skip(1).position(|step| step == EACH);
     &path[..each.map_or(path.len(), |at| at + 1)]
 }

@@ -25,7 +25,7 @@ pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
     schema.values.is_empty() && is_suggested(name, &schema.description, kind, secret::is_likely)
 }
 
-/// Like [`is_likely`], with more names. No schema may depend on it.
+/// Like [`is_likely`], with more names. It is only for warnings: no attribute's schema may depend on it.
 pub fn is_suspected(name: &str, schema: &Schema, kind: &Kind) -> bool {
     schema.values.is_empty() && is_suggested(name, &schema.description, kind, secret::is_suspected)
 }
@@ -57,6 +57,7 @@ pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
 
 fn is_suggested(name: &str, description: &str, kind: &Kind, is_named: fn(&str) -> bool) -> bool {
     match kind {
+        // For a collection of strings, only the name counts.
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
             **element == Kind::String && is_named(name)
         }
@@ -69,7 +70,8 @@ pub fn is_secret_key(key: &str) -> bool {
     crate::naming::attribute(key).is_ok_and(|name| secret::is_likely(&name))
 }
 
-/// Whether the attribute `name` of an object called `owner` is the secret that the object stands for.
+/// Whether the attribute `name` of an object called `owner` is the secret that the object stands for: the `value` of a
+/// `secret`, or the `key` of an `api_key`.
 pub fn is_secret_of(
     owner: &str,
     name: &str,
@@ -80,7 +82,8 @@ pub fn is_secret_of(
     let is_secret = match name {
         "authorization_header" | "auth_header" => true,
         "key" | "raw_key" | "full_key" => {
-            // Beside a value, or chosen by the user, a key is a name.
+            // Beside a `value`, a `key` is a name. So is a `key` that users choose, unless the object itself is a
+            // secret key.
             let has_content = siblings.keys().any(|name| secret::is_content(name));
             let is_key_material = match is_generated {
                 true => secret::is_owner(owner) || owner == "key",
@@ -128,22 +131,24 @@ pub fn is_masked(response: &Schema) -> bool {
         || response.values.iter().filter_map(Tree::as_str).any(is_mask)
 }
 
-/// Whether the example shows only an end of the value, as `sk_****c41f` does. A glob or a cron line has no such run.
+/// Whether the example shows only an end of the value, as `sk_****c41f` does. A glob or a cron line has no run of three
+/// stars, and `***text***` is Markdown's emphasis.
 pub fn is_partly_masked(schema: &Schema) -> bool {
     let Some(example) = schema.example.as_ref().and_then(Tree::as_str) else {
         return false;
     };
-    let mut masks = example.split(|letter| !is_hidden(letter));
-    let is_emphasis = example.starts_with(is_hidden) && example.ends_with(is_hidden);
+    let mut masks = example.split(|letter| !is_mask_character(letter));
+    let is_emphasis =
+        example.starts_with(is_mask_character) && example.ends_with(is_mask_character);
     let is_of_token = |letter: char| letter.is_ascii_alphanumeric() || "_- =".contains(letter);
     masks.any(|mask| mask.chars().count() >= SHORTEST_MASK)
         && !is_emphasis
         && example
             .chars()
-            .all(|letter| is_hidden(letter) || is_of_token(letter))
+            .all(|letter| is_mask_character(letter) || is_of_token(letter))
 }
 
-fn is_hidden(letter: char) -> bool {
+fn is_mask_character(letter: char) -> bool {
     matches!(letter, '*' | '\u{2022}' | '\u{25cf}')
 }
 
@@ -151,7 +156,8 @@ fn is_hidden(letter: char) -> bool {
 fn is_mask(text: &str) -> bool {
     let lower = text.to_lowercase();
     let word = lower.trim_matches(|c: char| !c.is_alphanumeric());
-    let is_all_hidden = text.chars().count() >= SHORTEST_MASK && text.chars().all(is_hidden);
+    let is_all_hidden =
+        text.chars().count() >= SHORTEST_MASK && text.chars().all(is_mask_character);
     let is_bracketed_word = matches!(word, "redacted" | "masked") && word.len() < text.len();
     is_all_hidden || is_bracketed_word
 }

@@ -8,6 +8,8 @@
 //! | `owner`, a string | `owner`, an object | | `OtherType` |
 //! | | | `token` | `Once` |
 //! | `password` | `password`, `writeOnly` | | `Never` |
+//!
+//! `Shapes` holds the field's schema in each body.
 
 use super::per_body::Shapes;
 use super::{Field, Occurrence, compatibility, secrets};
@@ -65,7 +67,7 @@ struct Declared {
     schema: Rc<Schema>,
 }
 
-/// `readOnly` and `writeOnly` together cancel each other.
+/// A schema with both `readOnly` and `writeOnly` contradicts itself, and counts as having neither.
 pub fn can_be_sent(schema: &Schema) -> bool {
     !schema.read_only || schema.write_only
 }
@@ -118,16 +120,19 @@ impl Usage {
 
     /// Takes the field out of the requests if only its description says that it is read-only.
     pub fn drop_described_read_only(&mut self, name: &str) {
+        // Requests must keep a required value, and a version for optimistic locking. A value that is not read back
+        // could not become a computed attribute.
         let is_needed =
             self.required || self.required_in_update || server_fields::is_lock_version(name);
-        // The description of a flag such as `read_only` is about what the flag does.
-        if is_needed || !self.read_back.detects_drift() || name.contains("only") {
+        if is_needed || !self.read_back.detects_drift() {
             return;
         }
-        if self
-            .shapes
-            .request()
-            .is_some_and(|schema| is_described_as_read_only(schema))
+        // The description of a flag such as `read_only` is about what the flag does.
+        if name.contains("only") {
+            return;
+        }
+        if let Some(request) = self.shapes.request()
+            && is_described_as_read_only(request)
         {
             (self.shapes.create, self.shapes.update) = (None, None);
         }
@@ -170,6 +175,7 @@ fn read_back(
 ) -> (ReadBack, Option<Rc<Schema>>) {
     let Some(Declared { required, schema }) = read else {
         return match created {
+            // The server generates the value, such as a token, and returns it only once.
             Some(created) if request.is_none() && !created.schema.write_only => {
                 (ReadBack::Once, Some(created.schema))
             }

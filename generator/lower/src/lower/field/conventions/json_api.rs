@@ -13,6 +13,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::model::Fact;
 use crate::openapi::Schema;
 
+/// The members that the JSON:API specification allows in a resource object.
 const MEMBERS: [&str; 7] = [
     "attributes",
     "id",
@@ -23,6 +24,7 @@ const MEMBERS: [&str; 7] = [
     "type",
 ];
 
+/// Whether the bodies have only those members, and one has a `type` beside `attributes` or `relationships`.
 pub fn is_resource_object(shapes: &Shapes) -> bool {
     let has = |body: &Schema, name| body.property(name).is_some();
     let has_fields = |body: &Schema| has(body, "attributes") || has(body, "relationships");
@@ -87,9 +89,11 @@ fn require_type(table: &mut Table<'_>, attributes: &[Row]) {
             ..typed
         })
     });
+    // The object's own attribute `type` gets the plain name.
     if attributes.iter().any(|attribute| attribute.name == "type") {
         "resource_type".clone_into(&mut row.name);
     }
+    // `Repeated` makes every update send the value, although it is unchanged.
     row.note(Fact::Repeated.rule(), "JSON:API requests require it");
 }
 
@@ -104,7 +108,7 @@ fn leave_id_to_server(table: &mut Table<'_>) {
     let is_chosen_by_client =
         create.is_some_and(|id| id.required && !api.schema(&id.schema).read_only);
     if !is_chosen_by_client && !stays_argument && row.read.is_some() {
-        row.change_requests(api, |_| None);
+        row.remove_from_requests(api);
     }
     if table.shapes.update.is_some() {
         row.note(Fact::Repeated.rule(), "JSON:API updates require it");
@@ -116,6 +120,7 @@ fn add_relationship(table: &mut Table<'_>, relationship: &Row) {
     let api = table.api;
     let mut row = relationship.member(api, "data");
     row.name.clone_from(&relationship.name);
+    // The argument is required if the relationship is, whatever the relationship says of its `data`.
     let (of_data, of_relationship) = (&mut row.field.bodies, &relationship.field.bodies);
     for (data, outer) in [
         (&mut of_data.create, &of_relationship.create),
@@ -125,12 +130,13 @@ fn add_relationship(table: &mut Table<'_>, relationship: &Row) {
             data.required = outer.required;
         }
     }
+    // Without `data`, a relationship in responses has no ids to read.
     if row.sent.is_none() && row.read.is_none() {
         if relationship.sent.is_none() {
             let because = "the relationship has no `data`".to_owned();
             return table.dropped.push((relationship.source(), because));
         }
-        // Requests take the relationship in a form of their own.
+        // Requests take the relationship without `data`, so it stays as they describe it.
         row = relationship.clone();
     } else if !table.has_entry(&row) {
         references::reduce_to_ids(api, &mut row, references::Style::JsonApi);

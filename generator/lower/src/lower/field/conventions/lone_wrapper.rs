@@ -44,6 +44,7 @@ fn only_wraps(table: &Table<'_>, row: &Row) -> bool {
     // An optional object with a specific name, such as `ipv4`, may get siblings in later API versions.
     let stays_alone =
         create.required || is_section_name(&row.name) || is_same_noun(&row.name, table.site.noun);
+    // Constraints on the object as a whole would be lost with it.
     let has_own_rules = !sent.relations.is_empty() || sent.create_only || sent.write_only;
     stays_alone
         && !has_own_rules
@@ -52,6 +53,7 @@ fn only_wraps(table: &Table<'_>, row: &Row) -> bool {
 }
 
 fn must_stay_whole(table: &Table<'_>, wrapper: &Row) -> bool {
+    // `reserved` has the properties that a `from` names.
     let is_mapped = table.has_entry(wrapper) || !table.reserved.is_empty();
     // A wrapper with its own `PUT` operation is updated as a whole.
     let has_operation = table.site.parameters.subpaths.contains(&wrapper.name);
@@ -64,6 +66,7 @@ fn must_stay_whole(table: &Table<'_>, wrapper: &Row) -> bool {
     is_mapped || has_operation || is_open
 }
 
+/// Adds a member as a field of the resource. It is required only if the wrapper is too.
 fn add_member(table: &mut Table<'_>, mut member: Row, wrapper: &Row) {
     member.note(
         "field.wrapper",
@@ -80,10 +83,12 @@ fn add_member(table: &mut Table<'_>, mut member: Row, wrapper: &Row) {
         && create.required
     {
         create.required = false;
+        // `Needed` marks an optional attribute that some request requires.
         if table.site.notes_required_inputs {
             member.note(Fact::Needed.rule(), "the optional wrapper requires it");
         }
     }
+    // `Repeated` makes every update send the member, although it is unchanged.
     if member.sent.is_some() && member.field.bodies.update.is_some() {
         member.note(
             Fact::Repeated.rule(),

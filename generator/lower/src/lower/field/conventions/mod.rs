@@ -26,6 +26,9 @@
 //! | section | An object that only groups fields, such as `settings` |
 //! | steps | A property path. The step `*` stands for each element: `editors.*.id` |
 //! | `at` | The position of a row in the table |
+//! | `sent`, `read` | A row's schema in requests, and in the read's response. `None` if that side lacks it |
+//! | inherited | In requests only because they share the schema of responses |
+//! | entry | An attribute's line in the mapping |
 //!
 //! A property that has an entry in the mapping keeps its name and structure, unless the entry has `inferred: keep`.
 //! `assembly::side_effects` reports where that matters.
@@ -81,6 +84,8 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
     table.into_fields()
 }
 
+/// The order matters: each convention sees the rows as the earlier ones have left them. Those under a condition belong
+/// to later mapping versions.
 fn pair_requests_with_responses(table: &mut Table<'_>) {
     references::schemas::correct(table);
     server_owned::withhold(table);

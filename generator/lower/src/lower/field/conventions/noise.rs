@@ -1,4 +1,5 @@
-//! Marks response fields as noise, and gives their useful parts fields of their own.
+//! Marks response fields as *noise*, computed values that are of no use in Terraform, and gives their useful parts
+//! fields of their own.
 //!
 //! | Noise | Example | Part that is kept |
 //! | --- | --- | --- |
@@ -38,7 +39,8 @@ pub fn collections(api: &Api) -> BTreeSet<String> {
     names.map(|name| naming::singular(&name)).collect()
 }
 
-/// Whether the singular `name` ends like one of the `collections`, or like the role of a related object.
+/// Whether the singular `name` ends like one of the `collections`, as `parent_team` does, or like the role of a related
+/// object, such as `author`.
 pub fn names_other_object(collections: &BTreeSet<String>, name: &str) -> bool {
     let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
     ends.any(|end| collections.contains(end) || lexicon::references::ROLES.contains(&end))
@@ -59,7 +61,7 @@ pub(super) fn mark(table: &mut Table<'_>) {
             "it is a collection of links"
         } else if has_many_links && is_link(&row) && is_link_to_others(&row) {
             "it is one of many links to related collections"
-        } else if row.name == "managed_fields" && table.position("resource_version").is_some() {
+        } else if is_kubernetes_managed_fields(table, &row) {
             "it is the server's record of field managers"
         } else if is_copy(table, &row) {
             keep_ids(table, &row);
@@ -71,6 +73,11 @@ pub(super) fn mark(table: &mut Table<'_>) {
     }
 }
 
+fn is_kubernetes_managed_fields(table: &Table<'_>, row: &Row) -> bool {
+    row.name == "managed_fields" && table.position("resource_version").is_some()
+}
+
+/// Whether it is `links`, or the `_embedded` of a HAL response.
 fn is_link_collection(row: &Row) -> bool {
     let is_structure = |schema: &Schema| matches!(schema.shape, Shape::Object(_) | Shape::Array(_));
     let has_usual_name = row.name == "links" || row.read_at == ["_embedded"];
@@ -97,6 +104,7 @@ fn is_link_to_others(row: &Row) -> bool {
     let is_template = example
         .and_then(Tree::as_str)
         .is_some_and(|url| url.contains('{'));
+    // The `s` of `clone_https_url` is no plural.
     let is_plural = naming::singular(stem) != stem && !stem.ends_with("https");
     is_template || is_plural
 }
@@ -111,18 +119,12 @@ fn is_copy(table: &Table<'_>, row: &Row) -> bool {
     let object = shape::element(api, read);
     let name = stem_of_copy(&row.name).unwrap_or(&row.name);
     let is_named_after_resource = !shape::is_list(read) && site.noun.ends_with(name);
+    // An object such as `team` in a team, `spec` or `metadata` has the resource's own values.
     if is_named_after_resource || envelopes::OWN_OBJECTS.contains(&name) || is_credential(&object) {
         return false;
     }
-    // `owner_details` beside `owner` or `{owner}`
-    let has_original = |stem: &str| {
-        table.is_taken(stem)
-            || site
-                .parameters
-                .item
-                .iter()
-                .any(|parameter| parameter == stem)
-    };
+    // `owner_details` is a copy if the resource also has a field or a path parameter `owner`.
+    let has_original = |stem: &str| table.is_taken(stem) || site.parameters.has(stem);
     let schema_name = object.name().and_then(|name| naming::attribute(&name).ok());
     stem_of_copy(&row.name).is_some_and(has_original)
         || row.read_at[0] == "_embedded"
@@ -130,7 +132,8 @@ fn is_copy(table: &Table<'_>, row: &Row) -> bool {
         || schema_name.is_some_and(|name| names_other_object(site.collections, &name))
 }
 
-/// Credentials that come with the object are what its users need.
+/// Whether it is a small object with a secret. That is no noise, because users need the credentials that come with an
+/// object.
 fn is_credential(object: &Schema) -> bool {
     let properties = object.properties();
     properties.len() <= MOST_PROPERTIES_OF_CREDENTIAL
@@ -156,12 +159,7 @@ fn keep_part(table: &mut Table<'_>, row: &Row, name: &str, steps: &[String]) {
     let mut part = row.selection(table.api, name, steps);
     let is_read = table.rows.iter().any(|other| other.read_at == part.read_at);
     // A path parameter may take another key than the id, and must keep the configured value.
-    let is_parameter = table
-        .site
-        .parameters
-        .item
-        .iter()
-        .any(|parameter| parameter == name);
+    let is_parameter = table.site.parameters.has(name);
     if !is_read && !table.is_taken(name) && !is_parameter {
         part.note("field.kept", format!("it is read from `{}`", part.source()));
         table.rows.push(part);

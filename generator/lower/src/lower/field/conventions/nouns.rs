@@ -6,6 +6,7 @@ use crate::naming::singular;
 
 /// Whether `short` is `name` or its usual abbreviation, in singular or plural.
 pub fn is_same_noun(short: &str, name: &str) -> bool {
+    // This only saves the cost of `singular` for most pairs.
     if short.bytes().next() != name.bytes().next() {
         return false;
     }

@@ -45,9 +45,16 @@ impl PathParameters {
             path: infer::key(&item.path),
         }
     }
+
+    /// Whether the object's path has a parameter with this name.
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.item.iter().any(|parameter| parameter == name)
+    }
 }
 
+/// The parameters of the create's path that the item's path has neither at the same position nor under the same name.
 fn create_only_parents(api: &Api, create: &Operation, item: &Operation) -> Vec<Parent> {
+    // A create such as `PUT /repos/{name}` addresses the object itself.
     if create.path.ends_with('}') {
         return Vec::new();
     }
@@ -107,6 +114,7 @@ fn read_back(table: &mut Table<'_>, Parent { name, schema }: &Parent) {
     let Some(Source { at, steps }) = wanted.in_sibling(table, &table.index(names::stem_key)) else {
         return;
     };
+    // `free_name` will rename an object with the parent's name. Any other field keeps the name.
     let will_be_freed = table
         .rows
         .iter()
@@ -115,7 +123,8 @@ fn read_back(table: &mut Table<'_>, Parent { name, schema }: &Parent) {
         return;
     }
     let source = &table.rows[at];
-    // A string can only be a name if the parent's id is an integer.
+    // The key is certain if the parameter's name says which it is, as `owner_id` does, or if it is an integer. A string
+    // is certain only if the parent's id is an integer, so that the string must be a name.
     let cannot_be_id = has_integer_id(api, source);
     if wanted.name.names_key() || schema.shape == Shape::Integer || cannot_be_id {
         let mut row = source.selection(api, name, &steps);
@@ -156,7 +165,7 @@ fn is_parent_object(table: &Table<'_>, row: &Row, name: &str) -> bool {
     if row.name != name || !row.is_response_only() {
         return false;
     }
-    // The mapping relies on the name that the parameter gets beside such an object.
+    // If the object keeps its name, the parameter becomes `owner_in_path`. An entry under that name relies on this.
     let parameter_has_other_name = table
         .site
         .with_entry

@@ -5,6 +5,7 @@
 //! | [`keep_object`] | Requests take `ipv4: 4`, and responses have `ipv4: {id, ip}` | A computed `ipv4` beside the argument `ipv4_id` |
 //! | [`derive_addresses`] | Requests share the schema `{id, name, url}` with responses | The server may fill in an omitted `url` |
 
+use super::row::WHOLE_VALUE;
 use super::{Row, Table, noise, references, shape};
 use crate::lexicon::{self, server_values};
 use crate::lower::field::secrets;
@@ -12,7 +13,7 @@ use crate::naming;
 use crate::openapi::{Api, Property, Schema, Shape};
 use tfsdk_conventions::{id, is_listed};
 
-/// A larger object is a copy of one that exists independently.
+/// A larger object is taken for a copy of one that exists independently.
 const MOST_PROPERTIES: usize = 6;
 
 /// Keeps a small expanded object whose values no other type shows. `original` is its row before that was reduced to the id.
@@ -24,6 +25,7 @@ pub fn keep_object(table: &mut Table<'_>, original: &Row) {
     else {
         return;
     };
+    // The name is free only if the argument has become `ipv4_id`. An object with its own path can be read there.
     if table.is_taken(&original.name) || has_own_path(table, original, object) {
         return;
     }
@@ -38,7 +40,7 @@ pub fn keep_object(table: &mut Table<'_>, original: &Row) {
         .iter()
         .any(|property| is_content(table.api, object, property))
     {
-        let mut kept = original.selection(table.api, &original.name, &[]);
+        let mut kept = original.selection(table.api, &original.name, WHOLE_VALUE);
         kept.note(
             "field.kept",
             "requests take only its id, and no other type has its values",
@@ -78,12 +80,14 @@ pub fn derive_addresses(table: &mut Table<'_>) {
     if !table.site.is_root || !is_unmarked {
         return;
     }
+    // Requests share a row by a reference to the same schema, or by listing exactly the properties of the response.
     let is_mirrored = table.shapes.is_mirrored();
     let is_shared = |row: &Row| row.read.is_some() && (row.is_inherited() || is_mirrored);
     for at in
         table.select(|row| is_shared(row) && is_optional_address(row) && !table.has_entry(row))
     {
         let row = &mut table.rows[at];
+        // An argument that responses mark as read-only becomes optional and computed; see `Usage::is_derived`.
         if let Some(read) = &mut row.field.bodies.read {
             *read = read.changed(api, "derived", |schema| schema.read_only = true);
         }
@@ -93,6 +97,7 @@ pub fn derive_addresses(table: &mut Table<'_>) {
     }
 }
 
+/// Whether it is an optional string without a default, such as `url` or `ip_address`.
 fn is_optional_address(row: &Row) -> bool {
     let Some(schema) = &row.sent else {
         return false;

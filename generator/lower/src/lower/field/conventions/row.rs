@@ -16,6 +16,9 @@ use crate::openapi::{Api, Schema};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+/// The empty path, which selects a value itself.
+pub const WHOLE_VALUE: &[String] = &[];
+
 #[derive(Clone)]
 pub struct Row {
     pub field: Field,
@@ -105,6 +108,7 @@ impl Row {
     /// The row of one of its properties, which is required if its object requires it.
     pub fn member(&self, api: &Api, property: &str) -> Self {
         let find = |object: &Schema| object.property(property).map(Occurrence::from);
+        // The members of a read-only object are not sent, and those of a write-only object are not read.
         let in_request = |request: &Occurrence| match self.sent {
             Some(_) => find(&api.schema(&request.schema)),
             None => None,
@@ -160,6 +164,11 @@ impl Row {
         self.refresh(api);
     }
 
+    /// Leaves it only in responses, so that it becomes a computed attribute.
+    pub fn remove_from_requests(&mut self, api: &Api) {
+        self.change_requests(api, |_| None);
+    }
+
     /// Records a reason, which `gen explain` prints.
     pub fn note(&mut self, rule: &str, because: impl Into<String>) {
         self.field.reasons.push(infer::reason(rule, because));
@@ -170,6 +179,7 @@ impl Row {
         self.read_at.join(".")
     }
 
+    /// The finished field. It has a name of its own only if a convention has moved it or recorded a reason.
     pub fn into_field(self) -> Field {
         let is_untouched = self.read_at.len() == 1 && self.field.reasons.is_empty();
         let is_sent_elsewhere = self.sent.is_some() && self.sent_at != self.read_at;

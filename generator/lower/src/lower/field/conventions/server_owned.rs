@@ -47,16 +47,17 @@ struct Object {
 pub(super) fn withhold(table: &mut Table<'_>) {
     let object = Object::of(table);
     let is_optional_argument = |row: &Row| row.sent.is_some() && !row.is_required();
-    for at in table
-        .select(|row| is_optional_argument(row) && row.read.is_some() && !table.stays_argument(row))
-    {
+    let may_be_computed =
+        |row: &Row| is_optional_argument(row) && row.read.is_some() && !table.stays_argument(row);
+    for at in table.select(may_be_computed) {
         let Some(Evidence { fact, because }) = object.evidence(table, &table.rows[at]) else {
             continue;
         };
         let row = &mut table.rows[at];
         let was_in_update = row.field.bodies.update.is_some();
-        row.change_requests(table.api, |_| None);
+        row.remove_from_requests(table.api);
         row.note(fact.rule(), because);
+        // In later mapping versions, the update sends the value as a fresh read has it, and not as the state has it.
         if fact == Fact::Echoed && was_in_update && table.site.withholds_server_values {
             row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
         }
@@ -79,6 +80,7 @@ impl Object {
         }
     }
 
+    /// `None` if users may set the property.
     fn evidence(&self, table: &Table<'_>, row: &Row) -> Option<Evidence> {
         let (api, site, name) = (table.api, table.site, row.name.as_str());
         if self.is_kubernetes && name == "status" {
@@ -90,6 +92,7 @@ impl Object {
         if row.read_at == ["_embedded"] || noise::path_to_own_link(api, row).is_some() {
             return Some(server_owned("the server adds links and related objects"));
         }
+        // A request with a schema of its own lists such a property on purpose.
         if self.shares_schema && site.is_root {
             if server_values::MODIFICATION_FIELDS.contains(&name) {
                 return Some(RECORDS_CHANGES);
@@ -98,6 +101,7 @@ impl Object {
                 return Some(RECORDS_CREATION);
             }
         }
+        // These two rules came with a later mapping version (`PublishableAttributes`).
         if site.is_publishable {
             if name == "self" && self.shares_schema && self.has_id {
                 return Some(server_owned("it is the object's own URL"));
@@ -118,6 +122,7 @@ impl Object {
 
 /// The evidence if `name` only records when or by whom the object was created or changed, as `last_modified_by` does.
 fn audit_field(name: &str) -> Option<Evidence> {
+    // Words such as `last`, `at` and `by` are dropped, which leaves the event.
     let words = name
         .split('_')
         .filter(|word| !is_listed(word, server_values::AUDIT_FILLERS_V4));
@@ -130,7 +135,8 @@ fn audit_field(name: &str) -> Option<Evidence> {
     }
 }
 
-/// False for an object that requires its `id`, which is a reference.
+/// Whether requests have it as an object in which users could set nothing. False for an object that requires its `id`,
+/// which is a reference.
 fn has_only_read_only_members(api: &Api, row: &Row) -> bool {
     row.field.bodies.requests().all(|request| {
         let object = shape::element(api, &api.schema(&request.schema));

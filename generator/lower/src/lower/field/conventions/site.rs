@@ -22,30 +22,30 @@ pub struct Site<'a> {
     pub targets: &'a Targets,
 
     // The rules of the mapping version. `mapping::version::Rule` describes each.
-    /// `PublishableNames`
+    /// `PublishableNames`: an object that wraps all arguments is flattened.
     pub flattens_wrapper: bool,
     /// `FieldsByEvidence`: a convention may change the type of an attribute that would also work unchanged.
     pub may_reshape: bool,
-    /// `PublishableAttributes`
+    /// `PublishableAttributes`: references are named `x_id`, and audit values such as `created_by` are computed.
     pub is_publishable: bool,
-    /// `ServerValues`
+    /// `ServerValues`: the server's values in a schema that requests share with responses are no arguments.
     pub withholds_server_values: bool,
-    /// `KeyReferences`
+    /// `KeyReferences`: a reference takes only the id or the natural key of its target.
     pub reduces_references: bool,
-    /// `RequiredInputs`
+    /// `RequiredInputs`: an optional attribute that some request requires is marked as such.
     pub notes_required_inputs: bool,
-    /// `ReadableValues`
+    /// `ReadableValues`: a value of the server stays readable where an argument would hide it.
     pub shows_server_values: bool,
 
-    /// The attributes that have an entry, or contain one that has.
+    /// The attributes that have an entry which turns off the conventions, or contain one that has.
     pub with_entry: Vec<&'a str>,
     /// The addresses of those entries, from this object on.
     pub entries: Vec<&'a str>,
     /// Those addresses whose entries decide how the attribute is read.
     pub read_as_stated: Vec<&'a str>,
-    /// The attributes that an entry, a rule or a placeholder spells out.
+    /// The attributes that an entry, a rule or a placeholder such as `{size}` in a body template names.
     pub mentioned: Vec<&'a str>,
-    /// Those of them whose members the mapping depends on.
+    /// Those of them of which the mapping names a member, so that they must stay objects.
     pub structured: Vec<&'a str>,
     /// The attributes that the mapping makes arguments, although their entry turns off no convention.
     pub arguments: Vec<&'a str>,

@@ -6,7 +6,7 @@
 //! | `admin`, `enable_logs` | `is_admin`, `logs_enabled` | [`is_reworded`]: the same flag, or synonyms |
 
 use super::Table;
-use super::row::Row;
+use super::row::{Row, WHOLE_VALUE};
 use crate::lexicon::values;
 use crate::lower::field::compatibility;
 use crate::naming::fold;
@@ -20,7 +20,7 @@ pub fn pair(table: &mut Table<'_>) {
     table.remove_merged();
 }
 
-/// `key` is equal for all names that pass `is_same`.
+/// Pairs the rows that pass `is_same`. `key` only narrows the search, and must be equal for all names that pass.
 fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str) -> String) {
     let (api, unread) = (table.api, table.select(Row::is_request_only));
     if unread.is_empty() {
@@ -42,7 +42,7 @@ fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str)
             let source = table.rows[partner].clone();
             table.rows[partner].is_merged = true;
             let row = &mut table.rows[at];
-            row.read_from(api, &source, &[]);
+            row.read_from(api, &source, WHOLE_VALUE);
             let because = format!("responses name it `{}`", source.source());
             row.note("field.spelling", because);
         }
@@ -54,7 +54,7 @@ pub fn letters(name: &str) -> String {
     name.replace('_', "")
 }
 
-/// The name without the words of a flag, and as the first of its synonyms.
+/// The key for [`is_reworded`]: `admin` for `is_admin`, and `username` for its synonym `login`.
 fn wording(name: &str) -> String {
     let folded = fold(flag_stem(name));
     let synonyms = values::SYNONYMS

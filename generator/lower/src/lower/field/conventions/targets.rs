@@ -36,14 +36,15 @@ impl Targets {
     /// The collections that the property `name` or its schema is named after, and whose responses resemble `object`.
     pub fn of(&self, api: &Api, name: &str, object: &Schema) -> Vec<Target> {
         let reads = self.0.get_or_init(|| index(api));
+        // The schema's name in snake case, such as `pier_summary`.
         let title = naming::attribute(&object.name().unwrap_or_default()).unwrap_or_default();
-        let mut found = Vec::new();
+        let mut targets = Vec::new();
         for noun in [phrases(&naming::singular(name)), phrases(&title)].concat() {
             for read in reads.get(&noun).into_iter().flatten() {
                 let read = &api.operations[*read];
                 let Some(body) = read.success() else { continue };
-                let (_, response) = infer::unwrap(api, body, &noun.as_str().into());
-                found.push(Target {
+                let (_envelope, response) = infer::unwrap(api, body, &noun.as_str().into());
+                targets.push(Target {
                     noun: noun.clone(),
                     path: infer::key(&read.path),
                     response: infer::flat(api, &response),
@@ -51,21 +52,24 @@ impl Targets {
                 });
             }
         }
-        found.retain(|target| is_excerpt(object, &target.response));
-        found
+        targets.retain(|target| is_excerpt(object, &target.response));
+        targets
     }
 }
 
 impl Target {
-    /// Whether `object` describes one of these objects, so that its values can be had without the `parent` that has it.
-    /// Otherwise only the parent's requests can set them.
+    /// Whether `object` describes one of these objects, and they exist without the resource that refers to them, whose
+    /// noun is `parent`. Otherwise only that resource's requests can set their values, so an id would not suffice.
     pub fn stands_for(&self, api: &Api, object: &Schema, parent: &str, is_list: bool) -> bool {
         let has_same_schema = self.response.position == object.position;
         let is_equivalent = self.is_named && has_values_of(api, object, &self.response);
         if !has_same_schema && !is_equivalent {
             return false;
         }
-        self.is_created_alone(api, parent) || (!is_list && self.is_catalogue(api, parent))
+        if self.is_created_alone(api, parent) {
+            return true;
+        }
+        !is_list && self.is_catalogue(api, parent)
     }
 
     /// Whether an operation creates these objects without a `parent`.
@@ -90,7 +94,7 @@ impl Target {
             && !Template::new(path).ends_in_parameter()
     }
 
-    /// Whether the objects are listed, and belong to no `parent`.
+    /// Whether the objects are listed and belong to no `parent`, like regions or plans that users only choose from.
     fn is_catalogue(&self, api: &Api, parent: &str) -> bool {
         let parent_id = naming::fold(&format!("{parent}_id"));
         let mut properties = self.response.properties().iter();
@@ -160,7 +164,7 @@ fn nouns(path: &str) -> impl Iterator<Item = String> {
         .map(|collection| naming::singular(&collection))
 }
 
-/// Each run of up to three words in `name`.
+/// Each run of up to three words in `name`: `home`, `pier` and `home_pier` for `home_pier`.
 fn phrases(name: &str) -> Vec<String> {
     let words = Vec::from_iter(name.split('_'));
     let runs = (1..=3).flat_map(|length| words.windows(length));

@@ -17,6 +17,7 @@ pub fn assume(table: &mut Table<'_>) {
         let (Some(sent), Some(read)) = (&row.sent, &mut row.field.bodies.read) else {
             continue;
         };
+        // The label distinguishes the derived schemas, because several requests may share one untyped response schema.
         let label = format!("sent at {}", sent.position.pointer);
         *read = read.changed(api, &label, |schema| schema.shape = sent.shape.clone());
         row.refresh(api);

@@ -6,6 +6,8 @@
 //! | An equal example | `team`, with the example of `slug` | `slug` |
 //! | The format or the description | `team`: "The name of the team" | `name` |
 //! | The first usual key with that type | `team`, an integer | `id` |
+//!
+//! `Wanted` describes the request's value: its name, split into a stem and a suffix, and its `scalar` schema.
 
 use super::{Wanted, names};
 use crate::lexicon::references::{DEFAULT_KEYS, UPLOADED_CONTENTS};
@@ -13,6 +15,9 @@ use crate::lower::field::conventions::shape;
 use crate::naming;
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
+
+/// The number of [`DEFAULT_KEYS`] that hold content: the first two are `value` and `raw`.
+const CONTENT_KEYS: usize = 2;
 
 /// A property that may have the key.
 struct Candidate<'a> {
@@ -57,6 +62,7 @@ impl<'a> Candidates<'a> {
         Self { wanted, all }
     }
 
+    /// For a name such as `team_slug`, whose last word says which key it has.
     fn by_suffix(&self) -> Option<&Candidate<'a>> {
         let name = self.wanted.name;
         let with_same_type = self.first_with_same_type(name.keys);
@@ -67,17 +73,21 @@ impl<'a> Candidates<'a> {
         with_same_type
     }
 
+    /// For a name such as `team`, which does not say that.
     fn by_evidence(&self) -> Option<&Candidate<'a>> {
-        let found = self
+        let hinted_keys = Vec::from_iter(self.wanted.hinted_keys());
+        let chosen = self
             .by_example()
-            .or_else(|| self.first_with_same_type(&Vec::from_iter(self.wanted.hinted_keys())))
+            .or_else(|| self.first_with_same_type(&hinted_keys))
             .or_else(|| self.first_with_same_type(self.usual_keys()));
-        if found.is_none() && self.wanted.scalar.shape == Shape::Integer {
+        // An integer is taken for the id, even if responses give that another type.
+        if chosen.is_none() && self.wanted.scalar.shape == Shape::Integer {
             return self.named(&["id"]).next();
         }
-        found
+        chosen
     }
 
+    /// The only property with the name of a key whose example equals the request's.
     fn by_example(&self) -> Option<&Candidate<'a>> {
         let example = self.wanted.scalar.example.as_ref()?;
         let mut with_example = self.all.iter().filter(|candidate| {
@@ -96,7 +106,7 @@ impl<'a> Candidates<'a> {
         let is_upload =
             UPLOADED_CONTENTS.contains(&noun) && self.wanted.scalar.shape == Shape::String;
         if is_upload {
-            &DEFAULT_KEYS[..2]
+            &DEFAULT_KEYS[..CONTENT_KEYS]
         } else {
             &DEFAULT_KEYS
         }

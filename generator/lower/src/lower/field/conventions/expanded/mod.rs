@@ -29,6 +29,7 @@ use tfsdk_conventions::id;
 /// Makes each request field that responses do not return as it is read its value from inside an expanded object.
 pub fn read_back(table: &mut Table<'_>) {
     let api = table.api;
+    // The index is built only if a row needs a sibling.
     let by_stem = OnceCell::new();
     for at in table.select(|row| needs_source(api, row)) {
         correct_to_list(api, &mut table.rows[at]);
@@ -36,8 +37,10 @@ pub fn read_back(table: &mut Table<'_>) {
         let Some(wanted) = Wanted::of_row(api, &original) else {
             continue;
         };
+        // The value is in the response property of the same name, or else in a sibling with the same stem.
         if let Some(steps) = wanted.path_in(api, &original) {
             read_from_itself(table, at, &wanted, steps);
+            // The row now has only the id, which may hide useful values of the object.
             if table.site.shows_server_values {
                 readable::keep_object(table, &original);
             }
@@ -86,7 +89,7 @@ fn correct_to_list(api: &Api, row: &mut Row) {
     }
 }
 
-/// `rack: 4` is read from `rack.id`.
+/// `rack: 4` is read from `rack.id`. The attribute then holds an id, and is named so.
 fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps: Vec<String>) {
     let source = table.rows[at].clone();
     let steps = without_recursion(table, &source, steps);
@@ -99,7 +102,8 @@ fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps
     read_from(table.api, &mut table.rows[at], &source, &steps);
 }
 
-/// `owner_id` is read from `owner.id`. A sibling that is nothing but the value disappears.
+/// `owner_id` is read from `owner.id`. If responses have the bare value as `owner: 7`, that row would repeat it and is
+/// removed.
 fn read_from_sibling(table: &mut Table<'_>, at: usize, source: Source) {
     let sibling = table.rows[source.at].clone();
     let steps = without_recursion(table, &sibling, source.steps);
@@ -118,10 +122,11 @@ fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) ->
     steps
 }
 
-/// `rack` becomes `rack_id`, unless the mapping or a path parameter has either name.
+/// `rack` becomes `rack_id` in the mapping versions that name references so, unless the mapping or a path parameter has
+/// either name.
 fn name_as_id(table: &mut Table<'_>, at: usize) {
     let (row, site) = (&table.rows[at], table.site);
-    let name = references::id_name(&row.name, false);
+    let name = references::single_id_name(&row.name);
     let is_parameter =
         site.parameters.item.contains(&row.name) || site.parameters.item.contains(&name);
     if site.is_publishable && !table.has_entry(row) && !table.is_taken(&name) && !is_parameter {
@@ -131,7 +136,7 @@ fn name_as_id(table: &mut Table<'_>, at: usize) {
 
 fn read_from(api: &Api, row: &mut Row, source: &Row, steps: &[String]) {
     row.read_from(api, source, steps);
-    // It is write-only because it is returned elsewhere, and not because it is a secret.
+    // The document calls it `writeOnly` because responses have it elsewhere. That must not make it an unread secret.
     row.change_requests(api, |request| {
         if !api.schema(&request.schema).write_only {
             return Some(request.clone());

@@ -28,6 +28,7 @@ pub fn find(api: &Api, wanted: &Wanted<'_>, schema: &Position) -> Option<Vec<Str
     }
 }
 
+/// The path to a list of keys: through an array, or through a page that has exactly one array.
 fn to_list(api: &Api, wanted: &Wanted<'_>, schema: &Position, depth: u8) -> Option<Vec<String>> {
     let (schema, depth) = (infer::flat(api, schema), depth.checked_sub(1)?);
     match &schema.shape {
@@ -43,9 +44,11 @@ fn to_list(api: &Api, wanted: &Wanted<'_>, schema: &Position, depth: u8) -> Opti
     }
 }
 
+/// The path to one key: inside a wrapper if that has it, or else among the object's own properties.
 fn to_scalar(api: &Api, wanted: &Wanted<'_>, schema: &Position, depth: u8) -> Option<Vec<String>> {
     let (schema, depth) = (infer::flat(api, schema), depth.checked_sub(1)?);
     if !matches!(schema.shape, Shape::Object(_)) {
+        // A scalar of the request's type is the value itself, so the path is empty.
         return (schema.shape == wanted.scalar.shape).then(Vec::new);
     }
     if let Some(wrapper) = wrapper(api, wanted.name.stem, &schema)
@@ -72,7 +75,7 @@ fn only_array<'s>(api: &Api, page: &'s Schema) -> Option<&'s Property> {
     }
 }
 
-/// The property of `object` that may hold the target, whose noun is `stem`.
+/// The property of `object` that may hold the target: `data`, `node`, or one named after the target's noun, `stem`.
 fn wrapper<'s>(api: &Api, stem: &str, object: &'s Schema) -> Option<&'s Property> {
     // In a schema `Channel` with its own id, a property `channel` is a value and not a wrapper.
     let is_target = is_target_itself(api, stem, object);
@@ -85,6 +88,7 @@ fn wrapper<'s>(api: &Api, stem: &str, object: &'s Schema) -> Option<&'s Property
         })
 }
 
+/// Whether the object has an id that the server assigns, and its schema is named after the target.
 fn is_target_itself(api: &Api, stem: &str, object: &Schema) -> bool {
     let has_own_id = object
         .property("id")

@@ -6,6 +6,9 @@
 //! | `owner_id: 7` | `owner: 7` | Yes, as it is |
 //! | `owner_id: 7` | `owner_name: "ann"` | No |
 //! | `owner_id: "u7"` | `owner: "ann"` | No: that string may be a name |
+//!
+//! The *stem* of `owner_id` is `owner`; see `names`. A row's `sent` and `read` are its schemas in requests and
+//! responses.
 
 use super::names::{self, KeyedName};
 use super::path;
@@ -57,7 +60,7 @@ impl<'a> Wanted<'a> {
             return None;
         };
         let mut steps = path::find(api, self, &read.schema)?;
-        // Each element of a list is that list.
+        // A path that ends in `*` selects every element, which is the list itself.
         steps.pop_if(|last| *last == EACH);
         Some(steps)
     }
@@ -76,7 +79,8 @@ impl<'a> Wanted<'a> {
         sources.min_by_key(|source| source.steps.len())
     }
 
-    /// The steps to the value in `member`, a row inside a section.
+    /// The steps to the value in `member`, a property inside a section such as `settings`. `None` unless it has the
+    /// same key.
     pub fn in_member(&self, table: &Table<'_>, member: &Row) -> Option<Vec<String>> {
         if !self.has_same_stem(member) {
             return None;
@@ -84,7 +88,9 @@ impl<'a> Wanted<'a> {
         let steps = self.path_in(table.api, member)?;
         let cannot_be_id = self.cannot_be_id(table);
         let is_match = match steps.last() {
+            // The member is an object, and has the value at `key`.
             Some(key) => !cannot_be_id || key != "id",
+            // The member is a scalar, so its name must show which key it has.
             None if cannot_be_id => KeyedName::of(&member.name).means_name(),
             None => self.may_equal(member),
         };
@@ -100,7 +106,8 @@ impl<'a> Wanted<'a> {
         is_same_noun(self.name.stem, names::stem(&row.name))
     }
 
-    /// Where the object's own id is an integer or a UUID, a plain string is not the id of another.
+    /// Whether the wanted value is a plain string in an API whose ids are integers or UUIDs, as the object's own id
+    /// shows. It is then a name.
     fn cannot_be_id(&self, table: &Table<'_>) -> bool {
         let is_plain_string = self.scalar.shape == Shape::String && self.scalar.format.is_empty();
         let is_typed = |id: &Schema| id.shape == Shape::Integer || id.format == "uuid";
@@ -115,7 +122,7 @@ impl<'a> Wanted<'a> {
             (true, true) => sent.keys == returned.keys,
             // `owner_name` and `owner`
             (true, false) if sent.means_name() => true,
-            // `owner_id` and `owner`
+            // `owner_id` and `owner`, unless they are strings: the latter may then be a name.
             (true, false) => sent.means_id() && self.scalar.shape != Shape::String,
             // `owner` and `owner_id`
             (false, true) => {
@@ -139,6 +146,7 @@ impl<'a> Wanted<'a> {
             .chain(words)
             .filter_map(|word| names::keys_for(&word.to_lowercase()));
 
+        // Responses usually expand an enum value or a tag into `{value, label}` or `{id, name}`.
         let is_label = !self.scalar.values.is_empty()
             || matches!(self.name.stem, "tags" | "labels" | "topics" | "keywords");
         let of_labels: &[&str] = if is_label { &["value", "name"] } else { &[] };

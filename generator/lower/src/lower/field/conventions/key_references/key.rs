@@ -5,6 +5,9 @@
 //! | A wrapped id | `project: {projectId}` | `projectId` |
 //! | The target's own schema | `site: Site`, which `GET /sites/{id}` returns | `id` |
 //! | A natural key | `tags: [{name, slug}]`, beside `GET /tags/{id}` | `name` |
+//!
+//! The *target* is the selected object, and `targets` finds its collection in the API. A *natural key* is one that
+//! users choose, such as a name.
 
 use crate::lower::field::conventions::nouns::is_same_noun;
 use crate::lower::field::conventions::targets::Target;
@@ -22,6 +25,7 @@ pub struct Key {
     pub name: String,
     /// A `type` that requests may need beside it, so that the reference stays an object.
     pub type_property: Option<String>,
+    /// The reason that `gen explain` prints.
     pub evidence: &'static str,
 }
 
@@ -39,6 +43,7 @@ impl Key {
     pub fn of(table: &Table<'_>, row: &Row) -> Option<Self> {
         let sent = row.sent.as_ref()?;
         let object = shape::element(table.api, sent);
+        // The property `team` of a team wraps the resource itself.
         let is_envelope = table.site.is_root && is_same_noun(&row.name, table.site.noun);
         if !shape::is_plain_object(&object) || is_envelope {
             return None;
@@ -61,6 +66,7 @@ impl Key {
 }
 
 impl Candidate<'_> {
+    /// Users can set only the id. Beside a required id, the object may also repeat references of the object around it.
     fn wrapped_id(&self) -> Option<Key> {
         let id = self.ids().next()?;
         let mut others = self.writable.iter().filter(|other| other.name != id.name);
@@ -79,7 +85,8 @@ impl Candidate<'_> {
                 .sent
                 .as_ref()
                 .is_some_and(|sent| sent.property("id").is_some());
-            (sibling.name == name && has_id) || sibling.name == references::id_name(&name, false)
+            let is_object_with_id = sibling.name == name && has_id;
+            is_object_with_id || sibling.name == references::single_id_name(&name)
         };
         !property.required && !self.is_list && self.table.rows.iter().any(is_same_reference)
     }
@@ -94,6 +101,7 @@ impl Candidate<'_> {
         let target = self.target()?.response;
         let ids = Vec::from_iter(self.ids().filter(|id| target.property(&id.name).is_some()));
         let [id] = ids[..] else { return None };
+        // A `type` that is required or has an enum may say which kind of object the id belongs to.
         let type_property = self.writable.iter().find(|property| {
             property.name == "type"
                 && (property.required || !api.schema(&property.schema).values.is_empty())
@@ -101,7 +109,8 @@ impl Candidate<'_> {
 
         let others = || self.writable.iter().filter(|other| other.name != id.name);
         let requires_more = others().any(|other| other.required && other.name != "type");
-        // Beside an optional id, a name may select the target. So only other values show this to be the whole target.
+        // An object with only an id, names and a type may select its target by name. Other values show that the schema
+        // is the whole target's, of which only the id matters.
         let values = others().filter(|other| !id::NATURAL.contains(&other.name.as_str()));
         let has_values = values.count() > usize::from(type_property.is_some());
         if !has_values || requires_more || self.example_omits(id) {
@@ -116,24 +125,17 @@ impl Candidate<'_> {
         })
     }
 
-    /// Whether the request's example has the object without this property.
+    /// Whether the request's example has the object without this property, which shows that something else selects it.
     fn example_omits(&self, property: &Property) -> bool {
-        let Some(example) = self
-            .table
-            .shapes
-            .request()
-            .and_then(|request| request.example.as_ref())
-        else {
+        let request = self.table.shapes.request();
+        let Some(example) = request.and_then(|request| request.example.as_ref()) else {
             return false;
         };
-        let Some(value) = self
-            .row
-            .sent_at
-            .iter()
-            .try_fold(example, |tree, step| tree.get(step))
-        else {
+        let mut path = self.row.sent_at.iter();
+        let Some(value) = path.try_fold(example, |tree, step| tree.get(step)) else {
             return false;
         };
+        // The first element stands for a list.
         let object = value.elements().first().unwrap_or(value);
         !object.members().is_empty() && object.get(&property.name).is_none()
     }
@@ -165,7 +167,8 @@ impl Candidate<'_> {
         })
     }
 
-    /// The collection that the object refers to. The resource's own parts are created with it, and have none.
+    /// The collection that the object refers to. `None` if the objects may be the resource's own parts, which are
+    /// created with it and so need all their values.
     fn target(&self) -> Option<Target> {
         let (api, site) = (self.table.api, self.table.site);
         let targets = site.targets.of(api, &self.row.name, &self.object);
@@ -175,21 +178,24 @@ impl Candidate<'_> {
         {
             return None;
         }
-        // A lone key loses nothing.
+        // An object with one writable property loses nothing by the reduction. Any other must exist without the
+        // resource.
         let target = targets.into_iter().find(|target| {
             self.has_lone_property()
                 || target.stands_for(api, &self.object, site.noun, self.is_list)
         })?;
-        let resource_id = naming::fold(&references::id_name(site.noun, false));
+        let resource_id = naming::fold(&references::single_id_name(site.noun));
         let refers_to_resource = self
             .writable
             .iter()
             .any(|property| naming::fold(&property.name) == resource_id);
+        // The elements are children if they point back at the resource, or are of its own kind.
         let are_children =
             site.is_root && self.is_list && (refers_to_resource || target.noun == site.noun);
         (!are_children).then_some(target)
     }
 
+    /// Whether the target's path is below the resource's, as `/teams/{id}/keys/{key}` is for a team.
     fn may_be_below_resource(&self, target: &Target) -> bool {
         let site = self.table.site;
         if site.is_root {

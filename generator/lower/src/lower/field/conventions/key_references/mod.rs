@@ -25,6 +25,7 @@ const RULE: &str = Fact::KeyReference.rule();
 
 pub fn reduce(table: &mut Table<'_>) {
     let api = table.api;
+    // A row stays an object if the mapping mentions one of its members.
     for at in table.select(|row| !table.site.structured.contains(&row.name.as_str())) {
         ignore_incomparable_response(api, &mut table.rows[at]);
         let row = &table.rows[at];
@@ -41,8 +42,8 @@ pub fn reduce(table: &mut Table<'_>) {
     table.remove_merged();
 }
 
-/// Leaves one argument where the object has both the reference `project` and a field `project_id`. Returns whether the
-/// reference in row `at` may take that `name`.
+/// Returns whether the reference in row `at` may take the `name` of its key. If the object has both the reference
+/// `project` and a field `project_id`, its *namesake*, only one of the two should stay an argument.
 fn claim_name(table: &mut Table<'_>, at: usize, name: &str) -> bool {
     let reference = &table.rows[at];
     if name == reference.name || !table.is_taken(name) {
@@ -58,15 +59,15 @@ fn claim_name(table: &mut Table<'_>, at: usize, name: &str) -> bool {
     }
     let is_returned = reference.read.is_some();
     if is_better_argument(reference, namesake) {
-        // The namesake stays if only it shows the value in responses.
+        // The reference replaces the namesake, unless only the namesake shows the value in responses.
         table.rows[namesake_at].is_merged = is_returned;
         return is_returned;
     }
-    if is_returned
-        && noise::names_other_object(table.site.collections, &naming::singular(&reference.name))
-    {
+    // The namesake is the argument. The reference is then only a copy of another object in responses.
+    let noun = naming::singular(&reference.name);
+    if is_returned && noise::names_other_object(table.site.collections, &noun) {
         let reference = &mut table.rows[at];
-        reference.change_requests(table.api, |_| None);
+        reference.remove_from_requests(table.api);
         reference.note(
             Fact::Noise.rule(),
             format!("`{name}` selects the same object"),
@@ -80,10 +81,12 @@ fn is_better_argument(reference: &Row, namesake: &Row) -> bool {
     if namesake.sent.is_none() {
         return true;
     }
+    // A field is inherited if requests have it only because they share the schema of responses.
     let is_only_one_declared = !reference.is_inherited() && namesake.is_inherited();
     !namesake.is_required() && (reference.is_required() || is_only_one_declared)
 }
 
+/// Makes the row a scalar, or a list of scalars, that is sent and read at the `key` inside the object.
 fn send_key(api: &Api, row: &mut Row, key: &Key) {
     let Some(sent) = &row.sent else { return };
     let (object, is_list) = (shape::element(api, sent), shape::is_list(sent));
@@ -100,6 +103,7 @@ fn send_key(api: &Api, row: &mut Row, key: &Key) {
     );
     explain(row, key);
     row.name.clone_from(&key.name);
+    // `Waived` records that required members are left out on purpose.
     let mut others = object
         .properties()
         .iter()
@@ -110,6 +114,7 @@ fn send_key(api: &Api, row: &mut Row, key: &Key) {
     }
 }
 
+/// Removes all properties but the key and the `type` from the object, in every body.
 fn keep_key_and_type(api: &Api, row: &mut Row, key: &Key) {
     row.field.bodies = row
         .field
@@ -129,7 +134,8 @@ fn with_key_and_type(api: &Api, body: &Occurrence, key: &Key) -> Occurrence {
             object.properties.retain(|property| is_kept(&property.name));
             object.required.retain(is_kept);
             schema.relations.clear();
-            // Inside its own schema, it is no longer a recursion.
+            // A new position keeps lowering from taking it for a recursion, as with the `parent` of a `Team` that is a
+            // `Team`.
             schema.position = schema.position.child("as reference");
         }
         _ => {}
@@ -158,6 +164,7 @@ fn ignore_incomparable_response(api: &Api, row: &mut Row) {
         .wholes
         .iter()
         .map(|variant| api.schema(&variant.position));
+    // No variant is an object (`branches`), and each has a type of its own (`can_be_told`).
     let takes_only_keys = choice.branches.is_empty()
         && choice.can_be_told
         && variants.all(|variant| shape::is_key(&shape::element(api, &variant)));

@@ -14,6 +14,7 @@ pub mod schemas;
 
 pub use recognition::{Reference, Style, describes_target, only_describes};
 
+use super::row::WHOLE_VALUE;
 use super::{Row, Table, noise, shape};
 use crate::lower::field::{compatibility, projection};
 use crate::naming;
@@ -24,10 +25,11 @@ pub fn collapse(table: &mut Table<'_>) {
     let (api, site) = (table.api, table.site);
     for at in table.select(|row| row.sent.is_some() && !table.has_entry(row)) {
         let mut style = Style::Plain;
+        // From this mapping version on, an object that is named after another one may also have names and links.
         if site.is_publishable {
             schemas::prefer_bare_ids(api, &mut table.rows[at]);
-            if noise::names_other_object(site.collections, &naming::singular(&table.rows[at].name))
-            {
+            let noun = naming::singular(&table.rows[at].name);
+            if noise::names_other_object(site.collections, &noun) {
                 style = Style::Described;
             }
         }
@@ -41,9 +43,10 @@ pub fn collapse(table: &mut Table<'_>) {
             Some(namesake) if table.may_merge(&table.rows[namesake]) => {
                 let source = table.rows[namesake].clone();
                 reduce_to_ids(api, &mut table.rows[at], style);
-                table.rows[at].read_from(api, &source, &[]);
+                table.rows[at].read_from(api, &source, WHOLE_VALUE);
                 table.rows[namesake].is_merged = true;
             }
+            // Another field has the name `rack_id`, so the reference stays an object.
             _ if name != row.name && table.is_taken(&name) => {}
             _ => reduce_to_ids(api, &mut table.rows[at], style),
         }
@@ -62,6 +65,12 @@ pub fn id_name(name: &str, is_list: bool) -> String {
     }
 }
 
+/// [`id_name`] for a value that is not a list.
+pub fn single_id_name(name: &str) -> String {
+    let is_list = false;
+    id_name(name, is_list)
+}
+
 /// Rewrites the row to send and read only ids, if it is a reference or a response-only object with an id.
 pub fn reduce_to_ids(api: &Api, row: &mut Row, style: Style) {
     let path_to_ids = row
@@ -76,6 +85,7 @@ pub fn reduce_to_ids(api: &Api, row: &mut Row, style: Style) {
     } else {
         return;
     };
+    // Responses have the ids inside objects, or bare, or in a form that cannot be read back.
     if let Some(steps) = path_to_ids {
         row.read_from(api, &row.clone(), &steps);
     } else if !is_returned_as_sent(api, row) {

@@ -32,13 +32,14 @@ pub struct Reference {
     pub is_list: bool,
     /// The property with the id.
     pub key: String,
-    /// `type=people`, or empty.
+    /// A property that the wrapper must have beside the id, as `type=people`, or empty.
     pub constant: String,
 }
 
 impl Reference {
     /// The reference that all requests of the row agree on.
     pub fn of(api: &Api, row: &Row, style: Style) -> Option<Self> {
+        // A read-only property is no reference, although a request's schema has it.
         row.sent.as_ref()?;
         let mut references = row
             .field
@@ -55,7 +56,9 @@ impl Reference {
         let schema = api.schema(&request.schema);
         let object = shape::element(api, &schema);
         let id = shape::id_property(api, &object)?;
+        // A read-only id still counts if requests require it or its object: the schema is then that of the target.
         let is_settable = id.required || request.required || !shape::is_read_only(api, id);
+        // An object that allows any additional property may have more for users to set.
         let only_selects =
             style == Style::JsonApi || (is_settable && !shape::is_open_object(&object));
         if !shape::is_plain_object(&object) || !only_selects {
@@ -69,6 +72,7 @@ impl Reference {
                 property.required || !only_describes(&property.name, &object, &id.name)
             }
         };
+        // The runtime can add one constant to the id. Any other property needs a value from users.
         let constant = match Vec::from_iter(object.properties().iter().filter(must_be_sent))[..] {
             [] => String::new(),
             [only] => format!(
@@ -86,6 +90,7 @@ impl Reference {
     }
 }
 
+/// The one string that the schema allows. For a JSON:API `type` without an enum, the default or the example shows it.
 fn only_value(schema: &Schema, style: Style) -> Option<String> {
     let value = match &schema.values[..] {
         [only] => Some(only),
@@ -105,16 +110,16 @@ pub fn only_describes(property: &str, object: &Schema, key: &str) -> bool {
     is_name && object.property(key).is_some_and(|id| id.required)
 }
 
-/// For a reference that stays an object: whether its property `wire` only describes the target, so that the server fills
-/// it in. That holds for all but the keys of a `TeamRef`, and for the `href` of `{id, name, href}`.
-pub fn describes_target(object: &Shapes, wire: &str) -> bool {
+/// For a reference that stays an object: whether its `property` only describes the target, so that the server fills it
+/// in. That holds for all but the keys of a `TeamRef`, and for the `href` of `{id, name, href}`.
+pub fn describes_target(object: &Shapes, property: &str) -> bool {
     let (Some(sent), Some(read)) = (object.request(), &object.read) else {
         return false;
     };
     let is_key = |name: &str| id::OF_REFERENCES.contains(&name) || name == "type";
     let is_link = |name: &str| id::is_self_link(&naming::fold(name));
     let shares_schema = sent.position == read.position;
-    if sent.property("id").is_none() || !shares_schema || is_key(wire) {
+    if sent.property("id").is_none() || !shares_schema || is_key(property) {
         return false;
     }
     let mut names = sent
@@ -122,7 +127,7 @@ pub fn describes_target(object: &Shapes, wire: &str) -> bool {
         .iter()
         .map(|property| property.name.as_str());
     let is_link_beside_keys =
-        is_link(wire) && names.all(|name| is_key(name) || is_link(name) || name == "name");
+        is_link(property) && names.all(|name| is_key(name) || is_link(name) || name == "name");
     is_link_beside_keys || is_named_as_reference(sent)
 }
 

@@ -11,7 +11,7 @@
 use crate::infer::keywords;
 use crate::lower::field::Occurrence;
 use crate::lower::field::conventions::{Row, Table, shape};
-use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
+use crate::openapi::{Additional, Api, Property, Scalars, Schema, Shape};
 use crate::source::Position;
 use std::rc::Rc;
 
@@ -46,14 +46,16 @@ pub fn correct(table: &mut Table<'_>) {
 /// Whether the object requires `id` and `type`, and the target's schema marks all but the id as read-only.
 fn needs_read_only_keys(table: &Table<'_>, object: &Schema) -> bool {
     let required = |name| object.property(name).filter(|property| property.required);
-    let (Some(_), Some(kind)) = (required("id"), required("type")) else {
+    // Nothing of such an object could be set but its id, although requests must have the `type` too.
+    let (Some(_), Some(type_property)) = (required("id"), required("type")) else {
         return false;
     };
     let mut others = object
         .properties()
         .iter()
         .filter(|property| property.name != "id");
-    let is_type_constant = table.api.schema(&kind.schema).values.len() == 1;
+    let is_type_constant = table.api.schema(&type_property.schema).values.len() == 1;
+    // A `type` with several values becomes a new argument, which only later mapping versions allow (`may_reshape`).
     others.all(|property| shape::is_read_only(table.api, property))
         && (is_type_constant || table.site.may_reshape)
 }
@@ -78,6 +80,7 @@ fn preferred_key(table: &Table<'_>, row: &Row, sent: &Schema) -> Option<Rc<Schem
     let (api, may_reshape) = (table.api, table.site.may_reshape);
     let choice = sent.choice()?;
     let key = api.schema(only_non_object(sent)?);
+    // `branches` are the variants that are objects.
     if !shape::is_key(&key) || choice.branches.is_empty() {
         return None;
     }
@@ -85,19 +88,13 @@ fn preferred_key(table: &Table<'_>, row: &Row, sent: &Schema) -> Option<Rc<Schem
     let update_takes_only_key =
         update.is_some_and(|update| leaf(api, &api.schema(&update.schema)).shape == key.shape);
     let is_preferred = match &row.read {
+        // Responses must have the target as an object, from which the id can be read back.
         Some(read) => {
             let read = leaf(api, read);
             let is_expanded =
                 keywords::choice(&read).is_none() && shape::path_to_ids(api, &read).is_some();
-            let object_only_selects = choice
-                .properties
-                .iter()
-                .any(|property| property.name == "id")
-                && choice
-                    .properties
-                    .iter()
-                    .all(|property| property.name == "id" || !property.required);
-            is_expanded && (update_takes_only_key || (may_reshape && object_only_selects))
+            let is_object_redundant = may_reshape && only_requires_id(&choice.properties);
+            is_expanded && (update_takes_only_key || is_object_redundant)
         }
         None => {
             // Outside a collection, the id's variant is already a usable attribute.
@@ -105,10 +102,20 @@ fn preferred_key(table: &Table<'_>, row: &Row, sent: &Schema) -> Option<Rc<Schem
                 .sent
                 .as_ref()
                 .is_some_and(|sent| inner(api, sent).is_some());
-            update_takes_only_key && is_in_collection && (may_reshape || key.format == "uuid")
+            let may_narrow = may_reshape || key.format == "uuid";
+            update_takes_only_key && is_in_collection && may_narrow
         }
     };
     is_preferred.then_some(key)
+}
+
+/// Whether an object with these properties has an id and requires nothing else, so that the bare id says as much.
+fn only_requires_id(properties: &[Property]) -> bool {
+    let is_id = |property: &Property| property.name == "id";
+    properties.iter().any(is_id)
+        && properties
+            .iter()
+            .all(|property| is_id(property) || !property.required)
 }
 
 fn narrow_to_key(api: &Api, row: &mut Row, key: &Schema) {
@@ -139,6 +146,7 @@ fn is_string_id(table: &Table<'_>, row: &Row) -> bool {
     if returned.shape != Shape::String {
         return false;
     }
+    // No integer is a UUID, so the request's schema is wrong. Weaker evidence counts only in later mapping versions.
     if returned.format == "uuid" {
         return true;
     }
@@ -167,7 +175,8 @@ fn accept_strings(api: &Api, row: &mut Row) {
     );
 }
 
-/// Where every request takes an id or one object that stands for it, and responses have the object, only the id is sent.
+/// Makes requests send only the id, if each of them takes "an id or one kind of object" and responses have an object
+/// with an id of that type. `references::collapse` calls this.
 pub fn prefer_bare_ids(api: &Api, row: &mut Row) {
     let Some(read) = &row.read else { return };
     let (target, is_list) = (shape::element(api, read), shape::is_list(read));

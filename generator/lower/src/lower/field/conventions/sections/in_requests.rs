@@ -7,6 +7,7 @@
 //! ```
 
 use super::is_section_name;
+use crate::lower::field::conventions::row::WHOLE_VALUE;
 use crate::lower::field::conventions::spelling::{self, letters};
 use crate::lower::field::conventions::{Index, Row, Table, shape};
 
@@ -17,6 +18,8 @@ struct Member {
     returned_at: Option<usize>,
 }
 
+/// An object is lifted if responses return most of its members, and it evidently only groups them: it is the whole
+/// request, has the name of a section, or has enough other evidence.
 pub fn lift(table: &mut Table<'_>) {
     let api = table.api;
     let wrappers = table
@@ -42,13 +45,14 @@ pub fn lift(table: &mut Table<'_>) {
             returned_at,
         } in members
         {
+            // The members of an optional wrapper are optional.
             if let (Some(member), Some(outer)) =
                 (&mut row.field.bodies.create, &wrapper.field.bodies.create)
             {
                 member.required &= outer.required || is_implicitly_required;
             }
             if let Some(source) = returned_at {
-                row.read_from(api, &table.rows[source], &[]);
+                row.read_from(api, &table.rows[source], WHOLE_VALUE);
                 table.rows[source].is_merged = true;
             }
             row.note(
@@ -61,6 +65,7 @@ pub fn lift(table: &mut Table<'_>) {
     table.remove_merged();
 }
 
+/// The writable members of `wrapper`, each with the top-level response field that has its name and type.
 fn sent_members(table: &Table<'_>, wrapper: &Row, by_letters: &Index) -> Vec<Member> {
     let paired = |row: Row| {
         let returned_at = by_letters.get(&letters(&row.name)).find(|at| {

@@ -11,6 +11,7 @@
 use super::is_section_name;
 use super::members::{self, Member};
 use crate::lower::field::conventions::expanded::{Wanted, names};
+use crate::lower::field::conventions::row::WHOLE_VALUE;
 use crate::lower::field::conventions::spelling::letters;
 use crate::lower::field::conventions::{Index, Row, Table, noise};
 use crate::openapi::Api;
@@ -31,7 +32,9 @@ pub fn read_back(table: &mut Table<'_>) {
     let matches = find_matches(table, &unread, &members);
     move_out_of_sections(table, &matches);
 
-    let proven_sections = BTreeSet::from_iter(matches.iter().map(|found| &found.member.section));
+    // Matching an id with an object is looser, so it is tried only in the sections that have had a match by name.
+    let proven_sections =
+        BTreeSet::from_iter(matches.iter().map(|matched| &matched.member.section));
     let in_proven_section = |member: &&Member| {
         member.is_in_top_level_section() && proven_sections.contains(&member.section)
     };
@@ -42,6 +45,7 @@ pub fn read_back(table: &mut Table<'_>) {
     table.remove_merged();
 }
 
+/// Pairs each `unread` row with a member of the same name and type, if there is exactly one.
 fn find_matches<'a>(table: &Table<'_>, unread: &[usize], members: &'a [Member]) -> Vec<Match<'a>> {
     let evidence = SectionEvidence::of(table, unread, members);
     let by_letters = index_by_letters(members);
@@ -107,26 +111,28 @@ impl SectionEvidence {
         if is_section_name(&member.section) {
             return true;
         }
+        // An object with an id is another object, whose `name` is not that of the resource.
         if member.section_has_id {
             return false;
         }
-        if self
-            .repetitions
-            .get(&member.section)
-            .is_some_and(|count| *count > 1)
-        {
+        // Two repeated fields are no coincidence.
+        let repetitions = self.repetitions.get(&member.section);
+        if repetitions.is_some_and(|count| *count > 1) {
             return true;
         }
+        // One is enough in an API that groups its fields, unless the object is named after another collection.
         self.has_named_section
             && member.is_in_top_level_section()
             && !noise::names_other_object(table.site.collections, &member.section)
     }
 }
 
+/// Reads each row from its member, and removes the member from its section so that no value appears twice. A section
+/// with an entry in the mapping stays whole.
 fn move_out_of_sections(table: &mut Table<'_>, matches: &[Match<'_>]) {
     let mut paths_by_owner = BTreeMap::<usize, Vec<&[String]>>::new();
     for &Match { at, member } in matches {
-        read_from(table.api, &mut table.rows[at], member, &[]);
+        read_from(table.api, &mut table.rows[at], member, WHOLE_VALUE);
         paths_by_owner
             .entry(member.owner)
             .or_default()

@@ -9,6 +9,7 @@
 
 use super::is_section_name;
 use crate::lower::field::Occurrence;
+use crate::lower::field::conventions::row::WHOLE_VALUE;
 use crate::lower::field::conventions::{Row, Table, shape, spelling};
 use crate::openapi::{Api, Shape};
 use std::collections::BTreeSet;
@@ -30,7 +31,7 @@ pub struct Member {
 pub fn all(table: &Table<'_>) -> Vec<Member> {
     let mut members = Vec::new();
     for at in table.select(Row::is_response_only) {
-        collect(table.api, at, &table.rows[at], &[], &mut members);
+        collect(table.api, at, &table.rows[at], WHOLE_VALUE, &mut members);
     }
     members.retain(|member| !member.is_decided_by_mapping(table));
     members
@@ -82,6 +83,7 @@ impl Member {
     /// Whether the mapping treats it as a value of its own, or decides how its whole section is read.
     fn is_decided_by_mapping(&self, table: &Table<'_>) -> bool {
         let owner = table.rows[self.owner].name.as_str();
+        // An entry such as `settings.theme` would lose its attribute if the member were moved.
         let is_its_entry = |address: &&str| {
             let mut names = address.split('.');
             names.next() == Some(owner) && names.any(|name| name == self.row.name)
@@ -92,6 +94,7 @@ impl Member {
 
 /// Removes the members at `paths` from the responses of `owner`. If none remains, the row disappears.
 pub fn remove(api: &Api, owner: &mut Row, paths: &[&[String]]) {
+    // The direct members are removed in one pass, and each deeper one by its path.
     let (direct, nested): (Vec<&[String]>, Vec<_>) =
         paths.iter().copied().partition(|steps| steps.len() == 1);
     let direct = BTreeSet::from_iter(direct.into_iter().flatten());

@@ -21,11 +21,13 @@ pub struct Object<'a> {
     table: &'a Table<'a>,
     is_root: bool,
     has_id: bool,
+    /// Whether requests have the id.
     has_settable_id: bool,
     /// Whether it describes a stored object. In a filter, `created_by` and `state` are conditions.
     is_record: bool,
-    /// Whether `required` describes responses: a client does not choose both the id and the time of the creation.
-    requires_responses_values: bool,
+    /// Whether the schema's `required` list describes only responses. It does if it has both the id and an audit value
+    /// such as `created_at`, because no client chooses both.
+    required_describes_responses: bool,
 }
 
 /// An object without an id is a record if it has this many values such as `created_by`.
@@ -46,7 +48,7 @@ impl<'a> Object<'a> {
             has_id,
             has_settable_id: rows.iter().any(|row| is_id(row) && row.sent.is_some()),
             is_record: is_root || has_id || audited().count() >= AUDIT_VALUES_OF_RECORD,
-            requires_responses_values: is_root
+            required_describes_responses: is_root
                 && rows.iter().any(|row| is_id(row) && is_required(row))
                 && audited().any(is_required),
         }
@@ -61,7 +63,9 @@ impl<'a> Object<'a> {
         let schema = row.sent.as_ref()?;
         // In a nested object, an id that the server has assigned selects another object.
         let is_key = is_id(row) || (row.name.ends_with("_id") && !self.is_root);
-        if row.is_required() && !self.requires_responses_values {
+        // Users set what requests require. If `required` describes responses, only an audit value or a link overrules
+        // it.
+        if row.is_required() && !self.required_describes_responses {
             None
         } else if is_audit_value(row) && self.is_record {
             Some("the server records when and by whom the object is changed or used")
@@ -88,14 +92,15 @@ impl<'a> Object<'a> {
             return None;
         }
         let members = row.members(self.table.api);
-        let inner = Object::new(self.table, &members, false);
+        let is_root = false;
+        let inner = Object::new(self.table, &members, is_root);
         let mut sent = members
             .iter()
             .filter(|member| member.sent.is_some())
             .peekable();
-        let is_filled =
+        let server_sets_all =
             sent.peek().is_some() && sent.all(|member| inner.evidence(member).is_some());
-        (is_filled && !is_filter(&row.name)).then_some("the server sets all its properties")
+        (server_sets_all && !is_filter(&row.name)).then_some("the server sets all its properties")
     }
 
     fn is_link(&self, row: &Row, schema: &Schema) -> bool {
@@ -109,6 +114,7 @@ impl<'a> Object<'a> {
         }
     }
 
+    /// Whether it counts other objects, as `member_count` does, and is not a size that users choose.
     fn is_counter(&self, row: &Row, schema: &Schema) -> bool {
         let Some(noun) = server_words::counted(&row.name) else {
             return false;
@@ -146,6 +152,8 @@ fn is_audit_value(row: &Row) -> bool {
     let Some(schema) = &row.read else {
         return false;
     };
+    // An object under a name such as `creator` or `updated_by` describes a user. The other audit values are times and
+    // ids.
     let is_user = matches!(schema.shape, Shape::Object(_));
     if is_user && row.name == "creator" {
         return true;
@@ -170,6 +178,7 @@ fn is_navigation(api: &Api, links: &Schema) -> bool {
     })
 }
 
+/// Whether it is a status whose enum has values that only the server can enter, such as `creating`.
 fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
     let Some(read) = &row.field.bodies.read else {
         return false;
@@ -182,17 +191,20 @@ fn is_lifecycle_state(api: &Api, row: &Row, schema: &Schema) -> bool {
     }
     let values = keywords::enum_values(api, &read.schema);
     let has = |state| values.iter().any(|value| status::of_object(value) == state);
+    // `words` is a list with spaces between its items.
     let has_word = |words| {
         values
             .iter()
             .any(|value| is_listed(&value.to_lowercase(), words))
     };
     let has_transitions = has(State::Creating) || has(State::Deleting);
+    // `ready` and `failed` report health. Beside `completed`, they are the outcome of a task, which a client may
+    // report.
     let reports_health =
         has(State::Failed) && has_word(states::READY_VALUES) && !has_word("completed");
     let expires = has_word("expired") && has(State::Deleted);
     let is_automatic = has_transitions || reports_health || expires;
-    // An inventory records the states that people report.
+    // With `planned` or `draft`, the API is an inventory, which records the states that people report.
     is_automatic && !has_word("planned draft")
 }
 

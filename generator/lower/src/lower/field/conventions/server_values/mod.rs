@@ -20,6 +20,7 @@ use std::mem::discriminant;
 
 pub const SENT_BACK: &str = "an update that replaces its object sends it as the server has it";
 
+/// Makes each such value computed, unless the mapping mentions it.
 pub fn withhold(table: &mut Table<'_>) {
     let object = Object::of(table);
     let is_mirrored = table.shapes.is_mirrored();
@@ -29,7 +30,7 @@ pub fn withhold(table: &mut Table<'_>) {
         .into_iter()
         .filter_map(|at| Some((at, object.why_server_sets(&table.rows[at])?)));
     let withheld = Vec::from_iter(withheld);
-    // An argument needs a member that can be set.
+    // If nothing settable remained, the object could not be an argument at all, so all its values stay.
     if withheld.len() == table.select(|row| row.sent.is_some()).len() {
         return;
     }
@@ -43,11 +44,12 @@ pub fn withhold(table: &mut Table<'_>) {
         if row.field.bodies.update.is_some() {
             keep_in_updates(row, table.site.is_root);
         }
-        row.change_requests(table.api, |_| None);
+        row.remove_from_requests(table.api);
     }
 }
 
-/// The document lets clients set the value, so an update must leave it as the server has it.
+/// The document lets clients set the value, so an update that omits it may erase it. Two facts prevent that: with
+/// `Echoed`, a full update sends the value from the state, and with `SentBack` as a read in the same apply has it.
 fn keep_in_updates(row: &mut Row, is_root: bool) {
     let is_read_only = |schema: &Schema| server_words::is_called_read_only(&schema.description);
     let is_version = server_words::is_version(&row.name);
@@ -55,6 +57,7 @@ fn keep_in_updates(row: &mut Row, is_root: bool) {
     if row.read.as_deref().is_some_and(is_read_only) && !is_version && !is_id(row) {
         return;
     }
+    // A counter changes without Terraform, so its value in the state may be stale.
     let is_stored =
         row.read.as_deref().is_some_and(is_scalar) && server_words::counted(&row.name).is_none();
     if is_root && is_stored {
@@ -70,7 +73,8 @@ fn is_scalar(schema: &Schema) -> bool {
     keywords::is_single(&schema.shape)
 }
 
-/// Whether requests have the row from the schema of responses, or from a copy of it.
+/// Whether requests have the row from the schema of responses, or from a copy of it. `is_mirrored` says that requests
+/// list exactly the properties of the response.
 fn is_shared(row: &Row, is_mirrored: bool) -> bool {
     let (Some(sent), Some(read)) = (&row.sent, &row.read) else {
         return false;
