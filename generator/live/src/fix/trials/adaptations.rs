@@ -1,8 +1,15 @@
 //! Keeps the mapping lines that spare the provider an *adaptation*: a further request, with which the runtime works
-//! around a server that rejects or ignores the planned one. No check fails without these lines.
+//! around a server that rejects or ignores the planned one. No check fails without these lines, so only `--fix` looks
+//! for them, as its last step.
 //!
-//! If the server rejects null for a string, the provider sends `""` in a second request. With `clear: send_empty`, its
-//! first request works.
+//! | The provider has had to | Line that makes its first request work |
+//! | --- | --- |
+//! | Send `""` after the server rejected null | `clear: send_empty` |
+//! | Repeat a partial update with more arguments | `update.body: full` or `echo` |
+//! | Send an update, because the create ignored a value | That update under `then`, with `when: create` |
+//! | Leave out a response property that it first sent back | `undocumented` and `computed` for that property |
+//!
+//! The line for the body comes from `derive`. This file only tells `effect` and `harmful` that it helps.
 
 use super::describe::describe;
 use super::{Kind, Line, Need, ResourceTest};
@@ -33,6 +40,7 @@ impl ResourceTest<'_, '_> {
             && !with.has_overwritten()
     }
 
+    /// Whether `outcome` has an adaptation that the line should avoid. A line for a removal concerns only its own argument.
     fn is_adapted(&self, fix: &Fix, outcome: &Outcome) -> bool {
         let avoided = self.avoided_by(fix).iter();
         let mut occurrences = avoided.filter_map(|adaptation| outcome.adaptations.get(adaptation));
@@ -46,6 +54,7 @@ impl ResourceTest<'_, '_> {
     fn avoided_by(&self, fix: &Fix) -> &'static [Adaptation] {
         // A full body overwrites more, so one argument that needs another does not justify it.
         let needs_whole_body = self.table.needs_whole_body || self.table.erases_omitted;
+        // The key `-` appends to a list, here to `then`.
         let follow_up = fix.value_of("-");
         if fix.states_removal() {
             OF_REMOVAL
@@ -66,12 +75,12 @@ impl ResourceTest<'_, '_> {
     pub(super) async fn try_ending_adaptations(&mut self) {
         let mut fixes = self.lines_for_adaptations();
         while !fixes.is_empty() {
-            let new = Vec::from_iter(
+            let new_lines = Vec::from_iter(
                 fixes
                     .iter()
                     .map(|fix| Line::new(fix.clone(), Kind::Proposed)),
             );
-            let lines = [self.best.lines.clone(), new.clone()].concat();
+            let lines = [self.best.lines.clone(), new_lines.clone()].concat();
             let Some(trial) = self
                 .run_trial(lines, Scope::Whole, "with fixes that avoid retries")
                 .await
@@ -79,13 +88,13 @@ impl ResourceTest<'_, '_> {
                 return;
             };
             if let Some(key) = trial.loss(&self.best).cloned() {
-                for line in &new {
+                for line in &new_lines {
                     self.note_unhelpful(line, describe(&trial.outcome, &key));
                 }
                 return;
             }
             fixes.retain(|fix| self.ends_adaptation(fix, &trial.outcome, &self.best.outcome));
-            if fixes.len() == new.len() {
+            if fixes.len() == new_lines.len() {
                 self.best = trial;
                 for fix in &fixes {
                     self.set_need(fix, Need::Presumed);
@@ -111,7 +120,8 @@ impl ResourceTest<'_, '_> {
                 .iter()
                 .filter_map(|name| computed_attribute(name)),
         );
-        let dropped = self.spare.iter().map(|line| &line.fix);
+        // A line that an earlier step has rejected or set aside gets no second trial.
+        let dropped = self.reserve.iter().map(|line| &line.fix);
         let known = Vec::from_iter(self.tried.iter().map(|tried| &tried.fix).chain(dropped));
         fixes.retain(|fix| {
             !known.contains(&fix)
@@ -122,7 +132,8 @@ impl ResourceTest<'_, '_> {
     }
 }
 
-/// Sends the update after each create, if that has stored all that a create ignored.
+/// The line that sends the update after each create. `None` if a create check has failed: the provider's own update after
+/// the create has then not stored all that the create ignored.
 fn follow_up_of_create(test_plan: &TestPlan, outcome: &Outcome) -> Option<Fix> {
     if outcome
         .failures()

@@ -15,6 +15,7 @@ impl ResourceTest<'_, '_> {
     /// Keeps the lines that repair their checks. Returns the best trial before them, if there are any.
     pub(super) async fn try_batch(&mut self) -> Option<Trial> {
         let mut batch = self.batch();
+        // A batch of one line would save no lifecycle.
         if batch.len() < 2 || !self.can_afford_lifecycle() {
             return None;
         }
@@ -32,7 +33,12 @@ impl ResourceTest<'_, '_> {
             return None;
         }
         // The other arguments were checked with lines that are now dropped, so their results do not count.
-        trial.outcome.scope = Some(batch.iter().map(|kept| kept.path().to_owned()).collect());
+        trial.outcome.scope = Some(
+            batch
+                .iter()
+                .map(|candidate| candidate.path().to_owned())
+                .collect(),
+        );
         let lines = self.lines_with(&batch);
         let best = Trial {
             analysis: self.rebuild(&lines)?,
@@ -42,27 +48,29 @@ impl ResourceTest<'_, '_> {
         Some(std::mem::replace(&mut self.best, best))
     }
 
-    /// At most one line for each top-level argument. It ends before the first line for the whole object, which may
-    /// repair the later checks too.
+    /// At most one line for each top-level argument, so that each result can be traced to one line.
     fn batch(&self) -> Vec<Candidate> {
         let mut batch = Vec::<Candidate>::new();
-        for candidate in self.candidates(&[], usize::MAX) {
+        for candidate in self.all_candidates() {
             let Candidate { check, line } = &candidate;
             let Some(path) = line.fix.attribute_path() else {
+                // A line for the whole object may repair the later checks too, so it must be tried before their lines.
                 break;
             };
-            let is_separable =
+            let is_testable_alone =
                 attribute_of(check) == Some(path) && !self.needs_whole_lifecycle(check);
-            let is_first = batch
+            let is_first_of_argument = batch
                 .iter()
-                .all(|other| body::root(other.path()) != body::root(path));
-            if is_separable && is_first && !self.has_raw_removal_failed(&line.fix) {
+                .all(|batched| body::root(batched.path()) != body::root(path));
+            if is_testable_alone && is_first_of_argument && !self.has_raw_removal_failed(&line.fix)
+            {
                 batch.push(candidate);
             }
         }
         batch
     }
 
+    /// The best lines and those of `batch`. The evidence for each new line is the result that its check has without it.
     fn lines_with(&self, batch: &[Candidate]) -> Vec<Line> {
         let mut lines = self.best.lines.clone();
         for Candidate { check, line } in batch {

@@ -1,7 +1,12 @@
 //! Decides which differences between two lifecycles count against mapping lines.
 //!
-//! An argument may stay untried for many reasons: a limit, a stuck object, a test value that the server refuses. So that
-//! is no evidence against a line for another argument. A failure is.
+//! Suppose that the update of `rank` was proven, and that a line is then added:
+//!
+//! | The update of `rank` is then | The line is for | Does it count against the line? |
+//! | --- | --- | --- |
+//! | Not tried | `motto` | No: a limit, a stuck object or a refused test value may be the cause |
+//! | Not tried | `rank`, or the whole object | Yes |
+//! | Failed | Anything | Yes |
 
 use super::{Line, Trial};
 use crate::body;
@@ -19,7 +24,7 @@ pub(super) fn may_be_due_to<'l>(
     lines.into_iter().any(|line| {
         line.fix
             .attribute_path()
-            .is_none_or(|own| body::is_related(own, path))
+            .is_none_or(|line_path| body::is_related(line_path, path))
     })
 }
 

@@ -1,36 +1,37 @@
 //! Limits the requests that one resource's live test spends on trying mapping lines (`--budget`).
 //!
-//! With a budget of 400, no new candidate is tried once 400 requests have followed the first lifecycle, except as
-//! `grant_trial` says. A line that has helped is still verified, since it could not be written otherwise.
+//! With a budget of 400, no new candidate line is tried once 400 requests have followed the first whole lifecycle. There
+//! are two exceptions: each failed argument gets three trials, and a check that an earlier run has proven gets any number.
+//! A line that has helped is still verified, since it could not be written otherwise.
 
 use super::ResourceTest;
 use crate::body;
 use crate::outcome::{Cell, Key, attribute_of};
 use std::collections::{BTreeMap, BTreeSet};
 
-const USUAL: u32 = 400;
-const QUICK: u32 = 60;
-/// The trials of a failed argument that no other can use up.
-const OWN_TRIALS: usize = 3;
+const DEFAULT_BUDGET: u32 = 400;
+const QUICK_BUDGET: u32 = 60;
+/// The trials that a failed argument gets even if other arguments have spent the budget.
+const GUARANTEED_TRIALS: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Budget {
-    /// The count of requests after the first lifecycle.
+    /// How many requests this test had sent when its first whole lifecycle ended. The budget counts from there.
     start: std::cell::OnceCell<u32>,
-    /// The requests of the latest whole lifecycle.
+    /// How many requests the latest whole lifecycle took, as an estimate for the next.
     lifecycle: std::cell::Cell<u32>,
     /// How many trials each argument has asked for. An empty name stands for the whole object.
     trials: BTreeMap<String, usize>,
-    /// Those for which a line was left untried.
+    /// The arguments for which a line was left untried.
     denied: BTreeSet<String>,
 }
 
 impl ResourceTest<'_, '_> {
-    /// `start` is the count of requests before that lifecycle.
-    pub(super) fn note_whole_lifecycle(&self, start: u32) {
+    /// Records the cost of the whole lifecycle that has just ended.
+    pub(super) fn note_whole_lifecycle(&self, requests_before: u32) {
         let requests = self.context.server.own_requests();
         self.budget.start.get_or_init(|| requests);
-        self.budget.lifecycle.set(requests - start);
+        self.budget.lifecycle.set(requests - requests_before);
     }
 
     fn spent(&self) -> u32 {
@@ -44,22 +45,23 @@ impl ResourceTest<'_, '_> {
 
     fn limit(&self) -> u32 {
         let effort = &self.context.effort;
-        effort
-            .budget
-            .unwrap_or(if effort.is_quick { QUICK } else { USUAL })
+        effort.budget.unwrap_or(if effort.is_quick {
+            QUICK_BUDGET
+        } else {
+            DEFAULT_BUDGET
+        })
     }
 
-    /// Whether a line may be tried for the check. Beyond the budget, a failed argument still gets its own trials, and a
-    /// check that the record has as proven gets all.
+    /// Whether a line may be tried for the check. It counts the trial, and remembers a refusal for the report.
     pub(super) fn grant_trial(&mut self, key: &Key) -> bool {
         let argument = body::root(attribute_of(key).unwrap_or_default());
         let trials = self.budget.trials.entry(argument.to_owned()).or_default();
         *trials += 1;
-        let is_own_share = *trials <= OWN_TRIALS;
+        let is_guaranteed = *trials <= GUARANTEED_TRIALS;
         let has_failed = matches!(self.best.outcome.cells.get(key), Some(Cell::Failed(_)));
         let recorded = self.context.recorded.get(self.type_name);
         let was_proven = recorded.is_some_and(|recorded| recorded.has_proven(key));
-        let is_exempt = was_proven || (has_failed && is_own_share);
+        let is_exempt = was_proven || (has_failed && is_guaranteed);
         let is_granted = is_exempt || self.spent() < self.limit();
         if !is_granted {
             self.budget.denied.insert(argument.to_owned());

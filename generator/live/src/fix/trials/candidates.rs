@@ -2,6 +2,8 @@
 //!
 //! If the removal of `motto` fails, a short lifecycle runs with `clear: send_null`, and if that does not help, another
 //! with `clear: send_empty`. A whole lifecycle then confirms that the kept lines break nothing else.
+//!
+//! The lines come from `proposals`, and from those of the experiment that were set aside (`reserve`).
 
 use super::describe::{describe, describe_loss};
 use super::line::{Need, add_line, is_about};
@@ -24,7 +26,8 @@ pub(super) struct Candidate {
 impl Candidate {
     /// The check's argument; empty for the whole object.
     pub fn path(&self) -> &str {
-        &self.check.1
+        let (_, path) = &self.check;
+        path
     }
 }
 
@@ -34,17 +37,18 @@ impl ResourceTest<'_, '_> {
         let mut seen = Vec::new();
         let mut is_restructured = false;
         // The last trial that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
-        let mut checked = self.try_batch().await;
+        let mut fallback = self.try_batch().await;
         while !self.is_stopped() {
-            let Some(Candidate { check: key, line }) = self.candidates(&seen, 1).pop() else {
+            let Some(Candidate { check: key, line }) = self.next_candidate(&seen) else {
                 // The whole lifecycle may reach a check that an earlier failure had hidden.
-                if self.recheck_all(checked.take()).await {
+                if self.recheck_all(fallback.take()).await {
                     continue;
                 }
                 break;
             };
             seen.push(line.fix.clone());
-            if key.0 == Step::Remove && self.has_raw_removal_failed(&line.fix) {
+            let (step, _) = key;
+            if step == Step::Remove && self.has_raw_removal_failed(&line.fix) {
                 self.note_unhelpful(&line, "such a request did not unset the value".to_owned());
                 continue;
             }
@@ -53,14 +57,17 @@ impl ResourceTest<'_, '_> {
             }
             let earlier = self.best.clone();
             if self.try_candidate(&key, &line).await {
-                checked.get_or_insert(earlier);
-                // One lifecycle checks the lines of many arguments, but any other line may change all checks.
-                if line.fix.attribute_path().is_none() || attribute_of(&key).is_none() {
-                    is_restructured |= self.recheck_all(checked.take()).await;
+                fallback.get_or_insert(earlier);
+                // Lines for single arguments share one recheck at the end. A line for the whole object may change every
+                // check, so the next candidates must be chosen from new results.
+                let concerns_whole_object =
+                    line.fix.attribute_path().is_none() || attribute_of(&key).is_none();
+                if concerns_whole_object {
+                    is_restructured |= self.recheck_all(fallback.take()).await;
                 }
             }
         }
-        self.recheck_all(checked).await;
+        self.recheck_all(fallback).await;
         is_restructured
     }
 
@@ -87,17 +94,20 @@ impl ResourceTest<'_, '_> {
         ))?;
         let write = argument.removals.get(&removal)?;
         let keys = trace.keys()?;
-        Some(
-            !write.restores(keys, None)
-                || argument.keeps_keys(test_plan.attribute(path)?, keys, write),
-        )
+        let has_changed_value = write.restores(keys, None);
+        if !has_changed_value {
+            return Some(true);
+        }
+        // A server may empty the values of a map, and keep its keys.
+        Some(argument.keeps_keys(test_plan.attribute(path)?, keys, write))
     }
 
     /// Repeats all checks, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
+    /// `earlier` is `None` if no line has been added since the last whole lifecycle.
     async fn recheck_all(&mut self, earlier: Option<Trial>) -> bool {
         let Some(earlier) = earlier else { return false };
         let trial = match self.context.effort.is_quick {
-            // Each of its trials is a whole lifecycle.
+            // Each trial of a quick run is a whole lifecycle already.
             true => Some(self.best.clone()),
             false => {
                 self.run_trial(self.best.lines.clone(), Scope::Whole, "with the new fixes")
@@ -108,10 +118,10 @@ impl ResourceTest<'_, '_> {
             self.best = earlier;
             return false;
         };
-        let is_sound =
+        let is_improvement =
             trial.loss(&earlier).is_none() && !trial.outcome.gains(&earlier.outcome).is_empty();
         self.best = trial;
-        if !is_sound {
+        if !is_improvement {
             // The short lifecycles have misled, so each new line must show its need again.
             for line in &mut self.best.lines {
                 if !earlier.has_line(&line.fix) {
@@ -119,14 +129,23 @@ impl ResourceTest<'_, '_> {
                 }
             }
         }
-        self.prune(Routes::Spare).await;
+        self.prune(Routes::Exempt).await;
         let stays = self.keep_unless_worse(earlier);
         self.learn_routes().await;
         stays
     }
 
+    /// The likeliest untried line of each check.
+    pub(super) fn all_candidates(&self) -> Vec<Candidate> {
+        self.candidates(&[], usize::MAX)
+    }
+
+    fn next_candidate(&self, seen: &[Fix]) -> Option<Candidate> {
+        self.candidates(seen, 1).pop()
+    }
+
     /// The next untried line of at most `count` checks, each with the check that it should repair.
-    pub(super) fn candidates(&self, seen: &[Fix], count: usize) -> Vec<Candidate> {
+    fn candidates(&self, seen: &[Fix], count: usize) -> Vec<Candidate> {
         let Some(test_plan) = self.test_plan() else {
             return Vec::new();
         };
@@ -138,11 +157,12 @@ impl ResourceTest<'_, '_> {
             family: self.context.options.searches.family(self.type_name),
         };
         // A replacement ends any failed update, so a trial of these would show nothing.
-        let mut known = derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
-        known.extend_from_slice(seen);
-        known.extend(self.tried.iter().map(|tried| tried.fix.clone()));
-        known.extend(super::fixes(&self.best.lines));
-        let is_new = |line: &Line| known.iter().all(|fix| fix.entries != line.fix.entries);
+        let mut excluded =
+            derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
+        excluded.extend_from_slice(seen);
+        excluded.extend(self.tried.iter().map(|tried| tried.fix.clone()));
+        excluded.extend(super::fixes(&self.best.lines));
+        let is_new = |line: &Line| excluded.iter().all(|fix| fix.entries != line.fix.entries);
 
         let mut candidates = Vec::new();
         for (key, cell) in self.checks_to_fix() {
@@ -176,15 +196,16 @@ impl ResourceTest<'_, '_> {
         cells
     }
 
-    /// The experiment's unused lines and the proposals for one check. One that has helped another resource comes first.
+    /// The reserved lines and the proposals for one check. One that has helped another resource comes first, unless it is
+    /// a last resort.
     fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
         let mut lines = Vec::<Line>::new();
         if matches!(cell, Cell::Failed(_)) {
-            lines.clone_from(&self.spare);
+            lines.clone_from(&self.reserve);
             lines.retain(|line| is_about(&line.fix, key));
         }
         for fix in proposals.of(key, cell) {
-            // It ends any failed update, so only the experiment's controls can justify it.
+            // A replacement ends any failed update, so a trial cannot justify it, and the user must decide.
             let kind = if fix.forces_replacement() {
                 Kind::Advice
             } else {
@@ -198,8 +219,9 @@ impl ResourceTest<'_, '_> {
     }
 
     fn is_worth_trying(&self, fix: &Fix, cell: &Cell, test_plan: &TestPlan) -> bool {
+        // No check would notice that a line breaks an untested variant, or resets a time to a constant.
         let may_do_harm = self.may_break_variants(fix) || derive::pins_time(fix, test_plan);
-        // A line that is never written is not worth another stuck object.
+        // A replacement is only advice, which is not worth one more object that cannot be deleted.
         let wastes_object = fix.forces_replacement() && !self.context.may_create(self.type_name);
         // Only a failure justifies a line that overrides the user's own.
         let is_justified =
@@ -243,6 +265,7 @@ impl ResourceTest<'_, '_> {
         false
     }
 
+    /// Whether a short lifecycle cannot repeat the check. A quick run has only whole lifecycles.
     pub(super) fn needs_whole_lifecycle(&self, key: &Key) -> bool {
         let Cell::Failed(failure) = &self.best.outcome.cells[key] else {
             return self.context.effort.is_quick;
@@ -255,13 +278,14 @@ impl ResourceTest<'_, '_> {
         has_erased || has_lost_value || self.context.effort.is_quick
     }
 
-    /// `key` if it is better in `trial`, or else another check. A `default` or `clear` that leaves its own check as it was must
-    /// end some fault: it is not enough that a further check could be tried.
+    /// The check that the line has improved: `key` if it is better in `trial`, or else any other.
     fn improved_check(&self, key: &Key, fix: &Fix, trial: &Outcome) -> Option<Key> {
         let mut gains = trial.gains(&self.best.outcome);
         if gains.contains(&key) {
             return Some(key.clone());
         }
+        // A `default` or `clear` that has not helped its own check must end some other fault. It is not enough that a
+        // further check could be tried.
         if fix.value_of("default").or(fix.value_of("clear")).is_some() {
             gains.retain(|gain| !matches!(self.best.outcome.cells[*gain], Cell::NotTried(_)));
         }

@@ -18,9 +18,9 @@ use std::collections::BTreeMap;
 
 /// The result for one resource.
 pub struct Tested {
-    /// With the mapping as it is now.
+    /// The results of the checks with the user's mapping and the lines that `--fix` has written.
     pub outcome: Outcome,
-    /// The checks that the overrides accept or skip. Their checks do not apply, for the user's reason.
+    /// The checks that the overrides accept or skip. `outcome` has them as not applicable.
     pub accepted: Vec<Key>,
     /// Whether it is a singleton with arguments of its own, which only an update can prove.
     pub is_singleton: bool,
@@ -53,11 +53,12 @@ impl Tried {
 impl ResourceTest<'_, '_> {
     /// Hands the writable lines of the best trial to the fixer, and builds the resource's result.
     pub(super) async fn conclude(mut self) -> Tested {
+        // These two may take back lines that were added without a trial.
         self.check_observed().await;
         self.check_routes().await;
-        let with_all = self.best.clone();
+        let with_all_lines = self.best.clone();
         let writable = self.writable_lines();
-        if writable.len() < with_all.lines.len() {
+        if writable.len() < with_all_lines.lines.len() {
             self.fall_back_to(writable).await;
         }
         let fixes = self.fixes_to_write();
@@ -67,11 +68,12 @@ impl ResourceTest<'_, '_> {
         self.fixer.borrow_mut().accept(self.type_name, &fixes);
 
         let mut outcome = self.best.outcome.clone();
-        let mut remedies = self.remedies(&with_all, &mut outcome);
+        let mut remedies = self.remedies(&with_all_lines, &mut outcome);
         self.report_unwritten(&mut outcome, &mut remedies);
         self.flag_unproven_replacements(&mut outcome);
         self.flag_missing_delete(&mut outcome);
         self.report_on_refresh(&mut outcome);
+        // Why a search has ended matters only if nothing else explains the failures.
         if outcome.has_failures() && remedies.is_empty() {
             outcome.notes.append(&mut self.notes);
         }
@@ -105,18 +107,21 @@ impl ResourceTest<'_, '_> {
             .collect()
     }
 
+    /// Whether the line forces replacement, although the server may be able to update the argument.
     fn is_doubtful_replacement(&self, fix: &Fix) -> bool {
         // An update that was advised to leave an argument out is no evidence that the server cannot change it.
+        // Such advice is an `update.body` with a list of arguments.
         let narrows_update = |line: &Line| {
             line.kind == Kind::Advice
                 && line.fix.forces_replacement()
                 && line.fix.attribute_path().is_none()
         };
         fix.forces_replacement()
-            && (self.best.lines.iter().any(narrows_update) || self.is_updatable(fix))
+            && (self.best.lines.iter().any(narrows_update) || self.may_be_updatable(fix))
     }
 
-    /// A run that has stopped may not have tried all lines, so it writes only those whose need a trial has shown.
+    /// The fixes of the best trial. An interrupted run may not have tried them all, so it writes only those whose need a
+    /// trial has shown.
     fn fixes_to_write(&self) -> Vec<Fix> {
         let is_verified = |line: &&Line| !self.is_stopped() || matches!(line.need, Need::Shown(_));
         self.best
@@ -127,7 +132,8 @@ impl ResourceTest<'_, '_> {
             .collect()
     }
 
-    /// What the experiment has shown about refreshing from the list is a note if the resource does so, or else a remark.
+    /// Reports what the experiment has shown about `refresh: list`. If the resource does not use that, it is only a
+    /// remark, which asks nothing of the user.
     fn report_on_refresh(&self, outcome: &mut Outcome) {
         let Some(test_plan) = self.test_plan() else {
             return;
@@ -143,30 +149,31 @@ impl ResourceTest<'_, '_> {
         ));
     }
 
-    /// Drops a search's lines, which had no trial, unless the provider finds and deletes its objects with them.
+    /// Checks the lines that a search has added before the first lifecycle, and that therefore had no trial. They are
+    /// dropped unless the provider creates and deletes its objects with them.
     async fn check_routes(&mut self) {
-        let is_structural = |line: &Line| line.fix.attribute_path().is_none();
-        let outcome = &self.best.outcome;
-        if self.baseline.is_some()
-            || !self.best.lines.iter().any(is_structural)
-            || self.is_stopped()
-        {
+        let is_for_whole_object = |line: &Line| line.fix.attribute_path().is_none();
+        let has_untried_routes =
+            self.baseline.is_none() && self.best.lines.iter().any(is_for_whole_object);
+        if !has_untried_routes || self.is_stopped() {
             return;
         }
-        let lost = outcome
+        let outcome = &self.best.outcome;
+        let fatal_failure = outcome
             .failures()
             .find(|((step, path), failure)| match step {
                 Step::Create => path.is_empty() && !outcome.is_finished,
                 Step::Destroy => matches!(failure.cause, Cause::NotDestroyed | Cause::Rejected),
                 _ => false,
             });
-        match lost.map(|(key, _)| describe(outcome, key)) {
+        match fatal_failure.map(|(key, _)| describe(outcome, key)) {
             Some(result) => {
                 for line in self.best.lines.clone() {
                     self.note_unhelpful(&line, result.clone());
                 }
                 self.fall_back_to(Vec::new()).await
             }
+            // The provider does not notice a deleted object. One of the lines may be the cause, so each gets a trial.
             None if outcome.has_failed(Step::Disappears, "") => self.prune(Routes::Test).await,
             None => {}
         }
@@ -181,6 +188,6 @@ impl ResourceTest<'_, '_> {
                 self.best = self.baseline.clone().unwrap_or(self.best.clone());
             }
         }
-        self.prune(Routes::Spare).await
+        self.prune(Routes::Exempt).await
     }
 }

@@ -24,7 +24,7 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    /// Lets the children start if `outcome`, which is that of the best lines, shows that objects come and go.
+    /// Lets the children start if `outcome`, which is that of the best lines, has proven the create and the destroy.
     pub(super) fn release_children(&self, outcome: &Outcome) {
         let parents = &self.context.parents;
         let works = outcome.is_proven(Step::Create, "") && outcome.is_proven(Step::Destroy, "");
@@ -32,12 +32,12 @@ impl ResourceTest<'_, '_> {
             return;
         }
         if self.best.lines.is_empty() {
+            // The children can use the resource as the user's mapping has it.
             parents.release(self.type_name, None);
         } else if self.fixer.borrow().may_write() {
-            parents.release(
-                self.type_name,
-                self.best.analysis.model.resources.get(self.type_name),
-            );
+            // The children may rely on the new lines only if `--fix` is going to write them.
+            let repaired = self.best.analysis.model.resources.get(self.type_name);
+            parents.release(self.type_name, repaired);
         }
     }
 }
@@ -51,6 +51,7 @@ pub async fn recurs(
     checks: &[Key],
 ) -> bool {
     let Ok(test_plans) = context.test_plans(analysis, type_name) else {
+        // The checks cannot be repeated, so their results stand.
         return true;
     };
     let paths = Vec::from_iter(checks.iter().filter_map(attribute_of));
@@ -70,14 +71,13 @@ pub async fn recurs(
     let Ok(outcome) = Box::pin(run).await else {
         return false;
     };
-    // A check that only an unwritten line proves is reported as failed.
-    checks
-        .iter()
-        .all(|key| match tested.remedies.contains_key(key) {
-            true => !outcome.is_proven(key.0, &key.1),
-            false => {
-                outcome.cells.get(key).map(discriminant)
-                    == tested.outcome.cells.get(key).map(discriminant)
-            }
-        })
+    checks.iter().all(|key| {
+        let (step, path) = key;
+        if tested.remedies.contains_key(key) {
+            // `remedies` has marked this check as failed, although the lifecycle may only have left it unproven.
+            return !outcome.is_proven(*step, path);
+        }
+        let kind_of_result = |outcome: &Outcome| outcome.cells.get(key).map(discriminant);
+        kind_of_result(&outcome) == kind_of_result(&tested.outcome)
+    })
 }

@@ -3,7 +3,7 @@
 //! Many work only in combination, such as `update.body: full` with a `default`. So one trial has them all. Then the
 //! harmful ones are dropped, and each of the others must show that it is needed.
 
-use super::line::is_own_check;
+use super::line::is_check_of_argument;
 use super::prune::Routes;
 use super::{Kind, Line, ResourceTest, Trial, fixes};
 use crate::fix::derive::{self, Fix};
@@ -12,6 +12,7 @@ use crate::outcome::{Cell, Outcome};
 use crate::table::Table;
 
 impl ResourceTest<'_, '_> {
+    /// The fixes that `table` calls for, in addition to the best lines.
     fn derive(&self, table: &Table) -> derive::Derived {
         let fixer = self.fixer.borrow();
         fixer.derive(
@@ -39,6 +40,7 @@ impl ResourceTest<'_, '_> {
     pub(super) async fn try_derived(&mut self) -> Result<(), String> {
         let earlier = self.best.clone();
         self.switch_to_put().await?;
+        // A resource without any result yet gets its lifecycle, however costly that is.
         let has_result = self.baseline.is_some() && earlier.has_run();
         if self.is_stopped() || (has_result && self.is_trial_too_costly()) {
             self.best = earlier;
@@ -56,14 +58,17 @@ impl ResourceTest<'_, '_> {
             self.learn_routes().await;
         }
         self.release_children(&self.best.outcome);
+
         self.before_derived = self.trial_to_beat(earlier).await;
         self.adopt_baseline();
         self.keep_needed_lines().await;
         Ok(())
     }
 
-    /// If the resource needs the `PUT`, the observations with `PATCH` are useless, so the experiment runs again.
+    /// Adds the line that updates with `PUT`, if the experiment has found that `PATCH` cannot remove some value. The
+    /// observations with `PATCH` are then useless, so the experiment runs again.
     async fn switch_to_put(&mut self) -> Result<(), String> {
+        // A `PUT` may erase the object's children, so only the user may choose it for such a resource.
         if self.table.needs_put.is_none() || self.table.has_children {
             return Ok(());
         }
@@ -71,7 +76,7 @@ impl ResourceTest<'_, '_> {
             needs_put: self.table.needs_put.clone(),
             ..Table::default()
         };
-        if self.add(self.derive(&only_put).fixes) {
+        if self.add_proposed(self.derive(&only_put).fixes) {
             self.run_experiment().await?;
         }
         Ok(())
@@ -87,6 +92,7 @@ impl ResourceTest<'_, '_> {
         }
     }
 
+    /// Drops the harmful and the needless lines. If a proven check is still lost after that, all new lines go.
     async fn keep_needed_lines(&mut self) {
         let earlier = self.before_derived.clone();
         if let Some(earlier) = &earlier {
@@ -94,13 +100,14 @@ impl ResourceTest<'_, '_> {
             self.drop_if_useless(earlier).await;
         }
         self.keep_evident_lines();
-        self.prune(Routes::Spare).await;
+        self.prune(Routes::Exempt).await;
         if let Some(earlier) = earlier {
             self.keep_unless_worse(earlier);
         }
     }
 
-    /// Adds the lines to the best trial, and keeps their alternatives for later.
+    /// Adds the derived lines to the best trial. Their alternatives, and the lines that only the user may add, go into
+    /// `self.reserve`.
     fn add_derived(&mut self, earlier: &Outcome) {
         let mut derived = self.derive(&self.table);
         derived
@@ -110,31 +117,33 @@ impl ResourceTest<'_, '_> {
             .refused
             .into_iter()
             .map(|fix| Line::new(fix, Kind::Advice));
-        self.spare = advice.collect();
-        self.spare.extend(
+        self.reserve = advice.collect();
+        self.reserve.extend(
             derived
                 .alternatives
                 .into_iter()
                 .map(|fix| Line::new(fix, Kind::Proposed)),
         );
-        self.add(derived.fixes);
+        self.add_proposed(derived.fixes);
     }
 
-    /// The trial without the derived lines, if there is one or a failure calls for it.
+    /// The trial with which to compare the derived lines, given the one before them. If none has run, it runs one only
+    /// when the new lines may have caused a failure.
     async fn trial_to_beat(&mut self, earlier: Trial) -> Option<Trial> {
         self.fails_without_lines_too = false;
         if earlier.has_run() {
             return Some(earlier);
         }
-        if self.baseline.is_some()
-            || !self.best.outcome.has_failures()
-            || earlier.lines.len() >= self.best.lines.len()
-        {
+        let has_new_lines = self.best.lines.len() > earlier.lines.len();
+        let may_have_caused_failure = has_new_lines && self.best.outcome.has_failures();
+        if self.baseline.is_some() || !may_have_caused_failure {
             return self.baseline.clone();
         }
         // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
         let purpose = "without the proposed fixes";
-        self.fails_without_lines_too = self.fails_alike_with(earlier.lines.clone(), purpose).await;
+        self.fails_without_lines_too = self
+            .has_same_failures_with(earlier.lines.clone(), purpose)
+            .await;
         if self.fails_without_lines_too {
             return None;
         }
@@ -147,11 +156,14 @@ fn may_help(fix: &Fix, outcome: &Outcome) -> bool {
     if outcome.has_failures() {
         return true;
     }
-    let own = Vec::from_iter(
+    let checks_of_argument = Vec::from_iter(
         outcome
             .cells
             .iter()
-            .filter(|(key, _)| is_own_check(fix, key)),
+            .filter(|(key, _)| is_check_of_argument(fix, key)),
     );
-    own.is_empty() || own.iter().any(|(_, cell)| !matches!(cell, Cell::Proven))
+    checks_of_argument.is_empty()
+        || checks_of_argument
+            .iter()
+            .any(|(_, cell)| !matches!(cell, Cell::Proven))
 }

@@ -1,9 +1,8 @@
-//! Words the result of a check, as the reason for keeping or dropping a line: "it fixed 2 checks, but the update check
-//! of `rank` failed (…)". It has no value of the run, so it is the same in each.
+//! Describes the result of a check, as the reason for keeping or dropping a line: "it fixed 2 checks, but the update check
+//! of `rank` failed (rejected)". The text has no id or test value, so that it is the same in every run.
 
 use crate::outcome::{Cell, Key, Outcome, attribute_of};
 
-/// Describes the result of a check, without any value of the run.
 pub(super) fn describe(outcome: &Outcome, key: &Key) -> String {
     let step = outcome.reported_step(key);
     let check = match attribute_of(key) {

@@ -3,12 +3,13 @@
 //! | Without `clear: send_empty` for `motto` | Effect |
 //! | --- | --- |
 //! | The removal of `motto` fails | `Helps` |
-//! | The update of `motto` passes, and only then | `Harms` |
+//! | The update of `motto` passes, although it fails with the line | `Harms` |
 //! | The create fails, and other lines were left out too | `Unclear` |
+//! | All results are the same, but the provider needs a second request (see `adaptations`) | `Helps` |
 //! | All results are the same | `None` |
 
 use super::describe::describe;
-use super::line::{Need, is_for_argument, is_own_check};
+use super::line::{Need, is_check_of_argument, is_for_argument};
 use super::{ResourceTest, blame};
 use crate::fix::derive::Fix;
 use crate::outcome::{Cell, Key, Outcome, attribute_of};
@@ -31,33 +32,34 @@ pub(super) enum LeftOut {
 }
 
 impl ResourceTest<'_, '_> {
+    /// Compares the best trial, which has `fix`, with the outcome `without` it.
     pub(super) fn effect(&self, fix: &Fix, without: &Outcome, left_out: LeftOut) -> Effect {
-        let (with, is_alone) = (&self.best.outcome, left_out == LeftOut::Alone);
-        let is_of_object = |key: &Key| attribute_of(key).is_none();
+        let with = &self.best.outcome;
+        let is_alone = left_out == LeftOut::Alone;
+        let is_of_whole_object = |key: &Key| attribute_of(key).is_none();
 
-        let line = || self.best.lines.iter().filter(|line| line.fix == *fix);
+        let judged_line = || self.best.lines.iter().filter(|line| line.fix == *fix);
         let mut losses = with
             .losses(without)
-            .filter(|key| blame::may_be_due_to(line(), with, key));
-        if losses.any(|key| is_alone || is_own_check(fix, key)) {
+            .filter(|key| blame::may_be_due_to(judged_line(), with, key));
+        if losses.any(|key| is_alone || is_check_of_argument(fix, key)) {
             return Effect::Harms;
         }
-        if with.losses(without).any(is_of_object) {
+        // Any line of the group may have broken a check of the whole object.
+        if with.losses(without).any(is_of_whole_object) {
             return Effect::Unclear;
         }
 
         let mut gains = with.gains(without);
-        gains.sort_by_key(|key| !is_own_check(fix, key));
-        if let Some(key) = gains
-            .iter()
-            .find(|key| is_alone || is_caused_by_lack(fix, without, key))
-        {
+        // A check of the line's own argument is the best evidence, so those come first.
+        gains.sort_by_key(|key| !is_check_of_argument(fix, key));
+        let is_due_to_line = |key: &Key| is_alone || is_caused_by_lack(fix, without, key);
+        if let Some(key) = gains.iter().find(|key| is_due_to_line(key)) {
             return Effect::Helps(Need::Shown(describe(without, key)));
         }
-        if gains
-            .iter()
-            .any(|key| is_own_check(fix, key) || is_of_object(key))
-        {
+        let may_be_due_to_line =
+            |key: &Key| is_check_of_argument(fix, key) || is_of_whole_object(key);
+        if gains.iter().any(|key| may_be_due_to_line(key)) {
             return Effect::Unclear;
         }
         if self.ends_adaptation(fix, with, without) {
@@ -67,10 +69,10 @@ impl ResourceTest<'_, '_> {
     }
 }
 
-/// Whether only the lack of this line explains the check's result. Any missing line may cause a rejection, and any
-/// failure may leave a check untried.
+/// Whether only the lack of this line explains the check's result, as with a wrong value of the line's own argument. A
+/// rejected request or an untried check does not count, because any line of the group may have caused it.
 fn is_caused_by_lack(fix: &Fix, without: &Outcome, key: &Key) -> bool {
-    if !is_own_check(fix, key) {
+    if !is_check_of_argument(fix, key) {
         return false;
     }
     match &without.cells[key] {

@@ -1,7 +1,13 @@
-//! Keeps the derived lines whose checks pass, and for which a lifecycle without them would show nothing new.
+//! Keeps some derived lines without the usual trial that leaves them out, because the experiment has already shown their
+//! need. This saves lifecycles under `--fix`. All checks of the line's argument must pass with it.
 //!
-//! If the experiment has seen that null is rejected and that 19 restores the width, `default: 19` is needed. So is a line
-//! that the experiment calls for, and that a trial has already proven for another resource.
+//! | Line | What has shown its need |
+//! | --- | --- |
+//! | `default: 19`, or a `clear` | Null was rejected, and 19 restored the initial value |
+//! | `read: always` | A raw read had the property |
+//! | `required` | A create without the argument was rejected |
+//! | `default: server` with `volatile` | The value changed when another argument was written |
+//! | Any other | The experiment calls for it, and this run has written the same line for another resource |
 
 use super::{Need, ResourceTest};
 use crate::body;
@@ -9,13 +15,16 @@ use crate::fix::derive::Fix;
 use crate::outcome::{Cell, Step, attribute_of};
 
 impl ResourceTest<'_, '_> {
+    /// Marks the evident lines as needed, so that `prune` skips them.
     pub(super) fn keep_evident_lines(&mut self) {
         let is_harmless = match &self.before_derived {
             Some(earlier) => self.best.loss(earlier).is_none(),
             None => self.are_lines_harmless(),
         };
-        let is_sound = self.best.outcome.is_finished && !self.best.outcome.has_overwritten();
-        if !is_harmless || !is_sound || !self.fixer.borrow().may_write() {
+        // If one update has erased another argument, an argument's own checks do not show all that its line does.
+        let are_checks_reliable =
+            self.best.outcome.is_finished && !self.best.outcome.has_overwritten();
+        if !is_harmless || !are_checks_reliable || !self.fixer.borrow().may_write() {
             return;
         }
         for line in self.best.lines.clone() {
@@ -30,7 +39,8 @@ impl ResourceTest<'_, '_> {
             return false;
         };
         // The lines of an object and of its members may make each other needless.
-        if path.contains('.') || fix.forces_replacement() || !self.passes_all_checks(path) {
+        let is_nested = path.contains('.');
+        if is_nested || fix.forces_replacement() || !self.passes_all_checks(path) {
             return false;
         }
         let outcome = &self.best.outcome;
@@ -38,7 +48,6 @@ impl ResourceTest<'_, '_> {
         let is_implied = fix.value_of("default").is_some_and(|value| *value == false);
         let is_shown_by_removal =
             fix.states_removal() && !is_implied && outcome.is_proven(Step::Remove, path);
-        // The experiment has itself seen the property in a read, the rejected create, or the value that changes.
         let is_shown_by_read = fix.sets("read", "always") && outcome.is_proven(Step::Import, path);
         let is_shown_by_create = fix.value_of("required").is_some();
         let is_shown_by_update =
@@ -52,8 +61,9 @@ impl ResourceTest<'_, '_> {
 
     fn passes_all_checks(&self, path: &str) -> bool {
         self.best.outcome.cells.iter().all(|(key, cell)| {
-            let is_own = attribute_of(key).is_some_and(|own| body::is_related(own, path));
-            !is_own || matches!(cell, Cell::Proven | Cell::NotApplicable(_))
+            let is_of_argument =
+                attribute_of(key).is_some_and(|checked| body::is_related(checked, path));
+            !is_of_argument || matches!(cell, Cell::Proven | Cell::NotApplicable(_))
         })
     }
 }

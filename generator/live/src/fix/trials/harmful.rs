@@ -12,19 +12,38 @@ use crate::outcome::{Key, Outcome, attribute_of};
 /// Each harmful line costs a whole lifecycle. If a check is still lost after this many, all new lines are dropped.
 const MOST_HARMFUL: usize = 4;
 
+/// What a bisection looks for.
+#[derive(Clone, Copy)]
+pub(super) enum Suspicion {
+    /// A line with which a check is worse.
+    Harmful,
+    /// A line without which a check is worse.
+    Needed,
+}
+
 impl ResourceTest<'_, '_> {
-    /// Drops the new lines that lose a check which `earlier` has proven.
+    /// Drops the new lines that lose a check which `earlier` has proven. It ends early, with `None`, once no check is
+    /// lost or no line can be blamed.
     pub(super) async fn drop_harmful(&mut self, earlier: &Trial) -> Option<()> {
         for _ in 0..MOST_HARMFUL {
-            let key = self.best.loss(earlier)?;
-            let is_lost = |other: &Outcome| other.losses(&earlier.outcome).any(|one| one == key);
-            let new = fixes(&self.best.lines_added_since(earlier));
-            let causes = self.bisect(&new, new.clone(), key, is_lost).await;
+            let lost_check = self.best.loss(earlier)?;
+            let is_lost = |outcome: &Outcome| {
+                outcome
+                    .losses(&earlier.outcome)
+                    .any(|key| key == lost_check)
+            };
+            let new_fixes = fixes(&self.best.lines_added_since(earlier));
+            let causes = self
+                .bisect(&new_fixes, Suspicion::Harmful, lost_check, is_lost)
+                .await;
+            if causes.is_empty() {
+                return None;
+            }
             let harmful = Vec::from_iter(causes.iter().map(|(fix, _)| fix.clone()));
-            harmful.first()?;
-            let without = self.without(&harmful, Scope::Whole).await?;
+            let without = self.trial_without(&harmful, Scope::Whole).await?;
             let worse = std::mem::replace(&mut self.best, without);
             for (fix, mut result) in causes {
+                // What the dropped lines had fixed can be credited to a line only if it was dropped alone.
                 if harmful.len() == 1 {
                     result = describe_loss(result, &worse.outcome, &self.best.outcome);
                 }
@@ -36,40 +55,49 @@ impl ResourceTest<'_, '_> {
 
     /// Drops all lines that `earlier` lacks if together they repair nothing, which saves trying each.
     pub(super) async fn drop_if_useless(&mut self, earlier: &Trial) {
-        let new = fixes(&self.best.lines_added_since(earlier));
-        let ends_adaptation = new
+        let new_fixes = fixes(&self.best.lines_added_since(earlier));
+        let ends_adaptation = new_fixes
             .iter()
             .any(|fix| self.ends_adaptation(fix, &self.best.outcome, &earlier.outcome));
-        if !new.is_empty()
+        if !new_fixes.is_empty()
             && !ends_adaptation
             && self.best.outcome.is_finished
             && self.best.outcome.gains(&earlier.outcome).is_empty()
-            && let Some(without) = self.without(&new, Scope::Whole).await
+            && let Some(without) = self.trial_without(&new_fixes, Scope::Whole).await
         {
-            self.drop_lines(&new, without);
+            self.drop_lines(&new_fixes, without);
         }
     }
 
-    /// Finds the lines among `fixes` that decide the check `key`, each with the worse result. The check is good without
-    /// `left_out`: all of `fixes` when looking for a harmful line, and none when looking for a needed one. Each short
-    /// lifecycle puts back, or leaves out, one more group. A group that makes the check worse is halved.
+    /// Finds the lines among `fixes` that decide the check `key`, each with a description of the worse result.
+    ///
+    /// It starts from the lines with which the check is good. Each short lifecycle then toggles one group: it puts back
+    /// lines that may be harmful, or leaves out lines that may be needed. A group that makes the check worse is halved.
     pub(super) async fn bisect(
         &self,
         fixes: &[Fix],
-        mut left_out: Vec<Fix>,
+        suspicion: Suspicion,
         key: &Key,
         is_worse: impl Fn(&Outcome) -> bool,
     ) -> Vec<(Fix, String)> {
-        let (mut groups, mut causes) = (halves(fixes), Vec::new());
+        let mut left_out = match suspicion {
+            Suspicion::Harmful => fixes.to_vec(),
+            Suspicion::Needed => Vec::new(),
+        };
+        let mut groups = halves(fixes);
+        let mut causes = Vec::new();
         while let Some(group) = groups.pop() {
-            let is_left_out = |fix: &&Fix| left_out.contains(fix) != group.contains(fix);
-            let next = Vec::from_iter(fixes.iter().filter(is_left_out).cloned());
-            let trial = self.without(&next, Scope::of(attribute_of(key))).await;
-            match (trial.map(|one| one.outcome), group) {
-                (Some(outcome), _) if !is_worse(&outcome) => left_out = next,
-                (outcome, [fix]) => {
-                    causes.extend(outcome.map(|one| (fix.clone(), describe(&one, key))))
-                }
+            let is_left_out_next = |fix: &&Fix| left_out.contains(fix) != group.contains(fix);
+            let next_left_out = Vec::from_iter(fixes.iter().filter(is_left_out_next).cloned());
+            let trial = self
+                .trial_without(&next_left_out, Scope::of(attribute_of(key)))
+                .await;
+            match (trial.map(|trial| trial.outcome), group) {
+                // The group does not decide the check, so it stays toggled.
+                (Some(outcome), _) if !is_worse(&outcome) => left_out = next_left_out,
+                (Some(outcome), [fix]) => causes.push((fix.clone(), describe(&outcome, key))),
+                // A trial that could not run is no evidence.
+                (None, [_]) => {}
                 _ => groups.extend(halves(group)),
             }
         }

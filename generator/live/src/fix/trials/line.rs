@@ -1,7 +1,7 @@
 //! A fix while it is on trial: whether `--fix` may write it, and what shows that it is needed.
 //!
 //! `clear: send_empty` for `motto` starts as [`Need::Unknown`]. Once a trial without it has failed, it is
-//! `Need::Shown("the remove check of `motto` failed (…)")`.
+//! [`Need::Shown`], with the text "the remove check of `motto` failed (not-removed)".
 
 use crate::body;
 use crate::fix::derive::Fix;
@@ -53,13 +53,13 @@ impl Line {
         fix
     }
 
-    /// Whether it is an `optional` of this run. That stays beside lines that decide how its argument is cleared.
+    /// Whether it is an `optional` that this run has added, because a raw create has worked without the argument.
     pub fn makes_optional(&self) -> bool {
         let mut keys = self.fix.entries.iter().filter_map(|(keys, _)| keys.last());
         self.kind == Kind::Observed && keys.any(|key| key == "optional")
     }
 
-    /// Whether a new fix takes its place.
+    /// Whether a new fix takes its place. An `optional` stays: a later `default` or `clear` of its argument builds on it.
     pub fn is_replaced_by(&self, fix: &Fix) -> bool {
         !self.makes_optional() && self.fix.overlaps(fix)
     }
@@ -72,11 +72,11 @@ pub(super) fn fixes(lines: &[Line]) -> Vec<Fix> {
 /// Adds the line in place of those for the same keys. It may make the others of its argument needless, so their need
 /// must be shown again.
 pub(super) fn add_line(lines: &mut Vec<Line>, line: Line) {
-    lines.retain(|other| !other.is_replaced_by(&line.fix));
+    lines.retain(|existing| !existing.is_replaced_by(&line.fix));
     if let Some(path) = line.fix.attribute_path() {
-        for other in lines.iter_mut() {
-            if other.fix.attribute_path() == Some(path) && other.kind != Kind::Observed {
-                other.need = Need::Unknown;
+        for existing in lines.iter_mut() {
+            if existing.fix.attribute_path() == Some(path) && existing.kind != Kind::Observed {
+                existing.need = Need::Unknown;
             }
         }
     }
@@ -86,19 +86,23 @@ pub(super) fn add_line(lines: &mut Vec<Line>, line: Line) {
 /// Whether the fix is for the argument at `path`, an object around it, or an attribute inside it.
 pub(super) fn is_for_argument(fix: &Fix, path: &str) -> bool {
     fix.attribute_path()
-        .is_some_and(|own| body::is_related(own, path))
+        .is_some_and(|fix_path| body::is_related(fix_path, path))
 }
 
 /// Whether the fix and the check are for related arguments.
-pub(super) fn is_own_check(fix: &Fix, key: &Key) -> bool {
+pub(super) fn is_check_of_argument(fix: &Fix, key: &Key) -> bool {
     attribute_of(key).is_some_and(|path| is_for_argument(fix, path))
 }
 
-/// Whether the fix may change the result of the check. Either may be for an argument or for the whole object.
+/// Whether the fix may change the result of the check. The report lists a line under the checks that it is about.
 pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
+    let (step, _) = key;
+    // `None` stands for the whole object.
     match (fix.attribute_path(), attribute_of(key)) {
-        (Some(own), Some(path)) => body::is_related(own, path),
-        (Some(_), None) => matches!(key.0, Step::Create | Step::Plan | Step::Import),
+        (Some(fix_path), Some(check_path)) => body::is_related(fix_path, check_path),
+        // One wrong argument can fail these steps for the whole object.
+        (Some(_), None) => matches!(step, Step::Create | Step::Plan | Step::Import),
+        // `update.body` affects every argument, but `id` or `delete` affects none.
         (None, Some(_)) => !fix.is_about_finding(),
         (None, None) => true,
     }

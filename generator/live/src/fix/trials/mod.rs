@@ -2,8 +2,9 @@
 //!
 //! The search, the experiment and the failed checks only propose fixes. A fix stays if some check is better with it (a
 //! *gain*) and no proven check is worse (a *loss*); `outcome/comparison.rs` decides that. So a new kind of fix is only a
-//! new proposal. The exceptions are in `observed`, `evident` and `adaptations`, and the lines of a search before the
-//! first lifecycle: without those the provider would lose objects, so they must only pass the create and the destroy.
+//! new proposal. The modules `observed`, `evident` and `adaptations` keep some fixes without that comparison. So does a
+//! search before the first lifecycle: a provider without its fixes would lose objects, so they only have to pass the
+//! create and the destroy.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -75,19 +76,22 @@ struct ResourceTest<'a, 'f> {
     fixer: &'a RefCell<Fixer<'f>>,
     type_name: &'a str,
     table: Table,
-    /// The experiment leaves out its proven arguments, for as long as the lifecycle confirms them.
+    /// The record. The experiment skips the arguments that it has proven, as long as the lifecycle confirms them.
     recorded: Recorded,
-    /// With only the user's mapping. Under `--fix`, a search may come first instead, so that no objects are lost.
+    /// The trial with only the user's mapping and observed lines. `None` until it has run, which it never does if a
+    /// search has first added lines.
     baseline: Option<Trial>,
     /// The best trial before the lines of the latest experiment.
     before_derived: Option<Trial>,
+    /// The trial with the lines kept so far.
     best: Trial,
-    /// Lines that were proposed, and are not among the best.
-    spare: Vec<Line>,
+    /// Lines that are not in the best trial, and that `candidates` may try for a failed check.
+    reserve: Vec<Line>,
     /// Lines that did not help, for the report.
     tried: Vec<Tried>,
-    /// The arguments for which another update was tried: its operation, or `None` if it has failed.
+    /// By argument, an unused update operation whose trial was inconclusive. `None` if all that were tried are ruled out.
     tried_updates: BTreeMap<String, Option<String>>,
+    /// Why a search has ended. The report has these only if a failure remains without a remedy.
     notes: Vec<String>,
     /// The required arguments that a create does not need, each with the reason to report if it stays required.
     still_required: BTreeMap<String, String>,
@@ -127,7 +131,7 @@ pub async fn run(
         baseline: None,
         before_derived: None,
         best,
-        spare: Vec::new(),
+        reserve: Vec::new(),
         tried: Vec::new(),
         tried_updates: BTreeMap::new(),
         notes: Vec::new(),
@@ -139,16 +143,18 @@ pub async fn run(
     };
     let result = Box::pin(test.improve()).await;
     if result.is_err() {
+        // This writes nothing, and only removes the temporary entry with which the resource was made testable.
         fixer.borrow_mut().accept(type_name, &[]);
     }
     result?;
     if let Some(test_plan) = test.test_plan() {
+        // The tests of later resources can avoid the test values that the server has refused here.
         let mut refusals = context.refusals.borrow_mut();
         refusals.note(&test_plan, &test.table, &test.best.outcome);
     }
-    let note = test.note_on_budget();
+    let budget_note = test.note_on_budget();
     let mut tested = Box::pin(test.conclude()).await;
-    tested.outcome.notes.extend(note);
+    tested.outcome.notes.extend(budget_note);
     Ok(tested)
 }
 
@@ -163,7 +169,7 @@ impl ResourceTest<'_, '_> {
     }
 
     /// Adds these lines to the best trial, which must then run again. Returns whether it has changed.
-    fn add(&mut self, fixes: Vec<Fix>) -> bool {
+    fn add_proposed(&mut self, fixes: Vec<Fix>) -> bool {
         if fixes.is_empty() {
             return false;
         }
@@ -197,13 +203,15 @@ impl ResourceTest<'_, '_> {
         self.fails_without_lines_too || !self.best.outcome.has_failures()
     }
 
-    /// Whether the line only makes an argument required, which untested variants of the resource may not need.
+    /// Whether the line only makes an argument required, which untested variants of the resource may not need. For
+    /// example, `port` may be needed only while `protocol` is `http`.
     fn may_break_variants(&self, fix: &Fix) -> bool {
         let only_requires = fix.entries.len() == 1 && fix.value_of("required").is_some();
         let mut demanded = self.table.demanded_by_variants.iter();
-        let is_always_demanded = demanded.any(|path| fix.attribute_path() == Some(path.as_str()));
+        let is_demanded_by_all_variants =
+            demanded.any(|path| fix.attribute_path() == Some(path.as_str()));
         only_requires
-            && !is_always_demanded
+            && !is_demanded_by_all_variants
             && self.test_plan().is_some_and(|plan| plan.has_variants())
     }
 
@@ -220,13 +228,14 @@ impl ResourceTest<'_, '_> {
         false
     }
 
+    /// The fix as one line of YAML, for the progress display and the report.
     fn line_text(&self, fix: &Fix) -> String {
         edit::line(&self.fixer.borrow().additions_for(self.type_name, fix))
     }
 
     /// Records for the report that the line did not help.
     fn note_unhelpful(&mut self, line: &Line, result: String) {
-        if self.tried.iter().all(|one| one.fix != line.fix) {
+        if self.tried.iter().all(|tried| tried.fix != line.fix) {
             let (fix, line) = (line.fix.clone(), self.line_text(&line.fix));
             self.tried.push(Tried { fix, line, result });
         }

@@ -5,7 +5,7 @@
 //! | A read returns `owner` only with `?expand=owner` | That query for the read (a *selection*) |
 //! | A create without the required `rank` works | `optional` |
 //! | The server counts a number by itself | `computed` |
-//! | One request empties a free-form object | Its `clear` |
+//! | One request empties a free-form object, such as a JSON argument | Its `clear` |
 //!
 //! The first two let the experiment see more, so it is repeated with them. `withdrawal` takes back harmful ones.
 
@@ -17,7 +17,7 @@ use crate::log::Observed;
 use crate::plan::TestPlan;
 use crate::table::Created;
 
-/// The first experiment ends early for `optional`, the second may find a query, and the third has both.
+/// The first experiment may end early to get `optional`. Its repetition may find a selection, and the next has both.
 const MOST_REPEATS: usize = 2;
 
 impl ResourceTest<'_, '_> {
@@ -30,30 +30,31 @@ impl ResourceTest<'_, '_> {
         } else {
             Extent::Whole
         };
-        self.measure(extent).await?;
+        self.run_experiment_once(extent).await?;
         for _ in 0..MOST_REPEATS {
             let has_selected = self.add_selection();
             if !has_selected && !self.table.is_unfinished {
                 break;
             }
             self.add_optional();
-            self.measure(Extent::Whole).await?;
+            self.run_experiment_once(Extent::Whole).await?;
         }
+        // Observations that were made with a withdrawn `optional` do not describe the resource any more.
         if is_first && self.withdraw_optional() {
-            self.measure(Extent::Whole).await?;
+            self.run_experiment_once(Extent::Whole).await?;
         }
         let optional = self.best.lines.iter().filter(|line| line.makes_optional());
         self.table.made_optional = optional
             .filter_map(|line| line.fix.attribute_path())
             .map(str::to_owned)
             .collect();
-        self.add_for_arguments();
+        self.add_clearings_and_counters();
         self.complete_search_lines();
         Ok(())
     }
 
     /// Runs the experiment once, which replaces `table`.
-    async fn measure(&mut self, extent: Extent) -> Result<(), String> {
+    async fn run_experiment_once(&mut self, extent: Extent) -> Result<(), String> {
         let analysis = self.best.analysis.clone();
         let settings = Settings {
             extent,
@@ -63,6 +64,7 @@ impl ResourceTest<'_, '_> {
             recorded: &self.recorded,
         };
         let test_plans = self.context.test_plans(&analysis, self.type_name)?;
+        // The search has set this flag, so it must outlive the table that the experiment replaces.
         let is_searched = self.table.is_searched;
         self.table = Box::pin(experiment::run(
             self.context,
@@ -96,6 +98,7 @@ impl ResourceTest<'_, '_> {
         self.set_lines(lines)
     }
 
+    /// Adds the query with which the read returns more. Returns whether there is one.
     fn add_selection(&mut self) -> bool {
         // With a query, the test would no longer recognise a singleton.
         let Some(test_plan) = self.test_plan().filter(|plan| !plan.is_singleton()) else {
@@ -105,6 +108,7 @@ impl ResourceTest<'_, '_> {
         self.add_observed(Vec::from_iter(fix))
     }
 
+    /// Makes optional each required argument that a raw create has done without, unless something else needs it.
     fn add_optional(&mut self) {
         let Some(test_plan) = self.test_plan() else {
             return;
@@ -120,6 +124,7 @@ impl ResourceTest<'_, '_> {
                     "the server accepts a create without it",
                 ));
             }
+            // The report uses this reason only if the argument is still required in the end.
             let reason = obstacle.unwrap_or("`optional` could not be added to the mapping");
             self.still_required.insert(path, reason.to_owned());
             self.create_without_required
@@ -133,7 +138,7 @@ impl ResourceTest<'_, '_> {
         let Some(test_plan) = self.test_plan() else {
             return false;
         };
-        let mut kept = Vec::new();
+        let mut confirmed = Vec::new();
         for line in &self.best.lines {
             if line.makes_optional()
                 && let Some(path) = line.fix.attribute_path()
@@ -143,12 +148,13 @@ impl ResourceTest<'_, '_> {
                 self.still_required
                     .insert(path.to_owned(), format!("with `optional`, {reason}"));
             } else {
-                kept.push(line.clone());
+                confirmed.push(line.clone());
             }
         }
-        kept.len() < self.best.lines.len() && self.set_lines(kept)
+        confirmed.len() < self.best.lines.len() && self.set_lines(confirmed)
     }
 
+    /// Whether the best lines have a `find`, which looks a new object up in the list because the create returns no id.
     pub(super) fn has_new_find(&self) -> bool {
         let mut entries = self.best.lines.iter().flat_map(|line| &line.fix.entries);
         entries.any(|(keys, _)| *keys == ["find"])
@@ -161,7 +167,7 @@ impl ResourceTest<'_, '_> {
         self.has_new_find() || (lacks_id && self.table.task.is_none())
     }
 
-    fn add_for_arguments(&mut self) {
+    fn add_clearings_and_counters(&mut self) {
         let Some(test_plan) = self.test_plan() else {
             return;
         };
@@ -172,7 +178,8 @@ impl ResourceTest<'_, '_> {
         self.add_observed(fixes);
     }
 
-    /// The search proposes a `find` by one value and a partial update. Only the experiment shows what those lack.
+    /// Completes two lines of the search with what only the experiment shows. Its `find` compares one value, and may need
+    /// more to tell objects apart. Its update has only the changed arguments, which may erase the others.
     fn complete_search_lines(&mut self) {
         let Some(test_plan) = self.test_plan() else {
             return;
@@ -188,14 +195,19 @@ impl ResourceTest<'_, '_> {
     }
 }
 
+/// Why the argument must stay required, although the server accepts a create without it.
 fn why_still_required(test_plan: &TestPlan, path: &str, gets_find: bool) -> Option<&'static str> {
     let resource = &test_plan.resource;
     let lookups = resource.find.iter().chain(&resource.operations.read);
+    // `among` has the arguments by which the provider picks its object from a list.
     let mut compared = Vec::from_iter(lookups.flat_map(|lookup| lookup.among.values().cloned()));
     if gets_find {
         compared.extend(derive::distinguishing_arguments(test_plan));
     }
-    if compared.iter().any(|own| body::is_within(own, path)) {
+    if compared
+        .iter()
+        .any(|argument| body::is_within(argument, path))
+    {
         Some("the provider finds the object by its required values")
     } else if test_plan.has_variants() {
         Some(super::unwritten::ONE_VARIANT)

@@ -8,6 +8,7 @@ use crate::fix::derive;
 use serde_json::json;
 
 impl ResourceTest<'_, '_> {
+    /// Empty unless the test was complete and has passed.
     pub(super) fn optional_lines(&self) -> Vec<Addition> {
         if self.context.effort.is_quick || self.is_stopped() || self.best.outcome.has_failures() {
             return Vec::new();
@@ -18,6 +19,7 @@ impl ResourceTest<'_, '_> {
             .collect()
     }
 
+    /// `refresh: list`, if the list always had the same values as the read.
     fn refresh_lines(&self) -> Vec<Addition> {
         let (fixer, lines) = (self.fixer.borrow(), fixes(&self.best.lines));
         let Some(mut fix) = fixer.refresh(self.type_name, &self.table, &lines, &self.best.analysis)
@@ -28,9 +30,9 @@ impl ResourceTest<'_, '_> {
         fixer.additions_for(self.type_name, &fix)
     }
 
-    /// One rule for all outputs that no update has changed.
+    /// One rule for all outputs that no update has changed: `{match: "pet:{created_at,owner}", stable: true}`.
     fn stable_rule(&self) -> Option<Addition> {
-        // The experiment has not updated the arguments that the record has proven.
+        // The experiment may have skipped the arguments that an earlier run has proven, and those may change an output.
         if !self.recorded.proven.is_empty() {
             return None;
         }
@@ -43,6 +45,7 @@ impl ResourceTest<'_, '_> {
         };
         let resource = analysis.short(self.type_name);
         Some(Addition {
+            // The key `-` appends to the list.
             keys: vec!["rules".to_owned(), "-".to_owned()],
             value: json!({"match": format!("{resource}:{pattern}"), "stable": true}),
             evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\", but an apply fails if one does change".to_owned(),

@@ -2,6 +2,8 @@
 //!
 //! If a rule for `motto` accepts `remove` because "the server keeps it", that failed check becomes "not applicable" with
 //! this reason. A rule also covers the attributes inside its argument.
+//!
+//! `accept` covers a check that has failed or is *open*: not tried, or only partly proven. `skip` covers only open checks.
 
 use super::ResourceTest;
 use super::line::is_for_argument;
@@ -10,7 +12,7 @@ use crate::fix::derive::Fix;
 use crate::outcome::{Cell, Key, Outcome, Step, attribute_of};
 
 impl ResourceTest<'_, '_> {
-    /// Closes the checks that a rule accepts or skips, and returns them.
+    /// Marks the checks that a rule accepts or skips as not applicable, and returns them.
     pub(super) fn apply_overrides(&self, outcome: &mut Outcome) -> Vec<Key> {
         let rules = self.test_plan().map(|plan| plan.rules).unwrap_or_default();
         let mut closed = Vec::new();
@@ -21,6 +23,8 @@ impl ResourceTest<'_, '_> {
             if !cell.is_open() && !matches!(cell, Cell::Failed(_)) {
                 continue;
             }
+            let (step, _) = key;
+            let check_name = step.check().to_string();
             let mut applicable = body::parents(path)
                 .chain([path])
                 .filter_map(|outer| rules.get(outer));
@@ -31,7 +35,7 @@ impl ResourceTest<'_, '_> {
                 } else {
                     None
                 };
-                rule.accept.get(&key.0.check().to_string()).or(skip)
+                rule.accept.get(&check_name).or(skip)
             });
             if let Some(reason) = reason {
                 *cell = Cell::not_applicable(reason);
@@ -41,17 +45,20 @@ impl ResourceTest<'_, '_> {
         closed
     }
 
-    /// Whether the record has proven the argument's update, or the user accepts that it fails. Either way the server may
-    /// be at fault, so only the user may decide on a replacement.
-    pub(super) fn is_updatable(&self, fix: &Fix) -> bool {
-        let rules = self.test_plan().map(|one| one.rules).unwrap_or_default();
-        let accepted = rules
-            .iter()
-            .filter(|(_, rule)| rule.accept.contains_key(&Step::Update.to_string()));
+    /// Whether an earlier run has proven the update of the fix's argument, or the user accepts that it fails. Either way
+    /// a failed update may be a fault of the server, so only the user may decide on a replacement.
+    pub(super) fn may_be_updatable(&self, fix: &Fix) -> bool {
+        let rules = self.test_plan().map(|plan| plan.rules).unwrap_or_default();
+        let is_failure_accepted = rules.iter().any(|(path, rule)| {
+            rule.accept.contains_key(&Step::Update.to_string()) && is_for_argument(fix, path)
+        });
         let recorded = self.context.recorded.get(self.type_name);
-        let mut paths = accepted
-            .map(|(path, _)| path)
-            .chain(recorded.into_iter().flat_map(|one| one.proven.keys()));
-        paths.any(|path| is_for_argument(fix, path))
+        let was_proven = recorded.is_some_and(|recorded| {
+            recorded
+                .proven
+                .keys()
+                .any(|path| is_for_argument(fix, path))
+        });
+        is_failure_accepted || was_proven
     }
 }

@@ -9,6 +9,7 @@
 
 use super::describe::{describe, describe_loss};
 use super::effect::{Effect, LeftOut};
+use super::harmful::Suspicion;
 use super::line::{Need, is_for_argument};
 use super::{Line, ResourceTest, Trial};
 use crate::fix::derive::Fix;
@@ -17,11 +18,13 @@ use crate::outcome::{Key, Outcome, Step};
 use crate::server::Object;
 use std::slice;
 
-/// What to do with the lines by which the provider finds its objects. A trial without one may lose an object.
+/// What to do with *routes*: the lines by which the provider creates, finds or deletes its objects, such as `id`. A trial
+/// without one may leave an object on the server.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Routes {
-    /// Leave them out only if the baseline has already run without them.
-    Spare,
+    /// Keep them without a trial, unless the baseline has already run without them.
+    Exempt,
+    /// Leave them out like any other line.
     Test,
 }
 
@@ -36,7 +39,8 @@ impl ResourceTest<'_, '_> {
             }
             self.leave_out(group, &mut doubtful).await;
         }
-        // The experiment has called for these, and they do no harm. Only a whole lifecycle could show them needless.
+        // Only a whole lifecycle could show that the doubtful lines are needless. If the budget has no room for one,
+        // those for removals stay: the experiment has called for them, and they do no harm.
         if !self.context.effort.is_quick
             && !self.can_afford_lifecycle()
             && self.are_lines_harmless()
@@ -51,12 +55,13 @@ impl ResourceTest<'_, '_> {
         }
     }
 
+    /// The lines whose need a trial must still show.
     fn unproven(&self, routes: Routes) -> Vec<Fix> {
-        let is_exempt =
-            |line: &Line| self.baseline.is_none() && routes == Routes::Spare && self.is_route(line);
+        let are_routes_exempt = routes == Routes::Exempt && self.baseline.is_none();
+        let is_exempt = |line: &Line| are_routes_exempt && self.is_route(line);
         let lines = self.best.lines.iter();
-        let open = lines.filter(|one| one.need == Need::Unknown && !is_exempt(one));
-        open.map(|one| one.fix.clone()).collect()
+        let unproven = lines.filter(|line| line.need == Need::Unknown && !is_exempt(line));
+        unproven.map(|line| line.fix.clone()).collect()
     }
 
     /// Unproven lines that can be left out together: at most one for each argument and the objects around it.
@@ -77,34 +82,38 @@ impl ResourceTest<'_, '_> {
         let mut groups = vec![group];
         while let Some(group) = groups.pop() {
             let scope = Scope::of(group.iter().filter_map(Fix::attribute_path));
-            let without = self.without(&group, scope).await.map(|one| one.outcome);
-            let (mut unclear, mut harmful) = (Vec::new(), Vec::new());
-            let mut idle = Vec::new();
+            let without = self.trial_without(&group, scope).await;
+            let is_alone = group.len() == 1;
+            let left_out = if is_alone {
+                LeftOut::Alone
+            } else {
+                LeftOut::InGroup
+            };
+            let (mut unclear, mut harmful, mut needless_clears) =
+                (Vec::new(), Vec::new(), Vec::new());
             for fix in &group {
-                let is_alone = group.len() == 1;
-                let left_out = if is_alone {
-                    LeftOut::Alone
-                } else {
-                    LeftOut::InGroup
+                let effect = match &without {
+                    Some(trial) => self.effect(fix, &trial.outcome, left_out),
+                    // The trial could not run, perhaps because the other lines are invalid without one of these.
+                    None => Effect::Unclear,
                 };
-                match without
-                    .as_ref()
-                    .map(|outcome| self.effect(fix, outcome, left_out))
-                {
-                    Some(Effect::Helps(need)) => self.set_need(fix, need),
-                    Some(Effect::Harms) => harmful.push(fix.clone()),
-                    Some(Effect::Unclear) | None if !is_alone => unclear.push(fix.clone()),
-                    Some(Effect::None) if self.acts_only_in_removal(fix) => idle.push(fix.clone()),
-                    _ => doubtful.push(fix.clone()),
+                match effect {
+                    Effect::Helps(need) => self.set_need(fix, need),
+                    Effect::Harms => harmful.push(fix.clone()),
+                    Effect::Unclear if !is_alone => unclear.push(fix.clone()),
+                    Effect::None if self.acts_only_in_removal(fix) => {
+                        needless_clears.push(fix.clone())
+                    }
+                    Effect::Unclear | Effect::None => doubtful.push(fix.clone()),
                 }
             }
-            self.drop_idle(&idle, doubtful);
-            // The harmful lines may have hidden what the others repair.
+            self.drop_needless_clears(&needless_clears, doubtful);
+            // The harmful lines may have hidden what the others repair, so those are tried again.
             if self.drop_unless_needed(&harmful).await {
                 doubtful.clear();
             }
-            let size = group.len().div_ceil(2);
-            groups.extend(unclear.chunks(size).map(<[Fix]>::to_vec));
+            let half = group.len().div_ceil(2);
+            groups.extend(unclear.chunks(half).map(<[Fix]>::to_vec));
         }
     }
 
@@ -116,8 +125,8 @@ impl ResourceTest<'_, '_> {
             && !self.table.erases_omitted
     }
 
-    /// Drops such lines once their removals have worked without them. No other check needs to be repeated.
-    fn drop_idle(&mut self, fixes: &[Fix], doubtful: &mut Vec<Fix>) {
+    /// Drops `clear` lines whose removals have worked without them. They affect no other check, so none is repeated.
+    fn drop_needless_clears(&mut self, fixes: &[Fix], doubtful: &mut Vec<Fix>) {
         if fixes.is_empty() {
             return;
         }
@@ -133,10 +142,11 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    /// Decides on lines that have lost a check in a short lifecycle. Returns whether any is gone.
+    /// Decides on lines that have lost a check in a short lifecycle. If one whole lifecycle confirms the harm of each, they
+    /// go together. Otherwise each gets its own. Returns whether any is gone.
     async fn drop_unless_needed(&mut self, fixes: &[Fix]) -> bool {
         if fixes.len() > 1
-            && let Some(without) = self.without(fixes, Scope::Whole).await
+            && let Some(without) = self.trial_without(fixes, Scope::Whole).await
         {
             let is_harmful = |fix| {
                 matches!(
@@ -156,26 +166,32 @@ impl ResourceTest<'_, '_> {
         is_gone
     }
 
-    /// Drops lines that repair nothing in their own arguments, unless a lifecycle without all of them is worse.
-    async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) -> Option<()> {
+    /// Drops lines that repair nothing in their own arguments, unless a lifecycle without all of them is worse. Those
+    /// that it cannot decide on, such as a last single line, are left to `keep_or_drop`.
+    async fn drop_needless(&mut self, mut doubtful: Vec<Fix>) {
         while doubtful.len() > 1 {
-            let without = self.without(&doubtful, Scope::UntilWorse).await?;
+            let Some(without) = self.trial_without(&doubtful, Scope::UntilWorse).await else {
+                return;
+            };
             let Some(key) = self.best.outcome.gains(&without.outcome).first().copied() else {
                 self.drop_lines(&doubtful, without);
-                break;
+                return;
             };
-            let is_worse = |other: &Outcome| self.best.outcome.gains(other).contains(&key);
-            let causes = self.bisect(&doubtful, Vec::new(), key, is_worse).await;
-            causes.first()?;
-            for (fix, proof) in causes {
-                doubtful.retain(|one| *one != fix);
+            let is_worse = |outcome: &Outcome| self.best.outcome.gains(outcome).contains(&key);
+            let needed = self
+                .bisect(&doubtful, Suspicion::Needed, key, is_worse)
+                .await;
+            if needed.is_empty() {
+                return;
+            }
+            for (fix, proof) in needed {
+                doubtful.retain(|remaining| *remaining != fix);
                 self.set_need(&fix, Need::Shown(proof));
             }
         }
-        Some(())
     }
 
-    /// Whether raw requests need the line to read or delete an object.
+    /// Whether an object would be created, read or deleted differently without the line.
     fn is_route(&self, line: &Line) -> bool {
         if line.fix.attribute_path().is_some() {
             return false;
@@ -192,6 +208,7 @@ impl ResourceTest<'_, '_> {
             (Some(without), Some(with)) => {
                 !without.has_routes_of(&with) || without.create != with.create
             }
+            // Without the line there is no such resource at all.
             _ => true,
         }
     }
@@ -199,13 +216,13 @@ impl ResourceTest<'_, '_> {
     fn lines_except(&self, fixes: &[Fix]) -> Vec<Line> {
         let lines = self.best.lines.iter();
         lines
-            .filter(|one| !fixes.contains(&one.fix))
+            .filter(|line| !fixes.contains(&line.fix))
             .cloned()
             .collect()
     }
 
     /// Runs a lifecycle with the best lines except `fixes`.
-    pub(super) async fn without(&self, fixes: &[Fix], scope: Scope) -> Option<Trial> {
+    pub(super) async fn trial_without(&self, fixes: &[Fix], scope: Scope) -> Option<Trial> {
         let purpose = match fixes {
             [fix] => format!("without `{}`", self.line_text(fix)),
             _ => format!("without {} fixes", fixes.len()),
@@ -217,7 +234,8 @@ impl ResourceTest<'_, '_> {
     /// Keeps or drops the line by a whole lifecycle without it. Returns whether it is gone.
     async fn keep_or_drop(&mut self, fix: &Fix) -> bool {
         let best = &self.best.outcome;
-        // Only a complete lifecycle shows what the line loses, but an earlier one may have shown that for all lines.
+        // If the lines are known to do no harm, the lifecycle can stop at the first check that is worse without this one.
+        // Otherwise it must run to its end, to show any check that is better without it.
         let is_harmless = match &self.before_derived {
             Some(earlier) if fix.attribute_path().is_none() => {
                 best.loss(&earlier.outcome).is_none()
@@ -228,7 +246,7 @@ impl ResourceTest<'_, '_> {
             true => Scope::UntilWorse,
             false => Scope::Whole,
         };
-        let Some(without) = self.without(slice::from_ref(fix), scope).await else {
+        let Some(without) = self.trial_without(slice::from_ref(fix), scope).await else {
             // The other lines are invalid without it, or no further object may be created.
             self.set_need(fix, Need::Presumed);
             return false;
@@ -259,10 +277,10 @@ impl ResourceTest<'_, '_> {
         for line in earlier
             .lines
             .into_iter()
-            .filter(|one| fixes.contains(&one.fix))
+            .filter(|line| fixes.contains(&line.fix))
         {
             let is_caused_by_line =
-                |key: &&Key| fixes.len() == 1 || is_for_argument(&line.fix, &key.1);
+                |(_, path): &&Key| fixes.len() == 1 || is_for_argument(&line.fix, path);
             let lost = earlier
                 .outcome
                 .losses(&self.best.outcome)
@@ -274,7 +292,7 @@ impl ResourceTest<'_, '_> {
                 ),
                 Some(result) => self.note_unhelpful(&line, result),
                 // It may help once something else is repaired.
-                None => self.spare.push(line),
+                None => self.reserve.push(line),
             }
         }
     }

@@ -2,7 +2,8 @@
 //! *remedies* below each failure.
 //!
 //! Without `--fix`, a trial may show that `clear: send_empty` lets the removal of `motto` pass. The report then has that
-//! check as failed, with this line as its remedy.
+//! check as failed, with this line as its remedy. A check that has not failed is reported so too if such a line would
+//! prove it: a needless replacement, for example, is a fault once an update is known to work.
 
 use super::line::is_about;
 use super::{Line, ResourceTest, Trial};
@@ -22,11 +23,12 @@ impl ResourceTest<'_, '_> {
         let mut remedies = BTreeMap::<Key, Vec<Line>>::new();
         if !unwritten.is_empty() && !self.is_stopped() {
             for key in checks_to_report(&with_all.outcome, outcome) {
-                let own = unwritten.iter().filter(|line| is_about(&line.fix, &key));
-                remedies.insert(key.clone(), own.cloned().collect());
+                let related_lines = unwritten.iter().filter(|line| is_about(&line.fix, &key));
+                remedies.insert(key.clone(), related_lines.cloned().collect());
             }
         }
-        // The remaining lines fix faults that the failures have hidden.
+        // The remaining lines fix faults that the failures have hidden. They go below the first failure, or into notes
+        // if there is none.
         unwritten.retain(|line| {
             !remedies
                 .values()
@@ -62,7 +64,7 @@ impl ResourceTest<'_, '_> {
 /// The checks that are better in `with_all`, each of which is then a failure in `outcome`.
 fn checks_to_report(with_all: &Outcome, outcome: &mut Outcome) -> Vec<Key> {
     let mut gains = Vec::from_iter(with_all.gains(outcome).into_iter().cloned());
-    // An untried check may only follow from another fault.
+    // Failures come first and untried checks last, because an untried check may only follow from another fault.
     gains.sort_by_key(|key| match outcome.cells[key] {
         Cell::Failed(_) => 0,
         Cell::NotTried(_) => 2,
@@ -74,10 +76,10 @@ fn checks_to_report(with_all: &Outcome, outcome: &mut Outcome) -> Vec<Key> {
         if !outcome.has_failed(step, path) {
             let cell = &outcome.cells[&key];
             let is_optional_step = matches!(step, Step::List | Step::DataSource | Step::Disappears);
-            if is_optional_step
-                || !with_all.is_proven(step, path)
-                || is_explained(path, cell, &reported)
-            {
+            let becomes_failure = !is_optional_step
+                && with_all.is_proven(step, path)
+                && !is_explained(path, cell, &reported);
+            if !becomes_failure {
                 continue;
             }
             let failure = failure_for(&key, cell);
@@ -93,7 +95,10 @@ fn is_explained(path: &str, cell: &Cell, reported: &[Key]) -> bool {
     if matches!(cell, Cell::NotTried(_)) {
         return !reported.is_empty();
     }
-    !path.is_empty() && reported.iter().any(|(_, other)| other == path)
+    !path.is_empty()
+        && reported
+            .iter()
+            .any(|(_, reported_path)| reported_path == path)
 }
 
 /// Builds a failure for a check that did not fail, but that is proven only with a further line.

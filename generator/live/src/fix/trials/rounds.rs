@@ -4,9 +4,12 @@
 //! search, if a lifecycle could lose objects without it
 //! experiment, then the lifecycle of the user's mapping    (`--quick`: the lifecycle first)
 //! search and experiment, if the outcome suggests wrong operations
-//! up to three rounds: try the derived lines, then the candidates; experiment again if the structure has changed
+//! up to three rounds: try the derived lines, then the candidates;
+//!                     experiment again if a line for the whole object has helped and failures remain
 //! try the lines that save retries
 //! ```
+//!
+//! The *record* is the saved result of an earlier run. The experiment skips the arguments that it has proven.
 
 use super::ResourceTest;
 use crate::body;
@@ -16,7 +19,8 @@ use crate::plan::candidates;
 
 /// How often the experiment is run. A line for the whole object may let it see more.
 const MOST_ROUNDS: usize = 3;
-/// One object of the search, and one of the lifecycle.
+/// A quick run skips the experiment once this many objects could not be deleted: one of the search, and one of the
+/// lifecycle.
 const MOST_STUCK_QUICKLY: usize = 2;
 
 impl ResourceTest<'_, '_> {
@@ -55,6 +59,7 @@ impl ResourceTest<'_, '_> {
     async fn begin(&mut self, is_searched: bool) -> Result<bool, String> {
         let has_search_lines = !self.best.lines.is_empty();
         self.run_experiment().await?;
+        // A lifecycle of the user's mapping, which lacks those lines, could lose objects.
         if has_search_lines {
             return Ok(true);
         }
@@ -70,7 +75,7 @@ impl ResourceTest<'_, '_> {
     /// Runs the smallest lifecycle, and only after a failure an experiment with the arguments that it had. Returns whether
     /// to try lines.
     async fn begin_quickly(&mut self) -> Result<bool, String> {
-        // The search's `find` compares one value. The experiment adds the others.
+        // The search's `find` picks the object from the list by one value. Only the experiment shows which others it needs.
         if self.has_new_find() {
             self.experiment_with_failed().await?;
         }
@@ -86,7 +91,7 @@ impl ResourceTest<'_, '_> {
         if !outcome.has_failures() || !self.may_improve() {
             return Ok(false);
         }
-        // Its objects would only be stuck too.
+        // If objects cannot be deleted, the experiment would only leave more of them.
         if self.context.stuck_count(self.type_name) < MOST_STUCK_QUICKLY {
             self.experiment_with_failed().await?;
         }
@@ -96,21 +101,21 @@ impl ResourceTest<'_, '_> {
     /// Runs an experiment that changes only the arguments whose checks have failed.
     async fn experiment_with_failed(&mut self) -> Result<(), String> {
         if let Some(test_plan) = self.test_plan() {
-            let has_failed = |path: &String| {
-                let mut failed = self
-                    .best
-                    .outcome
-                    .failures()
-                    .flat_map(|((_, own), failure)| [own, &failure.attribute]);
-                failed.any(|own| !own.is_empty() && body::is_related(own, path))
-            };
-            let mut paths = candidates(&test_plan);
-            paths.extend(test_plan.references.into_keys().chain(test_plan.name));
-            paths.retain(|path| !has_failed(path));
-            // The experiment leaves them out, like proven ones.
-            self.recorded.proven = paths.into_iter().map(|path| (path, Vec::new())).collect();
+            let mut skipped = candidates(&test_plan);
+            skipped.extend(test_plan.references.into_keys().chain(test_plan.name));
+            skipped.retain(|path| !self.has_failure_of(path));
+            // The experiment skips the arguments that the record has proven, so these are passed off as such.
+            self.recorded.proven = skipped.into_iter().map(|path| (path, Vec::new())).collect();
         }
         self.run_experiment().await
+    }
+
+    /// Whether a check of the argument has failed, or the failure of another check names it.
+    fn has_failure_of(&self, path: &str) -> bool {
+        let is_argument = |failed: &str| !failed.is_empty() && body::is_related(failed, path);
+        let mut failures = self.best.outcome.failures();
+        failures
+            .any(|((_, checked), failure)| is_argument(checked) || is_argument(&failure.attribute))
     }
 
     /// Tests the user's own mapping. If a recorded proof is lost, it starts again and measures every argument.
@@ -130,7 +135,8 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    /// Whether a run without `--fix` has no reason to try a line.
+    /// Whether a run without `--fix` has no reason to try a line: the resource has passed before, and again has no failed
+    /// or untried check.
     fn passes_as_recorded(&self) -> bool {
         let mut outcome = self.best.outcome.clone();
         self.flag_unproven_replacements(&mut outcome);
@@ -141,7 +147,7 @@ impl ResourceTest<'_, '_> {
             && !outcome.cells.values().any(Cell::is_open)
     }
 
-    /// No line helps where the test has no values or no parent.
+    /// Whether lines can be tried, and may help. None does if the test has no valid values, or cannot create a parent.
     fn may_improve(&self) -> bool {
         let mut failures = self.best.outcome.failures();
         let is_blocked = failures.any(|((step, path), failure)| {

@@ -1,7 +1,9 @@
-//! Notices that mapping lines have broken the smallest create.
+//! Notices that mapping lines have broken the *smallest create*, which has only the required arguments. It runs after
+//! every lifecycle.
 //!
-//! After a rejected create, a lifecycle configures the arguments that the error names, and goes on. With a `default` that
-//! the server refuses, it would thus pass, although no user could leave that argument out.
+//! Suppose that a trial has `default: 0` for `rank`, and the server rejects that with "rank is invalid". The lifecycle
+//! then configures `rank` itself (an *adjustment*) and goes on. It would thus pass, although no user could leave `rank`
+//! out. This file turns that into a failed create.
 
 use super::ResourceTest;
 use crate::outcome::{Cause, Cell, Failure, Outcome, Step};
@@ -17,12 +19,13 @@ impl ResourceTest<'_, '_> {
         earlier: &Adjustments,
         outcome: &mut Outcome,
     ) {
-        let has_worked = self.best.outcome.is_proven(Step::Create, "");
-        // If no create has worked before, the server may demand an argument whatever the lines are.
         let mut needed = self.context.adjustments(self.type_name).added;
-        needed.retain(|path| {
-            !earlier.added.contains(path) && (has_worked || self.has_new_default(analysis, path))
-        });
+        needed.retain(|path| !earlier.added.contains(path));
+        // If no create has worked before, the server may demand an argument whatever the lines are. Only a new `default`
+        // is then to blame.
+        if !self.best.outcome.is_proven(Step::Create, "") {
+            needed.retain(|path| self.has_new_default(analysis, path));
+        }
         let Some(first) = needed.first() else {
             return;
         };

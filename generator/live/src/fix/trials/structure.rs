@@ -2,6 +2,9 @@
 //!
 //! If a create works but the read returns 404, or if every change forces replacement while the document has an unused
 //! `PUT`, the model probably has the wrong operations. No line for a single argument would help.
+//!
+//! The search runs before the first lifecycle ([`ResourceTest::searches_first`]), or else only after such a result
+//! ([`ResourceTest::may_lack_operations`]).
 
 use super::ResourceTest;
 use crate::fix::scope::uses;
@@ -12,13 +15,14 @@ use crate::plan::TestPlan;
 impl ResourceTest<'_, '_> {
     /// Whether a lifecycle without a search for the operations could lose objects.
     pub(super) fn searches_first(&self) -> bool {
-        match self.fixer.borrow().is_assumed(self.type_name) {
-            true => self
-                .context
-                .test_plans(&self.best.analysis, self.type_name)
-                .is_err(),
-            false => self.context.options.searches.is_pending(self.type_name),
+        // An *assumed* resource is only a create that the run tries out. If the model has no testable resource for it, a
+        // search must first find its other operations.
+        if self.fixer.borrow().is_assumed(self.type_name) {
+            let test_plans = self.context.test_plans(&self.best.analysis, self.type_name);
+            return test_plans.is_err();
         }
+        // `scope` has decided this: under `--fix`, for a resource whose read and delete the mapping does not name.
+        self.context.options.searches.is_pending(self.type_name)
     }
 
     /// Whether the outcome so far suggests that a search may find better operations.
@@ -44,12 +48,14 @@ impl ResourceTest<'_, '_> {
         })
     }
 
+    /// Whether a change of some argument forces replacement, although that argument does not name or address the object.
     fn replaces_on_change(&self, test_plan: &TestPlan) -> bool {
         self.best.outcome.cells.keys().any(|(step, path)| {
             *step == Step::Update && test_plan.replaces(path) && !test_plan.is_key(path)
         })
     }
 
+    /// Whether the document has an update or a delete that the search may try, and that the resource does not use.
     fn has_unused_write(&self, test_plan: &TestPlan) -> bool {
         let Some(family) = self.context.options.searches.family(self.type_name) else {
             return false;
@@ -69,7 +75,7 @@ impl ResourceTest<'_, '_> {
             }
         };
         self.table.is_searched = true;
-        let has_added = self.add(fixes);
+        let has_added = self.add_proposed(fixes);
         self.learn_routes().await;
         Ok(has_added)
     }

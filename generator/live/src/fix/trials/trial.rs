@@ -11,7 +11,7 @@ use crate::outcome::{Outcome, Step, attribute_of};
 use gen_lower::report::Analysis;
 use std::rc::Rc;
 
-/// Each trial of a type that cannot be deleted leaves one more object.
+/// No trial starts once this many objects could not be deleted, since each trial would leave one more.
 const MOST_STUCK: usize = 6;
 /// With more failed checks, a lifecycle for those alone is hardly shorter than a whole one.
 const MOST_RECHECKED: usize = 6;
@@ -95,15 +95,14 @@ impl ResourceTest<'_, '_> {
         let added = new.iter().filter(|fix| !old.contains(fix));
         let removed = old.iter().filter(|fix| !new.contains(fix));
         // If only this resource changes, the others need not be lowered again.
-        let reusable = added
-            .chain(removed)
-            .all(Fix::is_local)
-            .then_some(&*self.best.analysis);
+        let is_local = added.chain(removed).all(Fix::is_local);
+        let reusable = is_local.then_some(&*self.best.analysis);
         let analysis = self.fixer.borrow().trial(self.type_name, &new, reusable)?;
         let has_resource = analysis.model.resources.contains_key(self.type_name);
         has_resource.then(|| analysis.into())
     }
 
+    /// Runs a lifecycle with this model, and counts its requests and its timeout against the limits for trials.
     pub(super) async fn run_lifecycle(
         &self,
         analysis: &Analysis,
@@ -119,20 +118,21 @@ impl ResourceTest<'_, '_> {
             &self.best.outcome,
             scope,
         );
-        let requests = self.context.server.own_requests();
-        let adjustments = self.context.adjustments(self.type_name);
+        let requests_before = self.context.server.own_requests();
+        let adjustments_before = self.context.adjustments(self.type_name);
         let mut outcome = Box::pin(run).await?;
-        self.check_smallest_create(analysis, &adjustments, &mut outcome);
+        self.check_smallest_create(analysis, &adjustments_before, &mut outcome);
         if is_whole {
-            self.note_whole_lifecycle(requests);
+            self.note_whole_lifecycle(requests_before);
         }
         self.timeouts
             .update(|count| count + usize::from(outcome.has_timed_out()));
         Ok(outcome)
     }
 
-    /// Whether a short lifecycle with only `lines` has the failures of the best trial too, which saves a whole one.
-    pub(super) async fn fails_alike_with(&self, lines: Vec<Line>, purpose: &str) -> bool {
+    /// Whether the failures of the best trial also occur with only `lines`, so that its other lines have not caused them.
+    /// Short lifecycles show that at less cost than a whole one. `false` also if they cannot show it.
+    pub(super) async fn has_same_failures_with(&self, lines: Vec<Line>, purpose: &str) -> bool {
         let (best, Some(test_plan)) = (&self.best, self.test_plan()) else {
             return false;
         };
@@ -157,12 +157,12 @@ impl ResourceTest<'_, '_> {
                 continue;
             }
             let scope = Scope::of(keys.iter().copied().filter_map(attribute_of));
-            let Some(other) = self.run_trial(lines.clone(), scope, purpose).await else {
+            let Some(trial) = self.run_trial(lines.clone(), scope, purpose).await else {
                 return false;
             };
             if !keys
                 .iter()
-                .all(|(step, path)| other.outcome.has_failed(*step, path))
+                .all(|(step, path)| trial.outcome.has_failed(*step, path))
             {
                 return false;
             }
@@ -170,8 +170,9 @@ impl ResourceTest<'_, '_> {
         true
     }
 
+    /// A trial that has already run with exactly these lines, so that its outcome can be reused.
     fn earlier_trial_with(&self, lines: &[Line]) -> Option<&Trial> {
-        let mut all = self.baseline.iter().chain(&self.before_derived);
-        all.find(|one| fixes(&one.lines) == fixes(lines))
+        let mut trials = self.baseline.iter().chain(&self.before_derived);
+        trials.find(|trial| fixes(&trial.lines) == fixes(lines))
     }
 }

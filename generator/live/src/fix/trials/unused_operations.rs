@@ -1,7 +1,8 @@
 //! Finds the documented operations near a resource that nothing uses. The report lists them.
 //!
 //! They also cast doubt on a check that "does not apply". If a change of `name` forces replacement while an unused
-//! `POST /pets/{id}/rename` accepts `name`, the update check counts as not tried.
+//! `POST /pets/{id}/rename` accepts `name`, the update check counts as not tried. So does the destroy of a resource
+//! without a delete, until the mapping confirms that there is none.
 
 use super::ResourceTest;
 use super::proposals::lacks_delete;
@@ -24,13 +25,11 @@ impl ResourceTest<'_, '_> {
         prefixes.extend(family.as_ref().and_then(folder_of_create));
         let mut unused = Vec::new();
         for (index, operation) in analysis.api.operations.iter().enumerate() {
-            let is_near = prefixes
+            let is_below_resource = prefixes
                 .iter()
-                .any(|prefix| operation.path.starts_with(prefix))
-                || family
-                    .iter()
-                    .flat_map(|family| family.operations())
-                    .any(|member| member.index == index);
+                .any(|prefix| operation.path.starts_with(prefix));
+            let mut searchable = family.iter().flat_map(|family| family.operations());
+            let is_near = is_below_resource || searchable.any(|member| member.index == index);
             let mut resources = analysis.model.resources.values();
             if is_near
                 && !analysis.is_ignored(operation)
@@ -54,15 +53,16 @@ impl ResourceTest<'_, '_> {
 
     /// The first few unused operations as `METHOD /path`, writes first.
     pub(super) fn unused_calls(&self) -> Vec<String> {
-        let mut all = self.unused();
-        all.sort_by_key(|one| one.method == Method::Get);
-        all.into_iter()
+        let mut unused_operations = self.unused();
+        unused_operations.sort_by_key(|operation| operation.method == Method::Get);
+        unused_operations
+            .into_iter()
             .take(MOST_SHOWN)
             .map(Operation::call)
             .collect()
     }
 
-    /// Records the update operation in `fix`, once tried, in `self.tried_updates` for each argument that it may change.
+    /// If `fix` names an update operation, records for each argument whether its trial has ruled that operation out.
     pub(super) fn note_update(&mut self, fix: &Fix, outcome: &Outcome) {
         let Some(call) = update_of(fix) else {
             return;
@@ -71,30 +71,25 @@ impl ResourceTest<'_, '_> {
         let has_failed = outcome
             .failures()
             .any(|((step, _), _)| *step == Step::Update);
-        // Nothing suggests that a plain create is an upsert.
+        // The create is tried as an upsert too, but only on a guess, so it casts no doubt on a replacement.
         let family = self.context.options.searches.family(self.type_name);
-        let is_ruled_out = has_failed
-            || family
-                .iter()
-                .flat_map(|all| &all.updates)
-                .all(|one| one.call() != call);
-        for (_, path) in self
-            .best
-            .outcome
-            .cells
-            .keys()
-            .filter(|(step, _)| *step == Step::Update)
-        {
-            let known = self.tried_updates.entry(path.clone()).or_default();
-            if known.is_none() && !is_ruled_out {
-                *known = Some(call.to_owned());
+        let mut updates = family.iter().flat_map(|family| &family.updates);
+        let is_documented_update = updates.any(|update| update.call() == call);
+        let is_ruled_out = has_failed || !is_documented_update;
+
+        let checks = self.best.outcome.cells.keys();
+        for (_, path) in checks.filter(|(step, _)| *step == Step::Update) {
+            let inconclusive = self.tried_updates.entry(path.clone()).or_default();
+            if inconclusive.is_none() && !is_ruled_out {
+                *inconclusive = Some(call.to_owned());
             }
         }
     }
 
     fn has_tried_update(&self, call: &str) -> bool {
-        let mut all = self.tried.iter().filter_map(|one| update_of(&one.fix));
-        all.any(|own| own == call)
+        self.tried
+            .iter()
+            .any(|tried| update_of(&tried.fix) == Some(call))
     }
 
     /// Marks a destroy without a delete as untried. Nothing proves that the API lacks one, so the mapping must say so.
@@ -124,6 +119,7 @@ impl ResourceTest<'_, '_> {
             let Some(attribute) = plan.attribute(body::root(path)) else {
                 continue;
             };
+            // A change of the object's name or id rightly replaces it, and the user's own `replace` settles the question.
             let is_unconfirmed =
                 plan.replaces(path) && !plan.is_key(path) && !is_stated(attribute, &["replace"]);
             if is_unconfirmed && let Some(write) = self.possible_update(path, attribute, &unused) {
@@ -164,19 +160,26 @@ impl ResourceTest<'_, '_> {
     }
 }
 
+/// The operation that the fix sets as `update`, such as `PUT /pets/{id}`.
 fn update_of(fix: &Fix) -> Option<&str> {
     let (_, call) = fix.entries.iter().find(|(keys, _)| *keys == ["update"])?;
     call.as_str()
 }
 
+/// Whether it is a `POST` that returns 201, such as `POST /pets/{id}/clone`, and so is no update.
 fn creates_another(operation: &Operation) -> bool {
-    let mut statuses = operation.responses.iter().map(|one| one.status.as_str());
-    operation.method == Method::Post && statuses.find(|one| one.starts_with('2')) == Some("201")
+    let mut statuses = operation
+        .responses
+        .iter()
+        .map(|response| response.status.as_str());
+    let first_success = statuses.find(|status| status.starts_with('2'));
+    operation.method == Method::Post && first_success == Some("201")
 }
 
 /// `/user/` for `POST /user/add`, whose siblings such as `/user/get` are there.
 fn folder_of_create(family: &Family) -> Option<String> {
     let (folder, _) = family.create.path.rsplit_once('/')?;
+    // `topic` has the words of the create's path without its verb. A folder such as `/api/` would match everything.
     let is_named_after_resource = folder.rsplit('/').next()?.starts_with(family.topic.last()?);
     is_named_after_resource.then(|| format!("{folder}/"))
 }

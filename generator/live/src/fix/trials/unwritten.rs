@@ -3,6 +3,9 @@
 //! ```text
 //! still required, although the server accepts a create without `rank`: the provider finds the object by its required values
 //! ```
+//!
+//! The others are a `replace` or a `computed` with too little evidence, a query for the read that could not be added, an
+//! argument that stays optional although the server demands it, and the limits of a new `find`.
 
 use super::ResourceTest;
 use crate::draft::Addition;
@@ -29,6 +32,7 @@ impl ResourceTest<'_, '_> {
         if let Some(fix) = derive::selection(&self.table, &self.best.analysis, &test_plan) {
             outcome.note(self.suggestion(&fix));
         }
+        // These notes explain decisions that only a full run with `--fix` takes.
         if self.fixer.borrow().may_write() && !self.context.effort.is_quick {
             outcome
                 .notes
@@ -81,6 +85,7 @@ impl ResourceTest<'_, '_> {
         format!("consider {}  # {}", self.line_text(fix), fix.evidence)
     }
 
+    /// One note for each reason why arguments stay required, although a raw create has worked without them.
     fn notes_on_still_required(&self, test_plan: &TestPlan) -> Vec<String> {
         let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
         for (path, reason) in &self.still_required {
@@ -107,6 +112,7 @@ impl ResourceTest<'_, '_> {
         notes
     }
 
+    /// One note for each optional argument that the test had to add before the server accepted a create.
     fn notes_on_still_optional(&self, test_plan: &TestPlan) -> Vec<String> {
         let adjustments = self.context.adjustments(self.type_name);
         let mut added = adjustments.added.clone();
@@ -129,10 +135,11 @@ impl ResourceTest<'_, '_> {
         added.iter().map(note).collect()
     }
 
-    /// Names the arguments that a new `find` cannot compare.
+    /// Names the arguments that a new `find` does not compare when it picks the new object from the list.
     fn note_on_find(&self, test_plan: &TestPlan) -> Option<String> {
         let find = test_plan.resource.find.as_ref()?;
         let mut paths = derive::distinguishing_arguments(test_plan);
+        // `among` has the arguments that it does compare.
         paths.retain(|path| find.among.values().all(|compared| compared != path));
         if paths.is_empty() || !self.has_new_find() {
             return None;

@@ -1,10 +1,11 @@
-//! Takes back observed lines that turn out to do harm. They were added without a trial, so one runs only on suspicion.
+//! Takes back the lines from `observed` that turn out to do harm. They were added without a trial, so at the end of the
+//! test they get one if the results cast suspicion on them.
 //!
 //! A raw create without `rank` has worked, so `rank` became `optional`. If its removal check then fails, and a trial
-//! without that line is better, `rank` stays required.
+//! without that line is better, `rank` stays required. If whole requests fail, all observed lines are suspects.
 
 use super::describe::describe;
-use super::line::is_own_check;
+use super::line::is_check_of_argument;
 use super::{Kind, Line, ResourceTest, Trial, blame};
 use crate::body;
 use crate::fix::derive::Fix;
@@ -18,29 +19,31 @@ impl ResourceTest<'_, '_> {
         suspects.retain(|line| line.makes_optional() && self.unproven_check(&line.fix).is_some());
         self.withdraw_if_better(&suspects).await;
 
-        let is_broken =
+        let has_failed_request =
             self.best.outcome.failures().any(|(key, failure)| {
                 attribute_of(key).is_none() || !failure.cause.is_about_value()
             });
-        if is_broken {
+        if has_failed_request {
             let mut suspects = self.best.lines.clone();
             suspects.retain(|line| line.kind == Kind::Observed);
             self.withdraw_if_better(&suspects).await;
         }
     }
 
+    /// A check of the fix's argument that has failed, was not tried or is only partly proven.
     fn unproven_check(&self, fix: &Fix) -> Option<&Key> {
         let path = fix.attribute_path()?;
         let mut cells = self.best.outcome.cells.iter();
-        let (key, _) = cells.find(|(key, cell)| {
-            body::is_within(&key.1, path) && (cell.is_open() || matches!(cell, Cell::Failed(_)))
+        let (key, _) = cells.find(|((_, checked), cell)| {
+            let is_unproven = cell.is_open() || matches!(cell, Cell::Failed(_));
+            is_unproven && body::is_within(checked, path)
         })?;
         Some(key)
     }
 
     /// Drops the suspects that some check is better without.
     async fn withdraw_if_better(&mut self, suspects: &[Line]) {
-        let Some(without) = self.trial_without(suspects).await else {
+        let Some(without) = self.trial_without_suspects(suspects).await else {
             return;
         };
         let mut gains = without.outcome.gains(&self.best.outcome);
@@ -50,8 +53,12 @@ impl ResourceTest<'_, '_> {
         };
         // If the lines of some arguments explain all gains, the other lines may stay.
         let mut culprits = suspects.to_vec();
-        culprits.retain(|line| gains.iter().any(|key| is_own_check(&line.fix, key)));
-        let is_explained = |key: &&Key| culprits.iter().any(|line| is_own_check(&line.fix, key));
+        culprits.retain(|line| gains.iter().any(|key| is_check_of_argument(&line.fix, key)));
+        let is_explained = |key: &&Key| {
+            culprits
+                .iter()
+                .any(|line| is_check_of_argument(&line.fix, key))
+        };
         if culprits.len() < suspects.len() && gains.iter().all(is_explained) {
             return Box::pin(self.withdraw_if_better(&culprits)).await;
         }
@@ -61,8 +68,8 @@ impl ResourceTest<'_, '_> {
         self.best = without;
     }
 
-    /// A whole lifecycle without the suspects; `None` if a short one already clears them.
-    async fn trial_without(&self, suspects: &[Line]) -> Option<Trial> {
+    /// A whole lifecycle without the suspects; `None` if a short one has the same failures without them.
+    async fn trial_without_suspects(&self, suspects: &[Line]) -> Option<Trial> {
         if suspects.is_empty() {
             return None;
         }
@@ -73,8 +80,9 @@ impl ResourceTest<'_, '_> {
                 .any(|suspect| suspect.fix.overlaps(&line.fix))
         });
         let purpose = "without the first fixes";
+        // The short lifecycle compares only failures, and an `optional` is also suspect if it leaves a check untried.
         if !suspects.iter().any(Line::makes_optional)
-            && self.fails_alike_with(lines.clone(), purpose).await
+            && self.has_same_failures_with(lines.clone(), purpose).await
         {
             return None;
         }

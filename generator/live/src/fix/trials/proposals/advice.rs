@@ -8,26 +8,36 @@ use serde_json::Value as Json;
 
 /// Converts a diagnostic's suggested line to a fix, with one entry for each key of an attribute or an operation.
 pub(super) fn fix_from_advice(entry: &Json, evidence: &str) -> Fix {
-    fn add(keys: Vec<String>, value: &Json, fix: &mut Fix) {
-        let is_section = match &keys[..] {
-            [] => true,
-            [section] | [section, _] if section == "attributes" => true,
-            [step] => ["create", "read", "update", "delete"].contains(&step.as_str()),
-            _ => false,
-        };
-        match value.as_object().filter(|_| is_section) {
-            Some(all) => all.iter().for_each(|(key, one)| {
-                add([&keys[..], std::slice::from_ref(key)].concat(), one, fix)
-            }),
-            None => fix.entries.push((keys, value.clone())),
-        }
-    }
     let mut fix = Fix {
         entries: Vec::new(),
         evidence: evidence.to_owned(),
     };
-    add(Vec::new(), entry, &mut fix);
+    add_entries(&mut fix, Vec::new(), entry);
     fix
+}
+
+fn add_entries(fix: &mut Fix, keys: Vec<String>, value: &Json) {
+    match value.as_object() {
+        Some(members) if is_section(&keys) => {
+            for (key, member) in members {
+                let mut member_keys = keys.clone();
+                member_keys.push(key.clone());
+                add_entries(fix, member_keys, member);
+            }
+        }
+        _ => fix.entries.push((keys, value.clone())),
+    }
+}
+
+/// Whether the object at `keys` groups settings, as `attributes.motto` and `update` do. Any other object, such as a
+/// `default`, is the value of one setting.
+fn is_section(keys: &[String]) -> bool {
+    match keys {
+        [] => true,
+        [section] | [section, _] if section == "attributes" => true,
+        [operation] => ["create", "read", "update", "delete"].contains(&operation.as_str()),
+        _ => false,
+    }
 }
 
 /// What the requests of a failed check have shown, as the evidence for a line that the provider suggests.

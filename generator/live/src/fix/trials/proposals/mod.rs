@@ -27,11 +27,18 @@ use gen_lower::report::Analysis;
 use gen_search::Family;
 use serde_json::Value as Json;
 
+/// The depth at which `plan::arguments` leaves out the members of nested objects.
+const TOP_LEVEL: usize = 0;
+
+/// What the proposals for one resource are made from.
 pub struct Proposals<'a> {
     pub test_plan: &'a TestPlan,
     pub analysis: &'a Analysis,
+    /// The experiment's observations.
     pub table: &'a Table,
+    /// The results of the best trial.
     pub outcome: &'a Outcome,
+    /// The documented operations that the run may try for the resource.
     pub family: Option<Family>,
 }
 
@@ -39,7 +46,7 @@ impl Proposals<'_> {
     /// The lines for one check, the likeliest first.
     pub fn of(&self, (step, path): &Key, cell: &Cell) -> Vec<Fix> {
         match (cell, step) {
-            // No line can read a value that no response has.
+            // No line can read a value that no response has. `place` would be where a raw read has it.
             (Cell::Limited(failure), _)
                 if failure.place.is_none() && self.outcome.unreturned.contains(path) =>
             {
@@ -48,8 +55,10 @@ impl Proposals<'_> {
             (Cell::Failed(failure) | Cell::Limited(failure), _) => {
                 self.for_failure(*step, path, failure)
             }
+            // These checks may not apply only because the model lacks an operation.
             (Cell::NotApplicable(_), Step::Update) => self.unused_updates(path),
             (Cell::NotApplicable(_), Step::Destroy) => self.unused_deletes(),
+            // The provider may not read an argument that responses do have.
             (Cell::NotTried(_), Step::Import) => self.unread_property(path),
             _ => Vec::new(),
         }
@@ -58,6 +67,7 @@ impl Proposals<'_> {
     fn for_failure(&self, step: Step, path: &str, failure: &Failure) -> Vec<Fix> {
         // The read returns this value with a query. The provider's own advice would be to stop reading it.
         if self.table.selection.paths.contains(path) {
+            // With a query, the test would no longer recognise a singleton.
             if self.test_plan.is_singleton() {
                 return Vec::new();
             }
@@ -91,6 +101,7 @@ impl Proposals<'_> {
             let fix = fix_from_advice(entry, &evidence);
             fixes.push(derive::with_full_find(fix, self.table, self.test_plan));
         }
+        // These lines give up the update of another argument, so they come last.
         if is_rejected && step == Step::Update {
             fixes.extend(self.without_offender(path, failure));
         }
@@ -119,12 +130,13 @@ impl Proposals<'_> {
     }
 }
 
+/// The two larger bodies for an update, the smaller first.
 fn update_body_fixes() -> impl Iterator<Item = Fix> {
-    let all = [
+    let bodies = [
         ("full", "all arguments"),
         ("echo", "the whole object as it was read"),
     ];
-    all.into_iter().map(|(body, what)| {
+    bodies.into_iter().map(|(body, what)| {
         Fix::new(
             &["update", "body"],
             body,

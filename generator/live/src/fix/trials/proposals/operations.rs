@@ -6,7 +6,7 @@
 //! | A destroy leaves the object, and `POST /pets/{id}/remove` is unused | That operation as `delete` |
 //! | The read of a deleted object returns 200 with `"state": "deleted"` | That response under `read.gone` |
 
-use super::Proposals;
+use super::{Proposals, TOP_LEVEL};
 use crate::body;
 use crate::fix::derive::Fix;
 use crate::fix::scope::uses;
@@ -16,28 +16,28 @@ use gen_lower::report::Analysis;
 use gen_search::{Family, Operation, tree};
 use serde_json::{Value as Json, json};
 
+/// Each proposed `gone` costs a trial.
+const MOST_SIGNS: usize = 3;
+
 impl Proposals<'_> {
     /// Proposes unused update operations, for an argument whose change replaces a resource that has no update.
     pub(super) fn unused_updates(&self, path: &str) -> Vec<Fix> {
-        let (resource, create) = (
-            &self.test_plan.resource,
-            &self.test_plan.resource.operations.create,
-        );
+        let resource = &self.test_plan.resource;
+        // A key names or addresses the object, so its change rightly replaces that.
         let is_needlessly_replaced = self.test_plan.replaces(path) && !self.test_plan.is_key(path);
-        let is_sent = !matches!(
+        let has_test_value = !matches!(
             self.outcome.cell(Step::Create, path),
             Some(Cell::NotTried(_))
         );
-        if !is_needlessly_replaced || !is_sent || resource.operations.update.is_some() {
+        if !is_needlessly_replaced || !has_test_value || resource.operations.update.is_some() {
             return Vec::new();
         }
-        // Where the name is the key, a second create can only fail or change the object.
-        let is_named = self
-            .test_plan
-            .name
-            .as_ref()
-            .is_some_and(|name| resource.import.last() == Some(name));
-        let upsert = is_named.then(|| create.call());
+        let mut calls = self.unused(|family| &family.updates);
+        // If the name is the id, a second create can only fail or change the object. So the create may be an upsert.
+        let name = self.test_plan.name.as_ref();
+        if name.is_some_and(|name| resource.import.last() == Some(name)) {
+            calls.push(resource.operations.create.call());
+        }
         let fix = |call: String| {
             Fix::new(
                 &["update"],
@@ -45,13 +45,10 @@ impl Proposals<'_> {
                 &format!("{call} changes the object in place"),
             )
         };
-        self.unused(|family| &family.updates)
-            .into_iter()
-            .chain(upsert)
-            .map(fix)
-            .collect()
+        calls.into_iter().map(fix).collect()
     }
 
+    /// Proposes each unused delete operation twice: as it is, and with all arguments in its body.
     pub(super) fn unused_deletes(&self) -> Vec<Fix> {
         if !lacks_delete(self.analysis, self.test_plan) {
             return Vec::new();
@@ -67,35 +64,37 @@ impl Proposals<'_> {
             .collect()
     }
 
-    fn unused(&self, all: impl Fn(&Family) -> &Vec<Operation>) -> Vec<String> {
-        let all = self.family.iter().flat_map(all);
-        let unused = all.filter(|one| !uses(self.analysis, &self.test_plan.resource, one.index));
+    /// Those of the selected operations that the resource does not use, as `METHOD /path`.
+    fn unused(&self, select: impl Fn(&Family) -> &Vec<Operation>) -> Vec<String> {
+        let operations = self.family.iter().flat_map(select);
+        let unused = operations
+            .filter(|operation| !uses(self.analysis, &self.test_plan.resource, operation.index));
         unused.map(Operation::call).collect()
     }
 
     /// Proposes `gone` for values that changed in the read of a deleted object, if the list no longer has the object.
     pub(super) fn signs_of_absence(&self, failure: &Failure) -> Vec<Fix> {
-        let deletion = self
-            .table
-            .deletion
-            .as_ref()
-            .filter(|one| one.is_unlisted && one.after.status < 300);
-        let Some(([before, after], deletion)) = failure.reads.as_ref().zip(deletion) else {
+        // Two objects were deleted: one by the provider in the failed check, and one by a raw request in the experiment.
+        let (Some([before, after]), Some(deletion)) = (&failure.reads, &self.table.deletion) else {
             return Vec::new();
         };
-        let arguments = arguments(&self.test_plan.resource.attributes, 0);
-        let properties = Vec::from_iter(
+        let is_gone_but_readable = deletion.is_unlisted && deletion.after.status < 300;
+        if !is_gone_but_readable {
+            return Vec::new();
+        }
+        let arguments = arguments(&self.test_plan.resource.attributes, TOP_LEVEL);
+        let argument_properties = Vec::from_iter(
             arguments
                 .iter()
                 .flat_map(|(path, _)| self.test_plan.wire_keys(path)),
         );
-        let mut places = tree::leaves(before);
-        places.retain(|(keys, value)| {
+        let mut signs = tree::leaves(before);
+        signs.retain(|(keys, value)| {
             let after_destroy = tree::get(after, keys);
             let after_raw_delete = tree::get(&deletion.after.body, keys);
             let has_changed = !body::is_empty(value) && after_destroy != *value;
-            // A user may give an argument that value.
-            let is_argument = keys.iter().any(|key| properties.contains(key));
+            // A user may give an argument that value, and the provider would then take a live object for deleted.
+            let is_argument = keys.iter().any(|key| argument_properties.contains(key));
             has_changed && after_destroy == after_raw_delete && !is_argument
         });
         let fix = |(keys, _): &(tree::Steps, &Json)| {
@@ -111,7 +110,7 @@ impl Proposals<'_> {
                 &evidence,
             )
         };
-        places.iter().take(3).map(fix).collect()
+        signs.iter().take(MOST_SIGNS).map(fix).collect()
     }
 }
 
@@ -123,5 +122,5 @@ pub fn lacks_delete(analysis: &Analysis, test_plan: &TestPlan) -> bool {
         .get(analysis.short(&test_plan.type_name));
     !test_plan.is_singleton()
         && !test_plan.can_delete()
-        && entry.is_none_or(|one| one.on_destroy.is_none())
+        && entry.is_none_or(|entry| entry.on_destroy.is_none())
 }

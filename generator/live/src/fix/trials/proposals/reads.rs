@@ -14,50 +14,54 @@ use gen_search::tree;
 use serde_json::json;
 
 impl Proposals<'_> {
-    /// Proposes to read an argument that got no value, if a new object has its property.
+    /// Proposes `read: always` for an argument that the provider does not read, if the raw read of a new object has it.
     pub(super) fn unread_property(&self, path: &str) -> Vec<Fix> {
-        let is_unread = self
-            .test_plan
-            .attribute(path)
-            .is_some_and(|one| !one.is_readable() && !one.sensitive && !one.write_only);
+        let is_unread = self.test_plan.attribute(path).is_some_and(|attribute| {
+            !attribute.is_readable() && !attribute.sensitive && !attribute.write_only
+        });
         let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
-        let value = self
+        let Some(value) = self
             .table
             .first_read()
-            .and_then(|read| read.pointer(&pointer));
-        let evidence = "responses have the value, although the document omits it";
-        let Some(value) = value.filter(|one| is_unread && !one.is_null()) else {
+            .and_then(|read| read.pointer(&pointer))
+        else {
             return Vec::new();
         };
-        let read = Fix::attribute(path, "read", "always", evidence);
-        match body::is_empty(value) {
-            true => vec![read],
-            false => vec![
-                read.clone(),
-                read.and(&["attributes", path, "default"], "server"),
-            ],
+        if !is_unread || value.is_null() {
+            return Vec::new();
         }
+        let evidence = "responses have the value, although the document omits it";
+        let read = Fix::attribute(path, "read", "always", evidence);
+        if body::is_empty(value) {
+            return vec![read];
+        }
+        // Once it is read, a value that the server has filled in may show as drift, unless it is left to the server.
+        let with_server_default = read.clone().and(&["attributes", path, "default"], "server");
+        vec![read, with_server_default]
     }
 
-    /// A data source follows a `from` to a property that its schema lacks only with `undocumented`. Its check passes only
-    /// with all values, so one fix has them all.
+    /// Proposes `undocumented` for the attributes that the data source `source` does not read.
+    ///
+    /// The mapping may read an attribute `from` a property that the data source's schema lacks. The data source follows
+    /// that only with `undocumented`. Its check passes only with all values, so one fix covers all such attributes.
     pub(super) fn undocumented_in(&self, source: &str) -> Option<Fix> {
-        let declared = &self.analysis.model.data_sources.get(source)?.attributes;
+        let source_attributes = &self.analysis.model.data_sources.get(source)?.attributes;
         let pointer = |attribute: &Attribute| body::as_pointer(&attribute.wire) + "/";
         let mut fix = Fix {
             entries: Vec::new(),
             evidence: "the responses of its data sources have the value too".to_owned(),
         };
         for (name, attribute) in &self.test_plan.resource.attributes {
-            let is_followed = match declared.get(name) {
+            // The data source reads the property if it has an attribute for it, or for an object around it.
+            let is_read_by_source = match source_attributes.get(name) {
                 Some(namesake) => pointer(namesake) == pointer(attribute),
-                None => declared
+                None => source_attributes
                     .values()
                     .any(|holder| pointer(attribute).starts_with(&pointer(holder))),
             };
             if attribute.is(Fact::MappedFrom)
                 && !attribute.has_mapped("undocumented")
-                && !is_followed
+                && !is_read_by_source
             {
                 fix = with_declaration(fix, name, attribute);
             }
@@ -65,20 +69,22 @@ impl Proposals<'_> {
         (!fix.entries.is_empty()).then_some(fix)
     }
 
-    /// Proposes an envelope if the `keys` of a value lead through the object's own name.
+    /// Proposes an envelope if the `keys` of a value lead through the object's own name, as `pets`, `tf-abc`, `motto` do.
+    /// The name is recognised by the run's token, which is part of every name.
     pub(super) fn envelope_by_name(&self, keys: &[String]) -> Vec<Fix> {
-        let Some(at) = keys
+        let Some(name_position) = keys
             .iter()
             .position(|key| key.to_lowercase().contains(&self.table.token))
         else {
             return Vec::new();
         };
-        let envelope = tree::spelled(&[&keys[..at], &["*".to_owned()]].concat());
+        let envelope = tree::spelled(&[&keys[..name_position], &["*".to_owned()]].concat());
         let fix = Fix::new(
             &["read", "unwrap"],
             envelope,
             "the read returns the object under its name",
         );
+        // The second fix is for a document whose response schema lacks the envelope.
         vec![fix.clone(), fix.and(&["read", "undocumented"], true)]
     }
 }

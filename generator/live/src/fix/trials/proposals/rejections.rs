@@ -6,7 +6,7 @@
 //! | An update of `motto` without `rank`: "rank is required" | A `default`, a larger body, and last `required` |
 //! | Every update that repeats `code`: "code cannot be changed" | An `update.body` without `code` |
 
-use super::{Proposals, update_body_fixes};
+use super::{Proposals, TOP_LEVEL, update_body_fixes};
 use crate::body;
 use crate::fix::derive::Fix;
 use crate::fixture::unknown_properties;
@@ -17,6 +17,7 @@ use crate::table::blame::named_arguments;
 use gen_model::model::{Attribute, Kind, Presence, Sent};
 use serde_json::{Value as Json, json};
 
+/// Each argument that is left out of the body costs a trial.
 const MOST_SUSPECTS: usize = 6;
 
 impl Proposals<'_> {
@@ -30,6 +31,7 @@ impl Proposals<'_> {
         for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
             let is_optional =
                 attribute.presence != Presence::Required && !self.test_plan.is_overridden(name);
+            // `default: null` makes the create send null, which is of no use if that was just rejected.
             let has_refused_null = sent_value(rejection, attribute).is_some_and(Json::is_null);
             if is_optional && !has_refused_null {
                 fixes.push(Fix::attribute(name, "default", Json::Null, &evidence));
@@ -54,8 +56,9 @@ impl Proposals<'_> {
             let evidence = rejected_update(sent, rejection.status);
             let is_unconfigured = body::get(&failure.config, name).is_null();
             if is_unconfigured && attribute.presence != Presence::Required {
+                // The likeliest default first. The value that the server has just rejected is left out.
                 let mut defaults =
-                    Vec::from_iter(self.initial_value(name).or(empty(&attribute.kind)));
+                    Vec::from_iter(self.initial_value(name).or(empty_value(&attribute.kind)));
                 defaults.push(Json::Null);
                 defaults.retain(|value| Some(value) != sent);
                 fixes.extend(
@@ -63,6 +66,7 @@ impl Proposals<'_> {
                         .into_iter()
                         .map(|value| Fix::attribute(name, "default", value, &evidence)),
                 );
+                // The checked argument itself is not made required here: `unconfigured` decides that.
                 if name != path {
                     requirements.push(Fix::attribute(name, "required", true, &evidence));
                 }
@@ -77,45 +81,43 @@ impl Proposals<'_> {
         [fixes, requirements].concat()
     }
 
-    /// If no update works, proposes bodies that each lack one unchanged argument: those that the error names, or any.
+    /// If no update works, the server may reject every body that repeats some argument. Proposes bodies that each lack
+    /// one unchanged argument: those that the error names, or any if it names none.
     pub(super) fn without_offender(&self, path: &str, failure: &Failure) -> Vec<Fix> {
-        let has_updated = self
-            .outcome
-            .cells
-            .keys()
-            .any(|(_, other)| self.outcome.is_proven(Step::Update, other));
-        let Some(rejection) = failure.rejection().filter(|_| !has_updated) else {
+        let Some(rejection) = failure.rejection() else {
             return Vec::new();
         };
-        let mut updated = arguments(&self.test_plan.resource.attributes, 0);
-        updated.retain(|(_, one)| matches!(one.sent, Sent::Always | Sent::OnUpdate));
-        let (sent, named) = (
-            body::members(&rejection.sent),
-            named_arguments(self.test_plan, &rejection.body),
-        );
-        let suspects = updated.iter().filter(|(name, one)| {
-            name != body::root(path)
-                && sent
-                    .iter()
-                    .any(|member| member.key() == body::normalised(&one.request_property()))
-                && (named.is_empty() || named.iter().any(|(other, _)| *other == name))
+        let mut checks = self.outcome.cells.keys();
+        if checks.any(|(_, argument)| self.outcome.is_proven(Step::Update, argument)) {
+            return Vec::new();
+        }
+        let mut updatable = arguments(&self.test_plan.resource.attributes, TOP_LEVEL);
+        updatable.retain(|(_, attribute)| matches!(attribute.sent, Sent::Always | Sent::OnUpdate));
+        let sent_members = body::members(&rejection.sent);
+        let blamed = named_arguments(self.test_plan, &rejection.body);
+        let suspects = updatable.iter().filter(|(name, attribute)| {
+            let is_unchanged = name != body::root(path);
+            let property = body::normalised(&attribute.request_property());
+            let was_sent = sent_members.iter().any(|member| member.key() == property);
+            let may_be_blamed =
+                blamed.is_empty() || blamed.iter().any(|(blamed, _)| *blamed == name);
+            is_unchanged && was_sent && may_be_blamed
         });
-        let fix = |(name, _): &(String, _)| {
-            let others = updated
-                .iter()
-                .map(|(other, _)| other.as_str())
-                .filter(|other| other != name);
+        let body_without = |(suspect, _): &(String, _)| {
+            let names = updatable.iter().map(|(name, _)| name.as_str());
+            let remaining = names.filter(|name| name != suspect);
             let evidence = format!(
-                "an update that repeats `{name}` returns {}",
+                "an update that repeats `{suspect}` returns {}",
                 rejection.status
             );
-            Fix::new(&["update", "body"], Json::from_iter(others), &evidence)
+            Fix::new(&["update", "body"], Json::from_iter(remaining), &evidence)
         };
-        suspects.take(MOST_SUSPECTS).map(fix).collect()
+        suspects.take(MOST_SUSPECTS).map(body_without).collect()
     }
 }
 
-/// The argument's value in the request; `None` if that omits it.
+/// The argument's value in the request; `None` if that omits it. The body may have an envelope, so this takes the
+/// outermost property with the argument's name.
 fn sent_value<'e>(write: &'e Exchange, attribute: &Attribute) -> Option<&'e Json> {
     let property = attribute.request_path().pop()?;
     let members = body::members(&write.sent).into_iter();
@@ -125,6 +127,7 @@ fn sent_value<'e>(write: &'e Exchange, attribute: &Attribute) -> Option<&'e Json
         .map(|member| member.value)
 }
 
+/// The evidence for a line, from the value that the rejected update had for the line's argument.
 fn rejected_update(sent: Option<&Json>, status: u16) -> String {
     let content = match sent {
         None => "without it",
@@ -135,7 +138,7 @@ fn rejected_update(sent: Option<&Json>, status: u16) -> String {
     format!("an update {content} returns {status}")
 }
 
-fn empty(kind: &Kind) -> Option<Json> {
+fn empty_value(kind: &Kind) -> Option<Json> {
     match kind {
         Kind::String => Some(json!("")),
         Kind::List(_) | Kind::Set(_) => Some(json!([])),

@@ -19,11 +19,12 @@ impl Proposals<'_> {
     /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
     pub(super) fn removals(&self, step: Step, path: &str, failure: &Failure) -> Vec<Fix> {
         let attribute = self.test_plan.attribute(path);
-        let is_decided = attribute
+        let is_stated_by_user = attribute
             .is_some_and(|attribute| derive::is_stated(attribute, &["default", "computed"]));
+        // A limited check means that the provider follows its mapping, although that does less than the check asks for.
         let is_limited = matches!(self.outcome.cell(step, path), Some(Cell::Limited(_)));
-        // The provider then does what the user's own line asks for.
-        let is_intended = is_decided && is_limited;
+        // If the user's own `default` or `computed` is the cause, there is nothing to fix.
+        let is_intended = is_stated_by_user && is_limited;
         if !self.is_optional(path) || is_intended {
             return Vec::new();
         }
@@ -45,6 +46,7 @@ impl Proposals<'_> {
         fixes
     }
 
+    /// The lines that change what a removal sends. For a nested argument, the last one gives its object an empty default.
     fn other_removals(&self, path: &str) -> Vec<Fix> {
         let mut fixes = vec![
             Fix::attribute(path, "clear", "send_null", "null clears it on the server"),
@@ -68,7 +70,8 @@ impl Proposals<'_> {
         fixes
     }
 
-    /// The line with which the provider no longer tries to remove the argument.
+    /// The line with which the provider no longer tries to remove the argument: `required` if even the smallest create had
+    /// it, or else `default: server` if there is no constant value to go back to.
     fn without_removal(&self, path: &str, failure: &Failure) -> Option<Fix> {
         let is_rejected = failure.rejection().is_some();
         let evidence = if is_rejected {
@@ -87,16 +90,17 @@ impl Proposals<'_> {
             .then(|| Fix::attribute(path, "default", "server", evidence))
     }
 
-    /// Leaves to the server an attribute that has changed when `written` did, as a `hash` does with a `password`.
+    /// Leaves to the server an unconfigured attribute that has changed when `written` did, as a `hash` does with a
+    /// `password`.
     pub(super) fn derived_by_server(&self, written: &str, failure: &Failure) -> Vec<Fix> {
         let path = failure.attribute.as_str();
         let is_unplanned = matches!(
             failure.cause,
             Cause::ProviderWarning | Cause::UnexpectedPlan
         );
-        let is_other = !written.is_empty() && !body::is_related(path, written);
+        let is_another_argument = !written.is_empty() && !body::is_related(path, written);
         let is_unconfigured = self.is_optional(path) && body::get(&failure.config, path).is_null();
-        if !is_unplanned || !is_other || !is_unconfigured {
+        if !is_unplanned || !is_another_argument || !is_unconfigured {
             return Vec::new();
         }
         let evidence = format!("a write of `{written}` changes it");
@@ -121,6 +125,6 @@ impl Proposals<'_> {
     fn is_generated(&self, path: &str) -> bool {
         let pointer = self.test_plan.envelope() + &tree::pointer(&self.test_plan.wire_keys(path));
         let reads = self.table.twin_reads();
-        reads.is_some_and(|(first, twin)| first.pointer(&pointer) != twin.pointer(&pointer))
+        reads.is_some_and(|(first, second)| first.pointer(&pointer) != second.pointer(&pointer))
     }
 }
