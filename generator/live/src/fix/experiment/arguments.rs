@@ -5,6 +5,9 @@
 //!   stored:      compare the list, try other shapes of the value, remove it, and restore what the object had
 //!   not stored:  ask for it in a query, and note the configuration for a later create
 //! ```
+//!
+//! Plain arguments come first, then references to other objects. Last, two updates in a row show whether a partial
+//! update erases what it omits.
 
 use super::Experiment;
 use super::list::After;
@@ -17,37 +20,36 @@ use gen_model::model::{Kind, Operation};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// Sets and clears each argument, and records the responses in `self.table`. A reference gets a new target.
-    pub(super) async fn update_arguments(&mut self) {
-        let most = self.context.options.most_arguments();
+    /// Sets and clears each argument, and records the responses in `self.table`. It ends early if the run is stopped, or
+    /// no object is left to work on.
+    pub(super) async fn update_arguments(&mut self) -> Option<()> {
+        let limit = self.context.options.most_arguments();
         for path in candidates(self.test_plan) {
-            if self.table.arguments.len() < most
+            if self.table.arguments.len() < limit
                 && !self.is_left_to_lifecycle(&path)
                 && let Some(value) = self.new_test_value(&path)
-                && self.measure_argument(&path, value).await.is_none()
             {
-                return;
+                self.measure_argument(&path, value).await?;
             }
         }
         let references = self.test_plan.references.iter();
-        let references = references.filter(|(path, one)| {
-            !one.is_parent
+        let references = references.filter(|(path, reference)| {
+            // A parent is a part of the object's URL, which no update changes.
+            !reference.is_parent
                 && !self.is_left_to_lifecycle(path)
                 && !self.test_plan.is_skipped(path)
                 && self.test_plan.attribute(path).is_some()
                 && !self.fixture.is_withheld(path)
         });
-        for (path, reference) in Vec::from_iter(references.take(most)) {
-            if let Ok(value) = self.fixture.second_target(path, reference).await
-                && self.measure_argument(path, value).await.is_none()
-            {
-                return;
+        for (path, reference) in Vec::from_iter(references.take(limit)) {
+            // The test value of a reference is the key of another object, which is created for it.
+            if let Ok(value) = self.fixture.second_target(path, reference).await {
+                self.measure_argument(path, value).await?;
             }
         }
-
-        if self.measure_mutual_needs().await.is_some() {
-            self.check_merging().await;
-        }
+        self.measure_mutual_needs().await?;
+        self.check_merging().await;
+        Some(())
     }
 
     /// Whether the experiment skips an argument that the record has as proven. It still needs such arguments to find
@@ -56,16 +58,17 @@ impl Experiment<'_> {
         if !self.recorded.proven.contains_key(path) {
             return false;
         }
-        self.context.effort.is_quick || (self.has_updated() && !self.compares_list)
+        self.context.effort.is_quick || (self.has_working_update() && !self.compares_list)
     }
 
-    /// Updates only the free texts and the arguments in the overrides. For an existing singleton, which others rely on.
-    pub(super) async fn update_texts(&mut self) {
+    /// Updates a singleton that existed before the test. Others rely on it, so only free text is changed, and the
+    /// arguments to which the user's overrides give values.
+    pub(super) async fn update_singleton(&mut self) {
         for path in candidates(self.test_plan) {
             let test_values = self
                 .fixture
                 .test_values(&self.object.instance.marker, &path);
-            if test_values.is_some_and(|one| one.is_text() || one.is_given)
+            if test_values.is_some_and(|values| values.is_text() || values.is_given)
                 && let Some(value) = self.new_test_value(&path)
             {
                 self.measure_argument(&path, value).await;
@@ -73,11 +76,12 @@ impl Experiment<'_> {
         }
     }
 
-    /// The operation as a mapping names it, unless the model has it under `then`.
+    /// The operation as `METHOD /path`, for a mapping line. `None` if the model already has it under `then`.
     pub(super) fn unmodelled_call(&self, operation: Option<&Operation>) -> Option<String> {
-        let then = &self.test_plan.resource.operations.then;
-        let is_new = |other: &&Operation| then.iter().all(|one| one.call != **other);
-        operation.filter(is_new).map(|one| one.call())
+        let operation = operation?;
+        let mut follow_ups = self.test_plan.resource.operations.then.iter();
+        let is_modelled = follow_ups.any(|then| then.call == *operation);
+        (!is_modelled).then(|| operation.call())
     }
 
     /// Sets the argument, clears it again, and records the responses. `None` if no object is left to go on with.
@@ -105,6 +109,7 @@ impl Experiment<'_> {
                 .await;
         }
         if self.is_object_lost() {
+            // The argument gets no result, and the remaining ones need a new object.
             self.object = self.create_another(&[]).await.ok()?;
             return Some(());
         }
@@ -112,13 +117,16 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Whether the provider sets the argument by follow-up requests that the experiment cannot imitate.
+    /// Whether the provider handles the argument by follow-up requests (`then`) that the experiment cannot imitate.
     fn has_own_requests(&self, path: &str) -> bool {
         let (resource, root) = (&self.test_plan.resource, body::root(path));
-        let mut follow_ups = resource.operations.then.iter();
-        follow_ups.any(|then| {
-            then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
-        }) || resource.is_switched(path)
+        let follow_ups = &resource.operations.then;
+        let is_edited_by_element = follow_ups.iter().any(|then| then.edited() == Some(root));
+        let is_read_separately = follow_ups
+            .iter()
+            .any(|then| then.supplied().iter().any(|name| name == root));
+        // A switch is a request such as `POST /pets/{id}/activate`, which sets `status` without sending it.
+        is_edited_by_element || is_read_separately || resource.is_switched(path)
     }
 
     /// Fills `argument` from its update, and sends the further requests that the result calls for. `previous` is what
@@ -131,12 +139,14 @@ impl Experiment<'_> {
         update: Update,
     ) {
         let Update { write, operation } = update;
+        // A wire form means that reads have the value in another spelling, such as `"yes"` for `true`.
         let is_stored =
             self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
         argument.call = self.unmodelled_call(operation.as_ref());
         argument.control = self.repeat_without_change(path, &write).await;
         if !is_stored {
             argument.refused = self.configuration_with(path, &argument.value).await;
+            // The server has accepted the update. The read may only omit the value, or the value may be out of range.
             if write.reads().is_some() {
                 self.find_selection(&self.object.clone(), path, &argument.value)
                     .await;
@@ -152,6 +162,8 @@ impl Experiment<'_> {
         }
     }
 
+    /// The further requests for an argument whose test value an update has stored. `operation` is that update, unless it
+    /// was the resource's own.
     async fn measure_stored(
         &mut self,
         path: &str,
@@ -161,7 +173,7 @@ impl Experiment<'_> {
     ) {
         self.compare_with_list(&self.object.clone(), After::Update)
             .await;
-        let is_first_update = operation.is_none() && !self.has_updated();
+        let is_first_update = operation.is_none() && !self.has_working_update();
         if is_first_update {
             self.detect_request_token(path, &argument.value).await;
         }
@@ -180,7 +192,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// Whether the test value is a made-up string like the one that it has replaced, so that no request need restore that.
+    /// Whether the test value may stay, which saves the request that restores the previous one. That is so if one made-up
+    /// string has replaced another, and nothing else has changed.
     fn may_keep_test_value(&self, path: &str, argument: &Argument) -> bool {
         let is_made_up =
             |value: &Json| value.is_string() && body::mentions(value, &self.object.instance.marker);
@@ -191,7 +204,7 @@ impl Experiment<'_> {
             && !self.test_plan.is_overridden(path)
     }
 
-    /// Sets the object without this member first, which shows the member's default.
+    /// For a nested argument such as `limits.burst`, first sets `limits` without it. The read then shows its default.
     async fn set_objects_around(&mut self, path: &str) {
         for outer in self.test_plan.unset_objects_around(path) {
             if body::get(&self.object.instance.config, outer).is_null()
@@ -212,28 +225,21 @@ impl Experiment<'_> {
         test_value: &Json,
     ) -> Option<(Json, Json)> {
         let attribute = self.test_plan.attribute(path)?;
-        let is_word = |text: &&str| {
-            text.chars()
-                .all(|one| one.is_alphanumeric() || "_-".contains(one))
-        };
-        let words = test_value
-            .as_array()?
-            .iter()
-            .map(|one| one.as_str().filter(is_word));
-        let applies = words.collect::<Option<Vec<_>>>()?.is_sorted()
-            && matches!(attribute.kind, Kind::List(_))
+        let is_sorted_example = matches!(attribute.kind, Kind::List(_))
             && attribute.example.is_some()
-            && attribute.validators.is_empty()
+            && is_sorted_words(test_value);
+        let takes_made_up_words = attribute.validators.is_empty()
             && is_harmless(path)
             && !self.test_plan.is_overridden(path)
             && !self.test_plan.is_reference(path);
-        if !applies {
+        if !is_sorted_example || !takes_made_up_words {
             return None;
         }
         let value = unsorted(&self.object.instance.marker);
-        let read = self.update(encoding, path, &value).await.reads()?.1.clone();
+        let write = self.update(encoding, path, &value).await;
+        let (_, after) = write.reads()?;
         self.update(encoding, path, test_value).await;
-        Some((value, read))
+        Some((value, after.clone()))
     }
 
     /// Sets two optional arguments in turn, to see whether a partial update erases the argument that it omits.
@@ -255,8 +261,25 @@ impl Experiment<'_> {
         usable.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
         if self.is_partial() && usable.len() > 1 {
             for (path, value) in &usable[..2] {
+                // This records an erased value in the table's `erases_omitted`.
                 self.set(path, value).await;
             }
         }
     }
+}
+
+/// Whether it is a list of plain words in ascending order, such as `["blue", "dark-red"]`.
+fn is_sorted_words(value: &Json) -> bool {
+    let Some(elements) = value.as_array() else {
+        return false;
+    };
+    let is_word = |text: &&str| {
+        text.chars()
+            .all(|character| character.is_alphanumeric() || "_-".contains(character))
+    };
+    let words: Option<Vec<_>> = elements
+        .iter()
+        .map(|element| element.as_str().filter(is_word))
+        .collect();
+    words.is_some_and(|words| words.is_sorted())
 }

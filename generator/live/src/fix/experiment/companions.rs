@@ -14,6 +14,7 @@ use crate::table::{Write, blame::named_arguments, trace::Trace};
 use gen_model::model::Presence;
 use serde_json::Value as Json;
 
+/// Each suggested companion costs a write.
 const MOST_TRIED: usize = 4;
 
 impl Experiment<'_> {
@@ -24,10 +25,12 @@ impl Experiment<'_> {
         value: &Json,
         error: &Json,
     ) -> Option<Write> {
+        // Known companions were in the rejected update already. In an existing singleton, no further setting is touched.
         if !self.fixture.companions(path).is_empty() || self.table.is_borrowed {
             return None;
         }
         let is_updated = |other: &str| self.test_plan.is_updated(other);
+        // A reference may have to change with this one, as a device's rack does with its site. That is tried first.
         let mut needs = self.fixture.dependents(path);
         needs.retain(|other| self.test_plan.is_updated(other));
         let mut suggested = self.suggested_companions(path, error, is_updated);
@@ -41,7 +44,8 @@ impl Experiment<'_> {
             match self.tracer(path, value).in_update(&write) {
                 // Still rejected.
                 None => {}
-                // A flag such as `reset_url` only makes the server disregard the value.
+                // A flag such as `reset_url` only makes the server disregard the value. It is no companion, so the update is
+                // undone.
                 Some(Trace::Ignored) => {
                     let original = body::get(self.table.first_config(), path).clone();
                     self.update(&self.encoding(), path, &original).await;
@@ -53,7 +57,8 @@ impl Experiment<'_> {
         None
     }
 
-    /// Repeats a rejected create without each argument that `error` suggests, as of two owners only one may be set.
+    /// Repeats a rejected create without each configured argument that `error` suggests: the server may allow only one of
+    /// `user_id` and `group_id`.
     pub(super) async fn create_without_conflict(
         &mut self,
         test_value: &Assignment,
@@ -63,7 +68,8 @@ impl Experiment<'_> {
         if !self.fixture.companions(path).is_empty() {
             return None;
         }
-        let mut suggested = self.suggested_companions(path, error, |_| true);
+        let any_argument = |_: &str| true;
+        let mut suggested = self.suggested_companions(path, error, any_argument);
         suggested.retain(|companions| !companions.excludes.is_empty());
         for companions in suggested {
             self.note_companions(path, companions);
@@ -76,7 +82,8 @@ impl Experiment<'_> {
         None
     }
 
-    /// The optional arguments that the error names, then those whose last word it has.
+    /// One guess for each optional argument that the error names, then for each whose last word it has: "unit" for
+    /// `width_unit`. An unset argument is taken to be needed, and a configured one to be excluded.
     fn suggested_companions(
         &self,
         path: &str,
@@ -96,7 +103,8 @@ impl Experiment<'_> {
                 || self.fixture.is_withheld(other)
         };
 
-        let mut others = arguments(&test_plan.resource.attributes, 1);
+        let nesting_depth = 1;
+        let mut others = arguments(&test_plan.resource.attributes, nesting_depth);
         others.retain(|(other, attribute)| {
             attribute.presence != Presence::Required && !body::is_related(other, path)
         });
@@ -117,20 +125,19 @@ impl Experiment<'_> {
         suggested
     }
 
-    /// Measures again each unstored argument that another needs, now with that one: a unit may need a width too.
+    /// Retries each argument that no update has stored, if another argument needs it. If `width` needs `unit`, then
+    /// `unit` may need `width` too. `None` if no object is left to go on with.
     pub(super) async fn measure_mutual_needs(&mut self) -> Option<()> {
         for path in Vec::from_iter(self.table.arguments.keys().cloned()) {
-            for other in self.fixture.companions(&path).needs {
-                if let Some(argument) = self.table.arguments.get(&other)
-                    && argument
-                        .update
-                        .as_ref()
-                        .is_some_and(|one| !self.is_stored(&other, &argument.value, one))
-                    && self.fixture.companions(&other).is_empty()
+            for needed in self.fixture.companions(&path).needs {
+                if let Some(argument) = self.table.arguments.get(&needed)
+                    && let Some(update) = &argument.update
+                    && !self.is_stored(&needed, &argument.value, update)
+                    && self.fixture.companions(&needed).is_empty()
                 {
                     let (needs, excludes) = (vec![path.clone()], Vec::new());
-                    self.note_companions(&other, Companions { needs, excludes });
-                    self.measure_argument(&other, argument.value.clone())
+                    self.note_companions(&needed, Companions { needs, excludes });
+                    self.measure_argument(&needed, argument.value.clone())
                         .await?;
                 }
             }
@@ -139,8 +146,9 @@ impl Experiment<'_> {
     }
 
     fn note_companions(&self, path: &str, companions: Companions) {
-        self.context.readjust(&self.test_plan.type_name, |all| {
-            all.companions.insert(path.to_owned(), companions);
-        });
+        self.context
+            .readjust(&self.test_plan.type_name, |adjustments| {
+                adjustments.companions.insert(path.to_owned(), companions);
+            });
     }
 }

@@ -5,6 +5,9 @@
 //! | "param is missing: pet" | The envelope `{"pet": {…}}` |
 //! | "colour is required" | A `colour` (see `fixture/rejection.rs`) |
 //! | Any other error, and the create had an `id` | No `id`, which the server may assign |
+//!
+//! The first object becomes the test object, and its create is recorded in the table. Other modules create further
+//! objects with [`Experiment::create_another`], which does not adjust to errors.
 
 use super::requests::Encoding;
 use super::{Assignment, Experiment, TestObject};
@@ -31,9 +34,11 @@ impl Experiment<'_> {
     /// Creates the test object with only the required arguments; `None` if that fails.
     pub(super) async fn create_first(&mut self) -> Option<()> {
         let mut instance = self.fixture.instance(self.test_plan);
-        let initial = self.context.adjustments(&self.test_plan.type_name);
+        let adjustments_before = self.context.adjustments(&self.test_plan.type_name);
         let Some(exchange) = self.create_valid(&mut instance).await else {
-            self.context.adjust(&self.test_plan.type_name, initial);
+            // None of the guesses has helped, so the lifecycle must not start with them.
+            self.context
+                .adjust(&self.test_plan.type_name, adjustments_before);
             (self.table.create_wrap, self.table.refused_id) = (None, None);
             return None;
         };
@@ -47,10 +52,12 @@ impl Experiment<'_> {
             config: instance.config,
             response: (&exchange).into(),
             headers: headers.collect(),
-            id: test_object.as_ref().and_then(|one| self.own_id(one.index)),
+            id: test_object
+                .as_ref()
+                .and_then(|object| self.id_from_server(object.index)),
             read: test_object
                 .as_ref()
-                .map(|one| one.read.clone())
+                .map(|object| object.read.clone())
                 .unwrap_or_default(),
             // The wait for a busy object is no lag of the read.
             lag: if self.table.settling.is_some() {
@@ -73,20 +80,21 @@ impl Experiment<'_> {
                 Ok(exchange) => return Some(exchange),
                 Err(rejected) => rejected,
             };
-            if rejected.is_unsent()
-                || !self.fixture.is_rejected(instance).await
-                || !self.adjust_to_error(instance, &rejected)
-            {
+            // A create that has failed but left an object must not be repeated.
+            let may_repeat = !rejected.is_unsent() && self.fixture.is_rejected(instance).await;
+            if !may_repeat || !self.adjust_to_error(instance, &rejected) {
                 break;
             }
         }
         None
     }
 
-    /// `None` if the values are invalid, or a parent cannot be created. The lifecycle reports that.
+    /// Fills the instance's configuration. `None` if the values are invalid, or a parent cannot be created. The lifecycle
+    /// reports that.
     async fn configure(&mut self, instance: &mut Instance) -> Option<()> {
         let result = self.fixture.configure(self.test_plan, instance).await;
-        // A raw create can omit a reference without a target, which shows whether the server needs it.
+        // If the run has no object for a reference, a raw create can omit it, which shows whether the server needs it.
+        // The configuration must still have the marker, by which the cleanup finds the object.
         let omits_reference = || {
             self.fixture.expect_targets(self.test_plan).is_err()
                 && body::mentions(&instance.config, &instance.marker)
@@ -131,29 +139,31 @@ impl Experiment<'_> {
         (is_made_up && id::ASSIGNED.contains(&name.as_str())).then(|| name.clone())
     }
 
-    /// A request envelope that the error names as missing.
+    /// A request envelope that the error names as missing: `pet` for "param is missing: pet".
     pub(super) fn missing_wrap(&self, rejected: &Response) -> Option<String> {
         let words = body::words(&rejected.body);
-        let says = |word: &str| words.iter().any(|one| one == word);
+        let error_has = |expected: &str| words.iter().any(|word| word == expected);
         let is_missing = ["missing", "required", "expected", "must"]
             .into_iter()
-            .any(says);
-        let noun = self.test_plan.type_name.rsplit('_').next();
-        let attributes = &self.test_plan.resource.attributes;
-        let mut names = noun
-            .into_iter()
-            .chain(envelope::OF_REQUESTS.iter().copied());
+            .any(error_has);
         let blames_argument = !named_arguments(self.test_plan, &rejected.body).is_empty();
         if !is_missing || blames_argument || !matches!(rejected.status, 400 | 422) {
             return None;
         }
+        // An envelope has the resource's noun or a usual name.
+        let noun = self.test_plan.type_name.rsplit('_').next();
+        let mut names = noun
+            .into_iter()
+            .chain(envelope::OF_REQUESTS.iter().copied());
         // A key of the error itself, or an attribute's name, is no envelope.
+        let attributes = &self.test_plan.resource.attributes;
         let name = names.find(|name| {
-            says(name) && rejected.body.get(name).is_none() && !attributes.contains_key(*name)
+            error_has(name) && rejected.body.get(name).is_none() && !attributes.contains_key(*name)
         });
         name.map(str::to_owned)
     }
 
+    /// Sends one create. It is announced to the server's guard first, which journals the object for the cleanup.
     async fn create(&mut self, instance: &Instance) -> Result<Exchange, Response> {
         let encoding = Encoding {
             create_wrap: self.table.create_wrap.clone(),
@@ -166,14 +176,14 @@ impl Experiment<'_> {
         if self
             .instances
             .iter()
-            .all(|one| one.marker != instance.marker)
+            .all(|known| known.marker != instance.marker)
         {
             self.instances.push(instance.clone());
         }
         let scope = self.fixture.scope(self.test_plan, instance);
         let intent = fixture::intent(self.test_plan, instance, scope);
         self.context.server.expect_create(Some(intent));
-        let result = self.write(&request).await;
+        let result = self.send_write(&request).await;
         self.context.server.expect_create(None);
         result
     }
@@ -200,16 +210,17 @@ impl Experiment<'_> {
             return Err(CreateError::NoResult);
         }
         let mut extra = extra.to_vec();
-        // An object comes before its members.
+        // An object such as `limits` is set before `limits.burst`, which it would otherwise overwrite.
         extra.sort_by_key(|(path, _)| path.len());
         for (path, value) in &extra {
+            // A nested argument may need its object, with the other members that the object requires.
             let mut unset = Vec::from_iter(self.test_plan.unset_objects_around(path));
             unset.retain(|outer| body::get(&instance.config, outer).is_null());
             for outer in unset {
                 let object = self
                     .fixture
                     .test_values(&instance.marker, outer)
-                    .and_then(|mut one| one.values.pop());
+                    .and_then(|mut test_values| test_values.values.pop());
                 body::set(&mut instance.config, outer, object.unwrap_or_default());
             }
             body::set(&mut instance.config, path, value.clone());

@@ -24,26 +24,27 @@ impl Experiment<'_> {
                 unstored.push((path.clone(), argument.value.clone()));
             }
         }
-        // A test value has the test object's marker, but the cleanup finds a new object only by its own. So some
-        // argument must keep that one.
+        // The cleanup finds a new object by that object's own marker, while the test values have the test object's. If
+        // they would replace every value with a marker, the arguments that carry it are left out.
         let Instance { config, marker, .. } = &self.object.instance;
-        let mut rest = config.clone();
+        let mut remaining_config = config.clone();
         for (path, _) in &unstored {
-            body::set(&mut rest, path, Json::Null);
+            body::set(&mut remaining_config, path, Json::Null);
         }
-        if !body::mentions(&rest, marker) {
+        if !body::mentions(&remaining_config, marker) {
             unstored.retain(|(path, _)| !body::mentions(body::get(config, path), marker));
         }
         [self.members_of_unset_objects(&unstored), unstored].concat()
     }
 
+    /// Whether a create sends the argument, no update has stored it, and no query has shown it.
     fn needs_create(&self, path: &str, argument: &Argument) -> bool {
         let is_in_create = self
             .test_plan
             .attribute(path)
             .is_some_and(|attribute| attribute.sent != Sent::OnUpdate);
         let is_stored = match argument.trace(&self.tracer(path, &argument.value)) {
-            // A counter changes whatever is sent.
+            // A number that has changed to some other value may be a counter, which changes whatever is sent.
             Some(Trace::Altered(_)) => !argument.value.is_number(),
             trace => trace.is_some_and(|trace| trace.is_stored()),
         };
@@ -60,6 +61,7 @@ impl Experiment<'_> {
             }
             match self.observe_create(&group).await {
                 Some(Write::Rejected(rejected)) if group.len() > 1 => {
+                    // A value with the same error as in its update needs no create of its own.
                     let (invalid, rest): (Vec<_>, Vec<_>) = group
                         .into_iter()
                         .partition(|(path, _)| self.repeats_rejection(path, &rejected));
@@ -100,32 +102,34 @@ impl Experiment<'_> {
                 .all(|text| texts.contains(text))
     }
 
-    /// Creates an object with the test values, and deletes it again.
+    /// Creates an object with the test values, and deletes it again. The result compares its read with that of the first
+    /// object. `None` if the create was not sent, or no read has found its object.
     pub(super) async fn observe_create(&mut self, group: &[Assignment]) -> Option<Write> {
         self.expect_comparison();
         let created = self.create_with_values(group).await;
         self.expect_no_comparison();
-        let other = match created {
-            Ok(other) => other,
+        let object = match created {
+            Ok(object) => object,
             Err(CreateError::Rejected(response)) => return Some(Write::Rejected(response)),
             Err(CreateError::NoResult) => return None,
         };
-        self.compare_with_list(&other, After::Create).await;
+        self.compare_with_list(&object, After::Create).await;
         for (path, value) in group {
-            // A query was already tried after the update, and the document does not say that reads have the value.
+            // Another search for a query is futile if the one after the update has failed, and the document does not say
+            // that reads have the value.
             let is_unreturned = self.test_plan.is_updated(path)
                 && self
                     .test_plan
                     .attribute(path)
                     .is_some_and(|attribute| !attribute.is_readable());
             if !is_unreturned {
-                self.find_selection(&other, path, value).await;
+                self.find_selection(&object, path, value).await;
             }
         }
-        self.discard(&other).await;
+        self.discard(&object).await;
         Some(Write::Accepted {
             before: self.table.first_read().cloned().unwrap_or_default(),
-            after: other.read,
+            after: object.read,
         })
     }
 
@@ -133,27 +137,28 @@ impl Experiment<'_> {
     /// another of the group, as a width lacks its unit. So a create with that test value alone decides.
     async fn note_created(&mut self, group: &[Assignment], write: &Write) {
         for test_value @ (path, value) in group {
-            let update = self
-                .table
-                .arguments
-                .get(path)
-                .and_then(|one| one.update.as_ref());
-            let needs_own_create = group.len() > 1
-                && update.is_some_and(|one| !self.is_stored(path, value, one))
-                && matches!(
-                    self.tracer(path, value).in_create(write),
-                    Some(Trace::At(_))
-                );
-            let create = match needs_own_create {
-                true if self.fixture.is_withheld(path) => None,
-                true => self.observe_create(std::slice::from_ref(test_value)).await,
-                false => Some(write.clone()),
+            let argument = self.table.arguments.get(path);
+            let update = argument.and_then(|argument| argument.update.as_ref());
+            let has_update_failed =
+                update.is_some_and(|update| !self.is_stored(path, value, update));
+            let is_stored_by_create = matches!(
+                self.tracer(path, value).in_create(write),
+                Some(Trace::At(_))
+            );
+            let needs_own_create = group.len() > 1 && has_update_failed && is_stored_by_create;
+            let create = if !needs_own_create {
+                Some(write.clone())
+            } else if self.fixture.is_withheld(path) {
+                None
+            } else {
+                self.observe_create(std::slice::from_ref(test_value)).await
             };
             self.table.arguments.entry(path.clone()).or_default().create = create;
         }
     }
 
-    /// One member of each nested object that no create has set, because a create may fill in the other members.
+    /// One member of each nested object that no create has set. A create with `limits.label` shows the defaults that the
+    /// server fills in for the other members of `limits`.
     fn members_of_unset_objects(&self, unstored: &[Assignment]) -> Vec<Assignment> {
         let is_always_sent = |path: &str| {
             self.test_plan

@@ -14,6 +14,7 @@ impl Experiment<'_> {
     /// The test object's configuration after an update of the argument, with its companions.
     pub(super) async fn configuration_with(&mut self, path: &str, value: &Json) -> Json {
         let Instance { config, marker, .. } = &self.object.instance;
+        // The companions change relative to the configuration of the first create.
         let base = (self.table.first_config(), marker.as_str());
         let mut config = config.clone();
         for (changed, value) in self.fixture.changes(base, path, value).await {
@@ -31,11 +32,15 @@ impl Experiment<'_> {
         let mut instance = self.fixture.instance(self.test_plan);
         let mut changes = Vec::new();
         if let [(path, _)] = group
-            && let Some(refused) = self.table.arguments.get(path).map(|one| &one.refused)
-            && !refused.is_null()
+            && let Some(refused_config) = self
+                .table
+                .arguments
+                .get(path)
+                .map(|argument| &argument.refused)
+            && !refused_config.is_null()
         {
-            self.add_values(refused, "", &mut changes);
-            if self.must_reuse_marker(refused) {
+            self.add_values(refused_config, "", &mut changes);
+            if self.must_reuse_marker(refused_config) {
                 instance = self.object.instance.clone();
             }
         }
@@ -43,13 +48,14 @@ impl Experiment<'_> {
             let excluded = self.fixture.companions(path).excludes.into_iter();
             changes.extend(excluded.map(|other| (other, Json::Null)));
         }
+        // The test values take precedence over the repeated ones.
         changes.retain(|(other, _)| group.iter().all(|(path, _)| !body::is_within(other, path)));
         changes.extend_from_slice(group);
         self.create_as(instance, &changes).await
     }
 
-    /// Whether the new object could be recognised only by the test object's marker, which is among the `repeated` values.
-    /// That marker is free once the test object has been deleted.
+    /// Whether the new object must take over the test object's marker, by which the cleanup finds an object. That is so if
+    /// only the `repeated` values can carry a marker, and they have the test object's. It is free once that is deleted.
     fn must_reuse_marker(&self, repeated: &Json) -> bool {
         let marker = &self.object.instance.marker;
         !body::mentions(self.table.first_config(), marker)
@@ -57,17 +63,20 @@ impl Experiment<'_> {
             && !self.context.server.object(self.object.index).is_alive()
     }
 
-    /// Adds the values in `config`, except those that identify an object: a new one has its own.
+    /// Adds the values in `config` to `changes`, except those that identify an object: a new one has its own. `prefix` is
+    /// the path of `config`, such as `metadata.`, and empty at the top.
     fn add_values(&self, config: &Json, prefix: &str, changes: &mut Vec<Assignment>) {
         let marker = &self.object.instance.marker;
         for (name, value) in config.as_object().into_iter().flatten() {
             let path = format!("{prefix}{name}");
-            let first = body::get(self.table.first_config(), &path);
+            let carries_marker =
+                body::mentions(body::get(self.table.first_config(), &path), marker);
             let attribute = self.test_plan.attribute(&path);
-            let has_members = attribute.is_some_and(|one| one.kind.object().is_some());
-            if has_members && value.is_object() && body::mentions(first, marker) {
+            let has_members = attribute.is_some_and(|attribute| attribute.kind.object().is_some());
+            if carries_marker && has_members && value.is_object() {
+                // `metadata.name` identifies the object, but `metadata.labels` must be repeated.
                 self.add_values(value, &format!("{path}."), changes);
-            } else if !body::mentions(first, marker) && !self.test_plan.is_key(&path) {
+            } else if !carries_marker && !self.test_plan.is_key(&path) {
                 changes.push((path, value.clone()));
             }
         }

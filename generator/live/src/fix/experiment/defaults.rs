@@ -7,14 +7,16 @@ use super::{Assignment, Experiment};
 use crate::body;
 use crate::fix::derive;
 use gen_model::model::Kind;
-use serde_json::Value as Json;
 
 /// Each default costs an object.
 const MOST_DEFAULTS: usize = 6;
 
 impl Experiment<'_> {
-    /// Fills `self.table.follows_others`. The defaults that a removal needs share one object. A default that is only
-    /// preferable, to a line that would hide drift, gets its own object, in which the needed ones differ too.
+    /// Fills `self.table.follows_others`, for two kinds of default:
+    ///
+    /// - A *needed* one is the only way to remove its argument. These share one object.
+    /// - A *preferable* one could take the place of `clear: reset` or `default: server`, which hide drift. Each gets its
+    ///   own object, in which the needed ones differ too.
     pub(super) async fn check_defaults(&mut self) {
         let analysis = self.fixture.analysis;
         let (mut needed, mut preferable) = (Vec::new(), Vec::new());
@@ -39,8 +41,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// Whether the value has parts, which a server often builds from another argument, and some argument has had no
-    /// second value. Weights by label are `{}` only until there are labels.
+    /// Whether the server may build the value from an argument that the experiment could not vary, so that a comparison
+    /// would prove nothing. That is likely for a collection or JSON: weights by label are `{}` only until there are labels.
     fn may_follow_untried_argument(&self, path: &str) -> bool {
         let has_parts = self.test_plan.attribute(path).is_some_and(|attribute| {
             matches!(
@@ -51,6 +53,7 @@ impl Experiment<'_> {
         let is_untried = |argument_path: &String| {
             !body::is_related(argument_path, path) && !self.has_varied(argument_path)
         };
+        // `rows` has the paths of all arguments that are sent to the server.
         has_parts && self.test_plan.rows().iter().any(is_untried)
     }
 
@@ -75,12 +78,13 @@ impl Experiment<'_> {
                 .iter()
                 .all(|(path, _)| !body::is_related(other, path))
         });
+        // If no other argument can vary, no object is created, and the defaults count as constants.
         let mut state = None;
         if !others.is_empty() {
             let Ok(object) = self.create_another(&others).await else {
                 return;
             };
-            state = Some(self.decoded(&Json::Null, &object.read));
+            state = Some(self.decoded_read(&object.read));
             self.discard(&object).await;
         }
         for (path, initial) in defaults {

@@ -30,7 +30,7 @@ impl Experiment<'_> {
         {
             self.table.deletion = self.watch_deletion(&test_object, &read).await;
         }
-        // The cleanup confirms the deletion. It need not wait if the reads above already have.
+        // The cleanup confirms the deletion. It need not wait for the server if the reads above have waited already.
         let patience = match self.table.deletion {
             Some(_) => Duration::ZERO,
             None => self.context.options.timeout,
@@ -42,16 +42,16 @@ impl Experiment<'_> {
         is_gone
     }
 
-    /// Sends the delete, again with `If-Match` if the server asks for that, and last with the steps that must come before
-    /// it. Returns whether one was accepted.
+    /// Sends the delete, and again with `If-Match` if the server asks for that. If it is still rejected, it tries the steps
+    /// that must come first, such as a deactivation. Returns whether one was accepted.
     async fn send_delete(&mut self, test_object: &TestObject, mut delete: HttpRequest) -> bool {
-        let mut deleted = self.write(&delete).await;
+        let mut deleted = self.send_write(&delete).await;
         if let Err(rejected) = &deleted
             && matches!(rejected.status, 412 | 428)
             && let Some(etag) = &test_object.etag
         {
             delete.headers.push(("if-match".to_owned(), etag.clone()));
-            deleted = self.write(&delete).await;
+            deleted = self.send_write(&delete).await;
         }
         deleted.is_ok() || self.fixture.delete_in_steps(test_object.index).await
     }
@@ -63,10 +63,13 @@ impl Experiment<'_> {
         read: &HttpRequest,
     ) -> Option<Deletion> {
         let server = &self.context.server;
-        let exists = |read: &Exchange| {
-            let is_marked = body::is_marked(&read.body, &test_object.instance.marker)
-                || read.body == test_object.read;
-            read.is_success() && is_marked && deletion_mark(&read.body).is_none()
+        let marker = &test_object.instance.marker;
+        let exists = |response: &Exchange| {
+            // An object without a marker is recognised by its earlier read.
+            let is_same_object =
+                body::is_marked(&response.body, marker) || response.body == test_object.read;
+            // A deletion mark is a property such as `"state": "deleted"`.
+            response.is_success() && is_same_object && deletion_mark(&response.body).is_none()
         };
         let mut after = server.send(read).await.ok()?;
         let was_slow = exists(&after);
@@ -78,15 +81,16 @@ impl Experiment<'_> {
             404 | 410 => None,
             _ => server.list(&server.object(test_object.index)).await,
         };
-        let lacks_it = |all: Vec<_>| {
-            !all.iter()
-                .any(|one| body::is_marked(one, &test_object.instance.marker))
-        };
+        let is_unlisted = listed.is_some_and(|(elements, _)| {
+            !elements
+                .iter()
+                .any(|element| body::is_marked(element, marker))
+        });
         Some(Deletion {
             before: test_object.read.clone(),
             after: (&after).into(),
             was_slow,
-            is_unlisted: listed.is_some_and(|(all, _)| lacks_it(all)),
+            is_unlisted,
         })
     }
 }

@@ -4,8 +4,11 @@
 //! | --- | --- |
 //! | 412 or 428 | With `If-Match` |
 //! | 401, 403, 404, 405, 429 | None: the body is not at fault |
+//! | An error that names only the changed argument, once an update has worked | None: the value is at fault |
 //! | Any other, and no update has worked yet | With an argument that the error names, a field mask, or an envelope |
 //! | Any other | Another body [`Style`]: the changed arguments, all of them, or the object as it was read |
+//!
+//! An accepted update has failed too if it does not store the value, or erases another.
 
 use super::Experiment;
 
@@ -16,7 +19,8 @@ use gen_model::model::{Body, Kind, Method, Operation, Sent};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// The alternatives to try after `write` has failed, the smallest change first.
+    /// The alternatives to try after `write` has failed to set the argument to `value`, the smallest change first.
+    /// `config` is the configuration before that write.
     pub(super) fn dialects(
         &self,
         config: &Json,
@@ -30,6 +34,7 @@ impl Experiment<'_> {
         let Some(fault) = self.fault_of_request(config, path, value, write) else {
             return Vec::new();
         };
+        // Each alternative builds on the dialect so far, and keeps the first failure as its evidence.
         let mut base = self.table.dialect.clone();
         if base.because.is_empty() {
             base.because = fault;
@@ -44,38 +49,48 @@ impl Experiment<'_> {
             }];
         }
         let mut dialects = Vec::new();
-        if !self.has_updated() {
-            if let with @ Some(_) = self.missing_create_argument(write) {
-                dialects.push(Dialect {
-                    with,
-                    ..base.clone()
-                });
-            }
-            if let mask @ Some(_) = self.mask(update) {
-                dialects.push(Dialect {
-                    mask,
-                    ..base.clone()
-                });
-            }
-            if let wrap @ Some(_) = self.wrap(update, write) {
-                dialects.push(Dialect {
-                    wrap,
-                    ..base.clone()
-                });
-            }
-            if let name_in @ Some(_) = self.name_in(write) {
-                let style = Some(Style::Full);
-                dialects.push(Dialect {
-                    name_in,
-                    style,
-                    ..base.clone()
-                });
-            }
+        if !self.has_working_update() {
+            dialects = self.dialects_with_missing_part(&base, update, write);
         }
         for style in self.other_styles(update) {
-            let style = Some(*style);
             dialects.push(Dialect {
-                style,
+                style: Some(*style),
+                ..base.clone()
+            });
+        }
+        dialects
+    }
+
+    /// The alternatives that add something which every update may need.
+    fn dialects_with_missing_part(
+        &self,
+        base: &Dialect,
+        update: &Operation,
+        write: &Write,
+    ) -> Vec<Dialect> {
+        let mut dialects = Vec::new();
+        if let Some(argument) = self.missing_create_argument(write) {
+            dialects.push(Dialect {
+                with: Some(argument),
+                ..base.clone()
+            });
+        }
+        if let Some(parameter) = self.unsent_mask(update) {
+            dialects.push(Dialect {
+                mask: Some(parameter),
+                ..base.clone()
+            });
+        }
+        if let Some(envelope) = self.missing_envelope(update, write) {
+            dialects.push(Dialect {
+                wrap: Some(envelope),
+                ..base.clone()
+            });
+        }
+        if let Some(argument) = self.argument_for_name(write) {
+            dialects.push(Dialect {
+                name_in: Some(argument),
+                style: Some(Style::Full),
                 ..base.clone()
             });
         }
@@ -92,25 +107,30 @@ impl Experiment<'_> {
     ) -> Option<String> {
         if let Some(rejected) = write.rejection() {
             return match rejected.status {
+                // The status 0 stands for a request that was not sent.
                 0 | 401 | 403 | 404 | 405 | 429 => None,
-                // The update works, and another body would have the same value.
-                400 | 422 if self.has_updated() && self.blames_only(path, rejected) => None,
+                // The update works for other arguments, so the value is at fault, and any other body would have it too.
+                400 | 422 if self.has_working_update() && self.blames_only(path, rejected) => None,
                 status => Some(format!("returns {status}")),
             };
         }
-        if self.erased(config, path, write).is_some() {
+        if self.erased_argument(config, path, write).is_some() {
             return Some("erases other values".to_owned());
         }
         // A value that no response has may well be stored.
-        if self.tracer(path, value).in_update(write) == Some(Trace::Absent) && self.has_updated() {
+        if self.tracer(path, value).in_update(write) == Some(Trace::Absent)
+            && self.has_working_update()
+        {
             return None;
         }
         Some("does not store a change".to_owned())
     }
 
+    /// The body styles that are worth a try after the current one has failed.
     fn other_styles(&self, update: &Operation) -> &'static [Style] {
         let current = &self.table.dialect;
         match self.style() {
+            // A body template that has only the changed arguments can be filled with all of them.
             None if self.table.erases_omitted => &[Style::Full],
             // Any other style would lose what the mapping's body template adds, such as the id.
             _ if matches!(update.body, Body::Fixed(_)) && current.name_in.is_none() => &[],
@@ -133,7 +153,7 @@ impl Experiment<'_> {
         self.table.dialect.style.or(Style::of(update))
     }
 
-    /// Whether the updates so far have only the changed arguments.
+    /// Whether the updates so far have only the changed arguments, by their style or by a body template with `{*}`.
     pub(super) fn is_partial(&self) -> bool {
         match self.style() {
             Some(style) => style == Style::Changed,
@@ -142,15 +162,17 @@ impl Experiment<'_> {
     }
 
     /// A documented parameter such as `updateMask` that the model does not send.
-    fn mask(&self, update: &Operation) -> Option<String> {
+    fn unsent_mask(&self, update: &Operation) -> Option<String> {
+        if update.mask.is_some() {
+            return None;
+        }
         let mut parameters = self.fixture.analysis.documented(update)?.parameters.iter();
-        let mask = parameters
-            .find(|one| update.mask.is_none() && one.name.to_lowercase().ends_with("mask"))?;
+        let mask = parameters.find(|parameter| parameter.name.to_lowercase().ends_with("mask"))?;
         Some(mask.name.clone())
     }
 
     /// An envelope for an update that has none: that of the create, or else one that the error names.
-    fn wrap(&self, update: &Operation, write: &Write) -> Option<String> {
+    fn missing_envelope(&self, update: &Operation, write: &Write) -> Option<String> {
         if !update.wraps.is_empty() {
             return None;
         }
@@ -165,25 +187,28 @@ impl Experiment<'_> {
     /// A configured argument that the error names, and that the document has only in the create.
     pub(super) fn missing_create_argument(&self, write: &Write) -> Option<String> {
         let mut named = named_arguments(self.test_plan, &write.rejection()?.body).into_iter();
-        let (name, _) = named.find(|(name, one)| {
+        let (name, _) = named.find(|(name, attribute)| {
             let is_key = self.test_plan.resource.import.contains(name);
-            one.sent == Sent::OnCreate && !is_key && !self.object.instance.config[name].is_null()
+            attribute.sent == Sent::OnCreate
+                && !is_key
+                && !self.object.instance.config[name].is_null()
         })?;
         Some(name.clone())
     }
 
-    /// An update-only string argument that the error names, and that may have to repeat the object's name.
-    fn name_in(&self, write: &Write) -> Option<String> {
+    /// An update-only string argument that the error names, such as `new_name`, which may have to repeat the object's name.
+    fn argument_for_name(&self, write: &Write) -> Option<String> {
         let named = named_arguments(self.test_plan, &write.rejection()?.body);
         let is_unset = |name: &String| self.object.instance.config[name].is_null();
-        let (name, _) = named.into_iter().find(|(name, one)| {
-            one.sent == Sent::OnUpdate && one.kind == Kind::String && is_unset(name)
+        let (name, _) = named.into_iter().find(|(name, attribute)| {
+            attribute.sent == Sent::OnUpdate && attribute.kind == Kind::String && is_unset(name)
         })?;
         self.test_plan.name.is_some().then(|| name.clone())
     }
 }
 
 impl Style {
+    /// The style of the model's update. `None` for a JSON Patch, or a body that the mapping spells out.
     pub fn of(update: &Operation) -> Option<Self> {
         match (&update.body, update.method) {
             (Body::Changed, _) | (Body::ByMethod, Method::Patch)

@@ -5,7 +5,8 @@
 //! early list:   write, list, read, next write
 //! ```
 //!
-//! A write needs no ownership check of its own if the object's read was the latest request.
+//! Before each write, the test checks by a read that the object is its own. That read is saved if the object's read was
+//! the latest request anyway. The early list is used only if it agrees with the read after it.
 
 use super::{Experiment, TestObject};
 use crate::body;
@@ -17,25 +18,29 @@ pub(super) enum EarlyList {
     None,
     /// A comparison will probably follow the next write that the server accepts.
     Expected,
-    /// The list since the latest write.
-    Received(OwnElements),
-    /// An early list has differed from the read after it, so the server may need that time.
+    /// The list was requested after the latest write.
+    Received(ListedObject),
+    /// An early list has failed, or has differed from the read after it. The list may lag, so none is requested early again.
     Unreliable,
 }
 
 /// What a list has of one test object.
-pub(super) struct OwnElements {
+pub(super) struct ListedObject {
+    /// The elements with the object's marker: normally one.
     pub elements: Vec<Json>,
+    /// How many requests the whole list took.
     pub pages: u32,
 }
 
 impl Experiment<'_> {
+    /// Announces that the list will be compared if the next write stores its value.
     pub(super) fn expect_comparison(&mut self) {
         if self.compares_list && !matches!(self.early_list, EarlyList::Unreliable) {
             self.early_list = EarlyList::Expected;
         }
     }
 
+    /// Ends that announcement. A list that was already received stays.
     pub(super) fn expect_no_comparison(&mut self) {
         if matches!(self.early_list, EarlyList::Expected) {
             self.early_list = EarlyList::None;
@@ -49,18 +54,21 @@ impl Experiment<'_> {
         }
     }
 
-    /// Lists the object that has just been written, if a comparison is expected.
+    /// Requests the list now if a comparison is expected. `index` is the written object's place in the journal.
     pub(super) async fn list_early(&mut self, index: usize) {
-        // Without a read, the list itself is requested after each write.
+        // A resource without a read of its own is looked up in the list after each write anyway.
         let has_read = self.context.server.object(index).read.is_some();
         if has_read && matches!(self.early_list, EarlyList::Expected) {
-            let listed = self.own_elements(index).await;
+            let listed = self.request_list(index).await;
             self.early_list = listed.map_or(EarlyList::Unreliable, EarlyList::Received);
         }
     }
 
     /// The early list if it has what the test object's read has, or else a new one. `None` if the list fails.
-    pub(super) async fn listed(&mut self, test_object: &TestObject) -> Option<OwnElements> {
+    pub(super) async fn list_for_comparison(
+        &mut self,
+        test_object: &TestObject,
+    ) -> Option<ListedObject> {
         match std::mem::take(&mut self.early_list) {
             EarlyList::Received(early) if self.agrees_with_read(&early, test_object) => {
                 return Some(early);
@@ -70,32 +78,36 @@ impl Experiment<'_> {
             }
             EarlyList::None | EarlyList::Expected => {}
         }
-        self.own_elements(test_object.index).await
+        self.request_list(test_object.index).await
     }
 
-    async fn own_elements(&self, index: usize) -> Option<OwnElements> {
+    async fn request_list(&self, index: usize) -> Option<ListedObject> {
         let server = &self.context.server;
-        let (object, requests) = (server.object(index), server.own_requests());
+        let (object, requests_before) = (server.object(index), server.own_requests());
         let (mut elements, _) = server.list(&object).await?;
         elements.retain(|element| body::is_marked(element, &object.marker));
-        Some(OwnElements {
+        Some(ListedObject {
             elements,
-            pages: server.own_requests() - requests,
+            pages: server.own_requests() - requests_before,
         })
     }
 
     /// Whether the element and the read are equal in the properties that both have, and those identify the object.
-    fn agrees_with_read(&self, early: &OwnElements, test_object: &TestObject) -> bool {
+    fn agrees_with_read(&self, early: &ListedObject, test_object: &TestObject) -> bool {
         let read = test_object.read.pointer(&self.test_plan.envelope());
         let ([Json::Object(element)], Some(read)) = (&early.elements[..], read) else {
             return false;
         };
-        let shared = element
+        let shared = Vec::from_iter(
+            element
+                .iter()
+                .filter_map(|(name, in_list)| Some((in_list, read.get(name)?))),
+        );
+        let marker = &test_object.instance.marker;
+        let are_equal = shared.iter().all(|(in_list, in_read)| in_list == in_read);
+        let has_marker = shared
             .iter()
-            .filter_map(|(name, listed)| Some((listed, read.get(name)?)));
-        shared.clone().all(|(listed, read)| listed == read)
-            && shared
-                .clone()
-                .any(|(listed, _)| body::mentions(listed, &test_object.instance.marker))
+            .any(|(in_list, _)| body::mentions(in_list, marker));
+        are_equal && has_marker
     }
 }

@@ -14,7 +14,7 @@ use std::time::Duration;
 /// How long a new object may be missing from both the read and the list.
 const LONGEST_LAG: Duration = Duration::from_secs(30);
 
-/// The same, if no response shows for certain that it is missing.
+/// How long to keep looking if the responses are inconclusive, and so do not show that the object is missing.
 const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
 
 impl Experiment<'_> {
@@ -27,19 +27,19 @@ impl Experiment<'_> {
         let server = &self.context.server;
         let index = server.latest(&instance.marker)?;
         self.list_early(index).await;
-        let [mut long, mut short] = [LONGEST_LAG, UNCERTAIN_LAG]
+        let [mut pauses_if_missing, mut pauses_if_uncertain] = [LONGEST_LAG, UNCERTAIN_LAG]
             .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
         loop {
-            let found = server.look_up(index).await;
-            if matches!(found, Lookup::Found(_))
+            let lookup = server.look_up(index).await;
+            if matches!(lookup, Lookup::Found(_))
                 || self.try_returned_ids(index, instance, creation).await
             {
                 break;
             }
-            let pauses = if matches!(found, Lookup::Missing) {
-                &mut long
+            let pauses = if matches!(lookup, Lookup::Missing) {
+                &mut pauses_if_missing
             } else {
-                &mut short
+                &mut pauses_if_uncertain
             };
             if self.is_stopped() || !pauses.next().await {
                 return None;
@@ -50,8 +50,9 @@ impl Experiment<'_> {
             index,
             ..TestObject::default()
         };
+        // The read that has found the object serves as its first read too.
         server.allow_reuse();
-        self.refresh(&mut test_object, &creation.body).await?;
+        self.read_settled(&mut test_object, &creation.body).await?;
         Some(test_object)
     }
 
@@ -64,6 +65,7 @@ impl Experiment<'_> {
     ) -> bool {
         let server = &self.context.server;
         let object = server.object(index);
+        // The parameters of the read's URL that the create request did not have, such as `id`.
         let id_attributes = Vec::from_iter(
             object
                 .read
@@ -73,31 +75,33 @@ impl Experiment<'_> {
         let state = self
             .requests
             .decoded(&instance.config, &write.body, &server.token);
-        let Some(last) = id_attributes.last() else {
+        let Some(last_id_attribute) = id_attributes.last() else {
             return false;
         };
 
         // First the id that the provider would take: from the response, or else from the configuration.
-        let mut modelled = object.parents.clone();
+        let mut providers_id = object.parents.clone();
         for name in &id_attributes {
             let value = [&state, &instance.config]
                 .into_iter()
                 .find_map(|values| body::text(body::get(values, name)));
-            modelled.extend(value.map(|value| ((*name).to_owned(), value)));
+            providers_id.extend(value.map(|value| ((*name).to_owned(), value)));
         }
+        // The model may name the place in the response that has the id.
         if let Some(Told::Answer(pointer)) = &self.test_plan.resource.operations.create.told
             && let Some(id) = write.body.pointer(pointer).and_then(body::text)
         {
-            modelled.insert((*last).to_owned(), id);
+            providers_id.insert((*last_id_attribute).to_owned(), id);
         }
 
-        let mut candidates: Vec<Parameters> = vec![modelled.clone()];
+        // Then each header such as `X-Pet-Id`.
+        let mut candidates: Vec<Parameters> = vec![providers_id.clone()];
         for (name, value) in write.headers.iter() {
             if name.as_str().ends_with("-id")
                 && let Ok(value) = value.to_str()
             {
-                let mut id = modelled.clone();
-                id.insert((*last).to_owned(), value.to_owned());
+                let mut id = providers_id.clone();
+                id.insert((*last_id_attribute).to_owned(), value.to_owned());
                 candidates.push(id);
             }
         }
@@ -110,7 +114,7 @@ impl Experiment<'_> {
     }
 
     /// The last parameter of the object's URL, unless the create request had it already.
-    pub(super) fn own_id(&self, index: usize) -> Option<String> {
+    pub(super) fn id_from_server(&self, index: usize) -> Option<String> {
         let object = self.context.server.object(index);
         let name = object.own_attributes(object.read.as_ref()?).pop()?;
         object.id().get(name).cloned()

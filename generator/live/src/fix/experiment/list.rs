@@ -2,8 +2,10 @@
 //! they always agree can the provider refresh from the list.
 //!
 //! If `GET /pets/7` has `motto` and the element in `GET /pets` does not, the comparison ends for good.
+//!
+//! The list is also searched once for flags that only one object may have, which the test must not set.
 
-use super::early_list::OwnElements;
+use super::early_list::ListedObject;
 use super::requests::Encoding;
 use super::{Experiment, TestObject};
 use crate::body;
@@ -29,40 +31,42 @@ impl Experiment<'_> {
             return;
         }
         let listed = match self.context.server.object(test_object.index).read {
-            Some(_) => self.listed(test_object).await,
-            // The read was a request for the list.
-            None => Some(OwnElements {
+            Some(_) => self.list_for_comparison(test_object).await,
+            // The resource has no read of its own, so its "read" is the list's element already.
+            None => Some(ListedObject {
                 elements: vec![test_object.read.clone()],
                 pages: 0,
             }),
         };
-        let is_comparable = |listed: &OwnElements| {
+        // The marker must single the object out, in the list and in the read.
+        let is_comparable = |listed: &ListedObject| {
             listed.pages <= MOST_COMPARED_PAGES
                 && listed.elements.len() <= 1
                 && body::is_marked(&test_object.read, &test_object.instance.marker)
         };
-        let Some(mut own) = listed.filter(is_comparable).map(|listed| listed.elements) else {
+        let Some(mut listed) = listed.filter(is_comparable) else {
             // A partial series of comparisons would prove nothing.
             self.compares_list = false;
             self.table.is_list_incomparable = true;
-            return self.table.listed.clear();
+            self.table.listed.clear();
+            return;
         };
-        // This comparison is recorded, but it is the last if the list lacks the object, or an argument can get no value.
-        self.compares_list = !own.is_empty()
-            && self
-                .test_plan
-                .skipped_and_empty(&test_object.read)
-                .is_none();
-        if own
-            .iter()
-            .any(|element| self.lacks_value(element, &test_object.read))
-        {
-            self.compares_list = false;
-            self.table.is_list_incomparable = true;
-        }
+        let element = listed.elements.pop();
+
+        // This comparison is recorded, but further ones are futile in three cases: the list lacks the object, or it lacks
+        // a value, or the overrides skip an argument that has no value, so that the list can never be seen to have it.
+        let lacks_value = element
+            .as_ref()
+            .is_some_and(|element| self.lacks_value(element, &test_object.read));
+        let has_unseen_argument = self
+            .test_plan
+            .skipped_and_empty(&test_object.read)
+            .is_some();
+        self.compares_list = element.is_some() && !lacks_value && !has_unseen_argument;
+        self.table.is_list_incomparable |= lacks_value;
         self.table.listed.push(Listed {
             read: test_object.read.clone(),
-            element: own.pop().unwrap_or_default(),
+            element: element.unwrap_or_default(),
             follows_update: after == After::Update,
         });
     }
@@ -80,7 +84,8 @@ impl Experiment<'_> {
         })
     }
 
-    /// Compares the list for the other value of a boolean too, unless an earlier comparison had it.
+    /// Compares the list for the other value of a boolean too, unless an earlier comparison had it. A list that always
+    /// has `false` would otherwise pass.
     pub(super) async fn compare_opposite(
         &mut self,
         encoding: &Encoding,
@@ -92,11 +97,11 @@ impl Experiment<'_> {
         }
         let opposite = Json::Bool(!value.as_bool()?);
         let keys = self.tracer(path, value).own_keys(&self.object.read);
-        let has_it = |one: &Listed| {
+        let has_opposite = |comparison: &Listed| {
             keys.as_ref()
-                .is_some_and(|keys| select(&one.read, keys) == opposite)
+                .is_some_and(|keys| select(&comparison.read, keys) == opposite)
         };
-        if !self.table.listed.iter().any(has_it) {
+        if !self.table.listed.iter().any(has_opposite) {
             self.expect_comparison();
             let write = self.update(encoding, path, &opposite).await;
             self.expect_no_comparison();
@@ -108,31 +113,34 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Excludes each boolean that exactly one other object has set ("base currency"): setting it may unset theirs.
-    /// Also records the test object's own element.
+    /// Keeps the test from setting a boolean that exactly one foreign object has set, such as `is_base_currency`: the
+    /// server may then unset theirs. Also records the test object's own element.
     pub(super) async fn exclude_exclusive_flags(&mut self) -> Option<()> {
         let server = &self.context.server;
-        let (mut others, _) = server.list(&server.object(self.object.index)).await?;
-        let own = others
+        let (mut elements, _) = server.list(&server.object(self.object.index)).await?;
+        let own_element = elements
             .iter()
             .find(|element| body::is_marked(element, &self.object.instance.marker));
-        self.table.element = own.cloned().unwrap_or_default();
-        others.retain(|one| !body::mentions(one, &server.token));
+        self.table.element = own_element.cloned().unwrap_or_default();
+
+        // The objects of this run have its token, so only foreign ones remain.
+        elements.retain(|element| !body::mentions(element, &server.token));
         let is_exclusive = |path: &String| {
-            let test_value = self.tracer(path, &Json::Null);
-            let is_set = |one: &Json| {
-                test_value
-                    .own_keys(one)
-                    .is_some_and(|keys| select(one, &keys) == true)
+            let is_set = |object: &Json| {
+                let keys = self.property_keys(path, object);
+                keys.is_some_and(|keys| select(object, &keys) == true)
             };
-            !is_set(&self.object.read) && others.iter().filter(|one| is_set(one)).count() == 1
+            !is_set(&self.object.read)
+                && elements.iter().filter(|element| is_set(element)).count() == 1
         };
         let flags = candidates(self.test_plan)
             .into_iter()
             .filter(is_exclusive)
             .collect();
         self.context
-            .readjust(&self.test_plan.type_name, |all| all.exclusive = flags);
+            .readjust(&self.test_plan.type_name, |adjustments| {
+                adjustments.exclusive = flags
+            });
         Some(())
     }
 }

@@ -25,6 +25,10 @@
 //! A [`Tracer`] looks for a test value in a read. A value is *stored* if the read after the write has it, perhaps
 //! altered. A *borrowed* object is a singleton that existed before the test. A *withheld* argument is no longer sent,
 //! because it may have made an object undeletable. The *record* is the saved result of an earlier run.
+//!
+//! The run's *token* is a few random letters that every made-up string has. An object's *marker* is the token with three
+//! more letters, and identifies that object in responses. The *journal* lists the objects for the cleanup. The
+//! *overrides* are the user's `--overrides` file, with test values and rules.
 
 mod arguments;
 mod companions;
@@ -78,7 +82,7 @@ pub struct Settings<'a> {
     pub extent: Extent,
     /// Whether a refresh from the list may be proposed, for which the list must be compared with each read.
     pub may_propose_list_refresh: bool,
-    /// Its proven arguments may be left out.
+    /// The saved result of an earlier run. The arguments that it has proven may be left out.
     pub recorded: &'a Recorded,
 }
 
@@ -95,6 +99,7 @@ struct TestObject {
     instance: Instance,
     /// Its index in the journal.
     index: usize,
+    /// Null once no read finds the object.
     read: Json,
     etag: Option<String>,
 }
@@ -127,13 +132,16 @@ pub async fn run(
     settings: Settings<'_>,
 ) -> Result<Table, String> {
     let fixture = Fixture::start(context, analysis, test_plans).await?;
+    let resource = &fixture.test_plan.resource;
+    let could_refresh_from_list = resource.why_read_singly().is_none();
+    let refreshes_from_list = Fact::RefreshesFromList.is_among(&resource.reasons);
+    let compares_list =
+        could_refresh_from_list && (settings.may_propose_list_refresh || refreshes_from_list);
     let mut experiment = Experiment {
         context,
         test_plan: fixture.test_plan,
         requests: Requests::new(fixture.test_plan, &analysis.model),
-        compares_list: fixture.test_plan.resource.why_read_singly().is_none()
-            && (settings.may_propose_list_refresh
-                || Fact::RefreshesFromList.is_among(&fixture.test_plan.resource.reasons)),
+        compares_list,
         early_list: EarlyList::None,
         fixture,
         recorded: settings.recorded,
@@ -155,7 +163,7 @@ impl Experiment<'_> {
     /// Sends the whole series and fills `self.table`.
     async fn measure(&mut self, extent: Extent) {
         let resource = &self.test_plan.resource;
-        // An element is written as a part of its parent.
+        // Without a read nothing can be observed. An `element` of another object's list has no requests of its own.
         if resource.operations.read.is_none() || resource.element.is_some() {
             return;
         }
@@ -164,11 +172,12 @@ impl Experiment<'_> {
             return;
         }
         if self.table.is_borrowed {
-            return self.update_texts().await;
+            return self.update_singleton().await;
         }
         self.measure_list().await;
         let deletes = self.compare_with_second_object().await;
         self.find_selection_for_create().await;
+        // `omit_required` creates further objects, so it needs a delete that works.
         if extent == Extent::UntilLinesAreFound && deletes == Deletes::Work {
             self.omit_required().await;
             self.table.is_unfinished =
@@ -183,6 +192,7 @@ impl Experiment<'_> {
         self.rename().await;
         match deletes {
             Deletes::Untried => {
+                // No second object has shown what a deletion looks like, so the test object must.
                 self.delete(self.object.clone()).await;
             }
             Deletes::Work => self.measure_further_creates(&unstored).await,
@@ -192,7 +202,7 @@ impl Experiment<'_> {
         self.create_with_unstored(unstored).await;
     }
 
-    /// One response serves all three steps.
+    /// Finds the pagination, and compares the list with the read. `allow_reuse` lets one response serve all three steps.
     async fn measure_list(&mut self) {
         self.find_pagination().await;
         self.context.server.allow_reuse();
@@ -202,13 +212,14 @@ impl Experiment<'_> {
         self.exclude_exclusive_flags().await;
     }
 
-    /// Tries the variants and defaults in further objects, and clears the way for the creates with `unstored`.
+    /// Tries the variants and defaults in further objects. If creates with `unstored` follow, it deletes the test object.
     async fn measure_further_creates(&mut self, unstored: &[Assignment]) {
         if !self.context.effort.is_quick {
             self.check_demands_of_variants().await;
             self.check_defaults().await;
         }
-        // A test value that no read has shown may still have made the test object undeletable.
+        // A test value that no read has shown may still have made the test object undeletable. Its delete shows that
+        // before further objects get the same value.
         if !unstored.is_empty() {
             self.discard(&self.object.clone()).await;
         }
@@ -222,9 +233,19 @@ impl Experiment<'_> {
         Tracer::new(self.test_plan, path, value, &self.table.token)
     }
 
-    /// The values in a read, by attribute name.
+    /// The values in a read, by attribute name. The values of `config` help to find the object inside an envelope.
     fn decoded(&self, config: &Json, read: &Json) -> Json {
         self.requests.decoded(config, read, &self.table.token)
+    }
+
+    /// The same for an object whose configuration is not at hand.
+    fn decoded_read(&self, read: &Json) -> Json {
+        self.decoded(&Json::Null, read)
+    }
+
+    /// The keys of the property in `object` that is named like the argument.
+    fn property_keys(&self, path: &str, object: &Json) -> Option<Vec<String>> {
+        self.tracer(path, &Json::Null).own_keys(object)
     }
 
     /// Changes what the test object is taken to be configured with, from which the next update is built. Sends nothing.
@@ -237,8 +258,9 @@ impl Experiment<'_> {
         self.object.read.is_null()
     }
 
+    /// Whether the read after the update `write` has the argument's `value`, as sent or altered.
     fn is_stored(&self, path: &str, value: &Json, write: &Write) -> bool {
         let trace = self.tracer(path, value).in_update(write);
-        trace.is_some_and(|one| one.is_stored())
+        trace.is_some_and(|trace| trace.is_stored())
     }
 }

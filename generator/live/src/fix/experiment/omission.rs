@@ -41,7 +41,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// The arguments to omit, less one if the object would otherwise have no marker, by which the cleanup finds it.
+    /// The arguments to omit. Some remaining argument must carry the object's marker, by which the cleanup finds it. If
+    /// necessary one is kept for that, and if none can carry it, nothing is omitted.
     fn omissible(&self) -> Vec<String> {
         let config = self.table.first_config();
         let mut paths = candidates(self.test_plan);
@@ -56,10 +57,10 @@ impl Experiment<'_> {
         if configured.any(|(name, _)| !paths.contains(name) && has_marker(name)) {
             return paths;
         }
-        let Some(at) = paths.iter().position(has_marker) else {
+        let Some(marker_position) = paths.iter().position(has_marker) else {
             return Vec::new();
         };
-        paths.remove(at);
+        paths.remove(marker_position);
         paths
     }
 
@@ -80,12 +81,12 @@ impl Experiment<'_> {
     /// The name, references and the user's values stay, because they may confine what the object affects. An argument
     /// that the record has as proven was settled in an earlier run.
     fn must_stay(&self, path: &str) -> bool {
-        let mut keys = self
+        let mut confining = self
             .test_plan
             .name
             .iter()
             .chain(self.test_plan.references.keys());
-        keys.any(|key| body::is_within(key, path))
+        confining.any(|argument| body::is_within(argument, path))
             || self.test_plan.is_overridden(path)
             || self.recorded.proven.contains_key(path)
     }
@@ -93,11 +94,11 @@ impl Experiment<'_> {
     /// The groups to try after `group` was rejected: all that the error does not name, or else each alone.
     fn still_omissible(&self, mut group: Vec<String>, rejected: &Response) -> Vec<Vec<String>> {
         let named = named_arguments(self.test_plan, &rejected.body);
-        let count = group.len();
+        let omitted_count = group.len();
         group.retain(|path| named.iter().all(|(name, _)| *name != path));
-        if count == 1 {
+        if omitted_count == 1 {
             Vec::new()
-        } else if group.len() < count {
+        } else if group.len() < omitted_count {
             vec![group]
         } else {
             group.into_iter().map(|path| vec![path]).collect()

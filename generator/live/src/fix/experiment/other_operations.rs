@@ -9,7 +9,7 @@ use crate::fix::scope::writes_at;
 use gen_model::model::{Attribute, Body, Operation, Then};
 
 impl Experiment<'_> {
-    /// The operation under the model's `then` that sends the argument.
+    /// The follow-up request (`then` in the mapping) with which the model sends the argument after an update.
     pub(super) fn follow_up_for(&self, path: &str) -> Option<Operation> {
         let root = body::root(path);
         let carries = |then: &&Then| then.when.is_after_update() && then.carried().contains(&root);
@@ -28,7 +28,7 @@ impl Experiment<'_> {
     pub(super) fn other_operations(&self, path: &str) -> Vec<Operation> {
         let (resource, root) = (&self.test_plan.resource, body::root(path));
         // For a nested argument, another operation would take over its whole top-level object from an update that works.
-        if root != path && self.has_updated() {
+        if root != path && self.has_working_update() {
             return Vec::new();
         }
         let (Some(read), Some(attribute)) =
@@ -36,6 +36,7 @@ impl Experiment<'_> {
         else {
             return Vec::new();
         };
+        // An object that is picked from a list (`among`), or read by a query, has no URL to write to.
         let has_own_url = read.among.is_empty() && read.path.ends_with(['}', '/']);
         if !has_own_url {
             return Vec::new();
@@ -43,7 +44,7 @@ impl Experiment<'_> {
         let mut others = Vec::new();
         for documented in writes_at(self.fixture.analysis, &read.path) {
             let (method, url) = gen_lower::lower::spelled(documented);
-            let other = Operation {
+            let candidate = Operation {
                 method,
                 path: url,
                 body: Body::Only(vec![root.to_owned()]),
@@ -51,18 +52,18 @@ impl Experiment<'_> {
             };
             // A `/status` operation often takes the whole object, but is not meant to change the rest of it.
             let is_for_status =
-                other.path.trim_end_matches('/').ends_with("/status") && root != "status";
+                candidate.path.trim_end_matches('/').ends_with("/status") && root != "status";
             if !is_for_status
-                && !self.is_modelled(&other)
+                && !self.is_modelled(&candidate)
                 && self.has_in_body(documented, attribute)
             {
-                others.push(other);
+                others.push(candidate);
             }
         }
         others
     }
 
-    fn is_modelled(&self, other: &Operation) -> bool {
+    fn is_modelled(&self, candidate: &Operation) -> bool {
         let operations = &self.test_plan.resource.operations;
         let follow_ups = operations.then.iter().map(|then| &then.call);
         let mut writes = operations
@@ -70,9 +71,10 @@ impl Experiment<'_> {
             .iter()
             .chain([&operations.create])
             .chain(follow_ups);
-        writes.any(|write| write.method == other.method && write.path == other.path)
+        writes.any(|write| write.method == candidate.method && write.path == candidate.path)
     }
 
+    /// Whether the operation's documented request body has the attribute's property.
     fn has_in_body(
         &self,
         documented: &gen_input::openapi::Operation,

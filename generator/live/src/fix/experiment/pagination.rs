@@ -21,6 +21,7 @@ use serde_json::{Value as Json, json};
 use tfsdk_conventions::id;
 use tfsdk_rest::observe::HttpRequest;
 
+/// How the names of cursors end, in lower case and without separators.
 const CURSORS: [&str; 6] = [
     "cursor",
     "pagetoken",
@@ -30,6 +31,7 @@ const CURSORS: [&str; 6] = [
     "after",
 ];
 
+/// The same for offset parameters.
 const OFFSETS: [&str; 4] = ["offset", "skip", "start", "from"];
 
 struct Guess {
@@ -76,11 +78,12 @@ impl Experiment<'_> {
         Some(())
     }
 
+    /// The likeliest first. Empty if the model already has a pagination.
     fn guesses(&self, list: &Operation, page: &Exchange) -> Vec<Guess> {
         if list.paging.is_some() {
             return Vec::new();
         }
-        let parameters = self.parameters(list);
+        let parameters = self.query_parameters(list);
         let mut guesses = guesses_from_body(&parameters, page);
         guesses.extend(guesses_from_link_header(page));
         if !body::mentions(&page.body, &self.object.instance.marker) {
@@ -89,16 +92,16 @@ impl Experiment<'_> {
         guesses
     }
 
-    fn parameters(&self, list: &Operation) -> Vec<&str> {
+    fn query_parameters(&self, list: &Operation) -> Vec<&str> {
         let documented = self
             .fixture
             .analysis
             .documented(list)
             .into_iter()
-            .flat_map(|one| &one.parameters);
+            .flat_map(|operation| &operation.parameters);
         documented
-            .filter(|one| one.location == Location::Query)
-            .map(|one| one.name.as_str())
+            .filter(|parameter| parameter.location == Location::Query)
+            .map(|parameter| parameter.name.as_str())
             .collect()
     }
 
@@ -112,7 +115,7 @@ impl Experiment<'_> {
         let mut request = request.clone();
         request
             .query
-            .retain(|(name, _)| query.iter().all(|(other, _)| other != name));
+            .retain(|(name, _)| query.iter().all(|(replaced, _)| replaced != name));
         request.query.extend(query);
         let next = self
             .context
@@ -125,7 +128,7 @@ impl Experiment<'_> {
         next.is_some_and(|next| {
             identities(&next.body)
                 .iter()
-                .any(|one| !known.contains(one))
+                .any(|identity| !known.contains(identity))
         })
     }
 }
@@ -134,9 +137,14 @@ impl Experiment<'_> {
 fn identities(page: &Json) -> Vec<&Json> {
     let objects = body::elements(page)
         .into_iter()
-        .filter(|one| one.is_object());
+        .filter(|element| element.is_object());
     objects
-        .map(|one| id::KEYS.iter().find_map(|key| one.get(key)).unwrap_or(one))
+        .map(|element| {
+            id::KEYS
+                .iter()
+                .find_map(|key| element.get(key))
+                .unwrap_or(element)
+        })
         .collect()
 }
 
@@ -145,6 +153,8 @@ fn parameter_ending_in<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a
     parameters.iter().find(fits).copied()
 }
 
+/// One guess for each property that is named like a link or a cursor. A value with a query is a URL. Any other is a
+/// cursor, for the documented cursor parameter or else for `cursor`.
 fn guesses_from_body(parameters: &[&str], page: &Exchange) -> Vec<Guess> {
     let is_next =
         |key: &str| key.contains("next") || CURSORS.iter().any(|word| key.ends_with(word));
@@ -186,7 +196,7 @@ fn guesses_from_link_header(page: &Exchange) -> Vec<Guess> {
         .collect()
 }
 
-/// The guesses with offsets and page numbers. If page 1 is not the first, they count from 0.
+/// The guesses with offsets and page numbers. If `page=1` already returns other objects, pages count from 0.
 fn guesses_by_counting(parameters: &[&str], page: &Exchange) -> Vec<Guess> {
     let mut guesses = Vec::new();
     if let Some(offset) = parameter_ending_in(parameters, &OFFSETS) {

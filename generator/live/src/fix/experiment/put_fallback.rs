@@ -6,6 +6,8 @@
 //! | Merges `{"b": 1}` into `{"a": 1}` | `replace_key` |
 //! | Appends `["b"]` to `["a"]` | `replace_elements` |
 //! | Cannot unset a value in any way | `remove_by_put` |
+//!
+//! `arguments` calls each after an update has stored a test value. Each returns `None` if its case does not apply.
 
 use super::Experiment;
 use super::requests::Encoding;
@@ -19,7 +21,8 @@ use gen_search::tree::Steps;
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// The `PUT` at the URL of the `PATCH`, unless it is already known to be needed.
+    /// The update as a `PUT` with a full body, if the document has one at the URL of the `PATCH`. `None` also if it is
+    /// already known to be needed, or for an existing singleton, whose other values it might erase.
     fn put(&self) -> Option<Encoding> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         let is_undecided = self.table.needs_put.is_none() && !self.table.is_borrowed;
@@ -39,22 +42,30 @@ impl Experiment<'_> {
     /// Replaces the only key of a map or JSON argument, and tries the `PUT` if the `PATCH` keeps the old key.
     pub(super) async fn replace_key(&mut self, path: &str, argument: &Argument) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
-        let (key, other) = rekeyed(&argument.value)?;
-        let is_replaced = |write: &Write| Some(select(write.reads()?.1, &keys).get(&key).is_none());
+        let (old_key, new_value) = rekeyed(&argument.value)?;
+        // `None` for a rejected write.
+        let has_old_key = |write: &Write| {
+            let (_, after) = write.reads()?;
+            Some(select(after, &keys).get(&old_key).is_some())
+        };
         let patch = self.encoding();
-        // If the server has added members, the provider cannot tell which keys to send as null.
+        // If the server has added members, the provider cannot tell which keys to send as null. An empty prior value
+        // gives the same request here.
         if select(&self.object.read, &keys).as_object()?.len() > 1 {
-            let empty = if other.is_string() {
+            // A JSON argument is configured as a string.
+            let empty = if new_value.is_string() {
                 "{}".into()
             } else {
                 serde_json::json!({})
             };
             self.assume_configured(path, empty);
         }
-        if is_replaced(&self.update(&patch, path, &other).await) == Some(false) {
-            self.try_put(put, path, &other, |write| is_replaced(write) == Some(true))
-                .await;
+        let patched = self.update(&patch, path, &new_value).await;
+        if has_old_key(&patched) == Some(true) {
+            let has_worked = |write: &Write| has_old_key(write) == Some(false);
+            self.try_put(put, path, &new_value, has_worked).await;
         }
+        // The later steps expect the test value again.
         self.update(&patch, path, &argument.value).await;
         Some(())
     }
@@ -68,20 +79,24 @@ impl Experiment<'_> {
     ) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let sent = argument.value.as_array()?;
-        let removed = earlier.as_array()?.iter().find(|one| !sent.contains(one))?;
-        let is_kept = |write: &Write| {
+        let removed = earlier
+            .as_array()?
+            .iter()
+            .find(|element| !sent.contains(element))?;
+        // `None` for a rejected write, or if the read has no list there.
+        let has_removed_element = |write: &Write| {
+            let (_, after) = write.reads()?;
+            let stored = select(after, &keys);
             Some(
-                select(write.reads()?.1, &keys)
+                stored
                     .as_array()?
                     .iter()
-                    .any(|one| body::covers(one, removed)),
+                    .any(|element| body::covers(element, removed)),
             )
         };
-        if is_kept(argument.update.as_ref()?)? {
-            self.try_put(put, path, &argument.value, |write| {
-                is_kept(write) == Some(false)
-            })
-            .await;
+        if has_removed_element(argument.update.as_ref()?)? {
+            let has_worked = |write: &Write| has_removed_element(write) == Some(false);
+            self.try_put(put, path, &argument.value, has_worked).await;
         }
         Some(())
     }
@@ -89,8 +104,10 @@ impl Experiment<'_> {
     /// Tries to clear the argument with the `PUT`, if every `PATCH` has failed to.
     pub(super) async fn remove_by_put(&mut self, path: &str, argument: &Argument) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
-        let initial = select(argument.update.as_ref()?.reads()?.0, &keys);
+        let (before, _) = argument.update.as_ref()?.reads()?;
+        let initial = select(before, &keys);
         let token = self.table.token.clone();
+        // The argument is removed once it has its initial value again, or once a made-up string is gone.
         let is_removed = |write: &Write| {
             let lacks_test_value = |(_, after)| !body::mentions(&select(after, &keys), &token);
             let is_made_up = body::mentions(&argument.value, &token);
@@ -104,14 +121,17 @@ impl Experiment<'_> {
         Some(())
     }
 
-    /// Whether objects can be deleted below the object's URL. A `PUT` may erase those, which the test has not tried.
+    /// Whether the document can delete objects below the object's URL, as with `DELETE /pets/{id}/toys/{toy}`. A `PUT` may
+    /// erase those, which the test has not tried.
     fn has_children(&self) -> bool {
         let update = self.test_plan.resource.operations.update.iter();
-        let own = Vec::from_iter(update.flat_map(|one| segments(&one.path)));
-        let mut all = self.fixture.analysis.api.operations.iter().map(spelled);
-        all.any(|(method, path)| {
-            let other = Vec::from_iter(segments(&path));
-            method == Method::Delete && other.len() > own.len() && other.starts_with(&own)
+        let object_path = Vec::from_iter(update.flat_map(|update| segments(&update.path)));
+        let mut operations = self.fixture.analysis.api.operations.iter().map(spelled);
+        operations.any(|(method, path)| {
+            let path = Vec::from_iter(segments(&path));
+            method == Method::Delete
+                && path.len() > object_path.len()
+                && path.starts_with(&object_path)
         })
     }
 
@@ -138,8 +158,9 @@ impl Experiment<'_> {
             write = self.update(&put, path, value).await;
         }
         let config = &self.object.instance.config;
-        let is_sound = !self.object.read.is_null() && self.erased(config, path, &write).is_none();
-        if has_worked(&write) && is_sound {
+        let is_harmless =
+            !self.is_object_lost() && self.erased_argument(config, path, &write).is_none();
+        if has_worked(&write) && is_harmless {
             self.table.needs_put = Some(path.to_owned());
             self.table.has_children = self.has_children();
         }
@@ -148,24 +169,27 @@ impl Experiment<'_> {
 
 /// The segments of a path, without the names of its parameters.
 fn segments(path: &str) -> impl Iterator<Item = &str> {
-    let all = path.split('/').filter(|one| !one.is_empty());
-    all.map(|one| if one.starts_with('{') { "{}" } else { one })
+    let segments = path.split('/').filter(|segment| !segment.is_empty());
+    segments.map(|segment| {
+        if segment.starts_with('{') {
+            "{}"
+        } else {
+            segment
+        }
+    })
 }
 
-/// Returns the only key of a map or JSON document, and the same value under another key.
+/// Returns the only key of a map or JSON document, and the same value under another key: `a` and `{"ab": 1}` for
+/// `{"a": 1}`.
 fn rekeyed(value: &Json) -> Option<(String, Json)> {
     if let Some(text) = value.as_str() {
-        let (key, other) = rekeyed(
-            &serde_json::from_str::<Json>(text)
-                .ok()
-                .filter(Json::is_object)?,
-        )?;
-        return Some((key, other.to_string().into()));
+        let document = serde_json::from_str::<Json>(text)
+            .ok()
+            .filter(Json::is_object)?;
+        let (key, new_document) = rekeyed(&document)?;
+        return Some((key, new_document.to_string().into()));
     }
-    let (key, member) = value
-        .as_object()
-        .filter(|all| all.len() == 1)?
-        .iter()
-        .next()?;
+    let members = value.as_object().filter(|members| members.len() == 1)?;
+    let (key, member) = members.iter().next()?;
     Some((key.clone(), serde_json::json!({format!("{key}b"): member})))
 }

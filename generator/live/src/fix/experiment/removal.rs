@@ -5,7 +5,8 @@
 //! PATCH {"motto": ""}     the read has none, so no further way is tried
 //! ```
 //!
-//! The ways are to omit the argument, or to send null, an empty value or its initial value.
+//! The ways are those of [`Removal`]: to omit the argument (`Plain`), or to send null, an empty value or the *initial*
+//! value, which a new object has. This runs for each optional argument whose test value an update has stored.
 
 use super::Experiment;
 use super::requests::Encoding;
@@ -26,10 +27,11 @@ impl Experiment<'_> {
         encoding: &Encoding,
     ) {
         let trace = argument.trace(&self.tracer(path, &argument.value));
-        let (Some(keys), Some(attribute)) = (
-            trace.as_ref().and_then(|one| one.keys()),
-            self.test_plan.attribute(path),
-        ) else {
+        // `keys` is where reads have the argument.
+        let Some(keys) = trace.as_ref().and_then(|trace| trace.keys()) else {
+            return;
+        };
+        let Some(attribute) = self.test_plan.attribute(path) else {
             return;
         };
         let reads = argument.update.as_ref().and_then(Write::reads);
@@ -39,29 +41,29 @@ impl Experiment<'_> {
         if !self.is_removable(path, attribute, previous) {
             return;
         }
-        let (initial, stored) = (
-            previous.is_null().then(|| select(before, keys)),
-            select(after, keys),
-        );
+        // The initial value is known only if the argument was not configured before its test value.
+        let initial = previous.is_null().then(|| select(before, keys));
+        let stored = select(after, keys);
         let usual = Removal::usual(self.test_plan, path, self.style());
         let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
         // A read may spell a value differently than a request, as `"yes"` for `true`.
-        let sent_form = |shown: &Json| argument.wire_form()?.value_of(shown).cloned();
-        let default = initial.as_ref().and_then(sent_form).or(initial.clone());
-        for removal in removals(attribute, usual, default.as_ref(), self.style()) {
+        let sent_form = |as_read: &Json| argument.wire_form()?.value_of(as_read).cloned();
+        let initial_as_sent = initial.as_ref().and_then(sent_form).or(initial.clone());
+        for removal in removals(attribute, usual, initial_as_sent.as_ref(), self.style()) {
             let encoding = Encoding {
                 removal: Some(removal),
                 ..encoding.clone()
             };
             let value = match removal {
-                Removal::Initial => default.clone().unwrap_or_default(),
+                Removal::Initial => initial_as_sent.clone().unwrap_or_default(),
                 _ => Json::Null,
             };
             if select(&self.object.read, keys) != stored {
                 self.set_again(&encoding, path, &argument.value).await;
             }
             self.assume_configured(path, argument.value.clone());
-            let Ok(request) = self.request(&encoding, &[(path.to_owned(), value.clone())]) else {
+            let Ok(request) = self.update_request(&encoding, &[(path.to_owned(), value.clone())])
+            else {
                 continue;
             };
             // Two ways may give the same body, as omitting does in a partial update, where it sends null.
@@ -77,6 +79,7 @@ impl Experiment<'_> {
                 break;
             }
         }
+        // Later updates are built from the configuration, so that must have the test value only if the server still does.
         let current = select(&self.object.read, keys);
         let is_unchanged = current == stored && !current.is_null();
         let remains = is_unchanged || holds(&current, &argument.value);
@@ -100,22 +103,30 @@ impl Experiment<'_> {
         self.update(&encoding, path, value).await;
     }
 
-    /// Whether the object can do without the argument, as far as the model, the overrides and rejected creates show.
+    /// Whether a removal may be tried, as far as the model, the user's overrides and rejected creates show.
     fn is_removable(&self, path: &str, attribute: &Attribute, previous: &Json) -> bool {
-        let added = self.context.adjustments(&self.test_plan.type_name).added;
-        let is_overridden_in_create = self.test_plan.overrides["create"].get(path).is_some()
-            && (previous.is_string() || previous.is_object());
-        attribute.presence != Presence::Required
-            && !self.table.is_borrowed
-            && !attribute.sensitive
-            && !attribute.is(Fact::Needed)
-            && !is_overridden_in_create
-            && !self.test_plan.rules.get(path).is_some_and(|one| one.always)
-            && !added.iter().any(|name| name == path)
+        // `Needed` marks an optional attribute that some request requires.
+        let is_needed_by_model =
+            attribute.presence == Presence::Required || attribute.is(Fact::Needed);
+        let demanded = self.context.adjustments(&self.test_plan.type_name).added;
+        let is_needed_by_server = demanded.iter().any(|name| name == path);
+
+        let is_given_for_create = self.test_plan.overrides["create"].get(path).is_some();
+        let is_text_or_object = previous.is_string() || previous.is_object();
+        let is_always_set = self
+            .test_plan
+            .rules
+            .get(path)
+            .is_some_and(|rule| rule.always);
+        let is_needed_by_user = is_always_set || (is_given_for_create && is_text_or_object);
+
+        let is_needed = is_needed_by_model || is_needed_by_server || is_needed_by_user;
+        // Others rely on the values of an existing singleton.
+        !is_needed && !self.table.is_borrowed && !attribute.sensitive
     }
 }
 
-/// The ways of clearing that apply to the attribute, `usual` first.
+/// The ways of clearing that apply to the attribute. The `usual` one, which the provider sends, comes first.
 fn removals(
     attribute: &Attribute,
     usual: Option<Removal>,
@@ -126,27 +137,29 @@ fn removals(
         attribute.kind,
         Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
     );
-    let is_plain = |value: &Json| match attribute.kind {
+    let is_usable_default = |value: &Json| match attribute.kind {
         Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
         Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
         _ => false,
     };
-    let mut all = vec![
+    let mut ways = vec![
         Removal::Plain,
         Removal::Null,
         Removal::Empty,
         Removal::Initial,
     ];
-    all.retain(|removal| match removal {
-        Removal::Initial => initial.is_some_and(is_plain),
+    ways.retain(|removal| match removal {
+        Removal::Initial => initial.is_some_and(is_usable_default),
+        // With a `default`, a removal always sends that value.
         _ if attribute.default.is_some() => false,
         Removal::Empty => has_empty,
         Removal::Plain | Removal::Null => true,
     });
-    // A partial update clears with `false` or an empty value first, so the mapping must name a null that works.
+    // In a partial update, the provider clears with `false` or an empty value by itself. Null then comes next, because
+    // the mapping must name it if it is the way that works.
     let is_unset_flag = attribute.kind == Kind::Boolean && initial.is_some_and(Json::is_null);
     let prefers_null =
         style == Some(Style::Changed) && (is_unset_flag || usual == Some(Removal::Empty));
-    all.sort_by_key(|one| (Some(*one) != usual, prefers_null && *one != Removal::Null));
-    all
+    ways.sort_by_key(|way| (Some(*way) != usual, prefers_null && *way != Removal::Null));
+    ways
 }

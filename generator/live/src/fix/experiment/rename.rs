@@ -1,5 +1,5 @@
-//! Changes the test object's name, for example from `tf-abc` to a new name that also has the run's token, and records
-//! the update like that of any other argument. This comes last, because the object's URL may change.
+//! Changes the test object's name to another that also has the run's token, and records the update like that of any
+//! other argument. It is the last update, because the object's URL may change with its name.
 
 use super::Experiment;
 use super::list::After;
@@ -29,6 +29,7 @@ impl Experiment<'_> {
         if self.is_object_lost() {
             return;
         }
+        // After a rejection, an update without the new name shows whether the name is to blame.
         let control = self.repeat_without_change(path, &write).await;
         let is_stored = self.is_stored(path, &value, &write);
         let argument = Argument {

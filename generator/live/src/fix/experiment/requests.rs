@@ -5,6 +5,9 @@
 //! | --- | --- |
 //! | `removal: Null` | `{"motto": null}` |
 //! | `removal: Empty`, and a dialect with the full style | `{"name": "tf-abc", "motto": ""}` |
+//!
+//! The provider's own encoder (a [`Codec`]) builds an update from a prior state and a plan, so this file makes those up
+//! from the test object's configuration and its last read.
 
 use super::Assignment;
 use crate::body;
@@ -25,8 +28,11 @@ use tfsdk_rest::observe::{Codec, HttpRequest};
 /// How a request differs from the model's.
 #[derive(Clone, Default, PartialEq)]
 pub struct Encoding {
+    /// A property around the create's body, such as `pet` in `{"pet": {…}}`.
     pub create_wrap: Option<String>,
+    /// The update's body style, field mask, envelope and the like.
     pub dialect: Dialect,
+    /// How an argument that is no longer configured is sent; `None` for the model's way.
     pub removal: Option<Removal>,
     /// Top-level attributes that are strings, although the document says that they are numbers.
     pub strings: Vec<String>,
@@ -38,7 +44,9 @@ pub struct Encoding {
 pub struct Change<'a> {
     pub config: &'a Json,
     pub read: &'a Json,
+    /// The parameters of the object's URL.
     pub id: &'a Parameters,
+    /// The run's token, by which the object is found inside an envelope.
     pub token: &'a str,
     /// By path. Null removes an argument.
     pub values: &'a [Assignment],
@@ -75,6 +83,7 @@ impl<'a> Requests<'a> {
             &self.test_plan.decoded(&object),
         );
         self.test_plan.add_provider_values(self.model, &mut prior);
+        // The request's URL needs the id, which a configuration usually lacks.
         for (name, value) in change.id {
             if body::get(change.config, name).is_null() {
                 body::set(&mut prior, name, value.as_str().into());
@@ -85,13 +94,11 @@ impl<'a> Requests<'a> {
             let steps = Vec::from_iter(path.split('.').map(str::to_owned));
             tree::put(&mut plan, &steps, value.clone());
         }
-        if let Some((other, name)) = encoding
-            .dialect
-            .name_in
-            .as_ref()
-            .zip(self.test_plan.name.as_ref())
+        // Some servers require an argument such as `new_name` in every update, which then repeats the name.
+        if let Some(repeating) = &encoding.dialect.name_in
+            && let Some(name) = &self.test_plan.name
         {
-            plan[other] = body::get(&plan, name).clone();
+            plan[repeating] = body::get(&plan, name).clone();
         }
         let encoding = Encoding {
             strings: self.mistyped_numbers([&prior, &plan]),
@@ -101,20 +108,22 @@ impl<'a> Requests<'a> {
             .update(&prior.to_string(), &plan.to_string(), &object.to_string())
     }
 
-    /// The attributes that the model types as numbers, although the server's value is a non-numeric string.
+    /// The attributes that the model types as numbers, although the server's value is a non-numeric string. The codec
+    /// must take them as strings, or it could not read the state.
     fn mistyped_numbers(&self, states: [&Json; 2]) -> Vec<String> {
         let is_text = |value: &Json| {
             value
                 .as_str()
-                .is_some_and(|one| one.parse::<f64>().is_err())
+                .is_some_and(|text| text.parse::<f64>().is_err())
         };
-        let all = self.test_plan.resource.attributes.iter();
-        all.filter(|(name, one)| {
-            matches!(one.kind, Kind::Integer | Kind::Number)
-                && states.iter().any(|state| is_text(&state[name.as_str()]))
-        })
-        .map(|(name, _)| name.clone())
-        .collect()
+        let mut names = Vec::new();
+        for (name, attribute) in &self.test_plan.resource.attributes {
+            let is_number = matches!(attribute.kind, Kind::Integer | Kind::Number);
+            if is_number && states.iter().any(|state| is_text(&state[name.as_str()])) {
+                names.push(name.clone());
+            }
+        }
+        names
     }
 
     /// The object in a response, by attribute name.
@@ -122,6 +131,7 @@ impl<'a> Requests<'a> {
         self.test_plan.decoded(&self.unwrapped(config, read, token))
     }
 
+    /// The object without the response's envelope. That is found by the values of `config`, since the model may be wrong.
     fn unwrapped(&self, config: &Json, read: &Json, token: &str) -> Json {
         let keys = trace::envelope(self.test_plan, config, read, token).unwrap_or_default();
         read.pointer(&tree::pointer(&keys)).unwrap_or(read).clone()
@@ -140,6 +150,7 @@ impl<'a> Requests<'a> {
 }
 
 impl Encoding {
+    /// A copy of the resource whose requests have this encoding.
     fn applied_to(&self, resource: &Resource) -> Resource {
         let mut resource = resource.clone();
         let template = full_template(&resource);
@@ -152,6 +163,7 @@ impl Encoding {
             (None, Some(update)) => self.dialect.apply_to(update, template),
             (None, None) => {}
         }
+        // The dialect may add a create-only argument to updates (`with`), or take one out of them (`without`).
         for (name, sent) in [
             (&self.dialect.with, Sent::Always),
             (&self.dialect.without, Sent::OnCreate),
@@ -179,6 +191,7 @@ impl Encoding {
 }
 
 impl Dialect {
+    /// `full_template` is the mapping's body template, if any, with all arguments in place of the changed ones.
     fn apply_to(&self, update: &mut Operation, full_template: Option<Json>) {
         match self.style {
             Some(Style::Full) => {
@@ -198,6 +211,7 @@ impl Dialect {
     }
 }
 
+/// Makes every attribute, down to `depth` levels of nested objects, be removed by `clear`.
 fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
     for attribute in attributes.values_mut() {
         attribute.reset = None;
@@ -231,7 +245,7 @@ fn keeps_server_value(attribute: &Attribute, stored: &Json) -> bool {
     if attribute.presence == Presence::Computed {
         return true;
     }
-    // The server may not take its own spelling of a choice.
+    // A read may spell an enum's value in a way that the document does not allow, and that a write would be rejected for.
     let is_valid = choices(attribute)
         .zip(stored.as_str())
         .is_none_or(|(members, text)| members.iter().any(|member| member == text));

@@ -1,6 +1,7 @@
 //! Creates and deletes a second object like the first, to see which values the server generates and whether deletes work.
 //!
 //! If both objects have `rank: 5`, that is a default. If one has `position: 1` and the other `position: 2`, it is not.
+//! The table calls the second object the *twin*.
 
 use super::Experiment;
 use crate::body;
@@ -34,7 +35,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// Without a value that has the object's marker, a second create may address the first object again.
+    /// Whether a second create gives another object. Without a value that has the object's marker, it may address the
+    /// first object again. If the name is the id, the id itself must have the marker.
     fn has_unique_value(&self) -> bool {
         let (instance, import) = (&self.object.instance, &self.test_plan.resource.import);
         let is_name_the_id = self
@@ -53,8 +55,9 @@ impl Experiment<'_> {
         body::mentions(&id, &instance.marker)
     }
 
-    /// For an object that only links others, such as a membership. Each reference in turn gets another target, because a
-    /// value such as a position may be counted within either. The read that differs most is kept.
+    /// Takes the place of the second object for a resource that only links others, such as the membership of a user in a
+    /// group. One object gets another user, and one another group, because a value such as a position may be counted
+    /// within either. The read that differs most from the first object's is kept.
     async fn compare_with_other_links(&mut self) -> Deletes {
         let (test_plan, paths) = (self.test_plan, candidates(self.test_plan));
         let mut links = Vec::from_iter(&test_plan.references);
@@ -76,8 +79,7 @@ impl Experiment<'_> {
             }
         }
         let differences = |read: &Json| {
-            let [first, other] =
-                [&self.object.read, read].map(|read| self.decoded(&Json::Null, read));
+            let [first, other] = [&self.object.read, read].map(|read| self.decoded_read(read));
             paths
                 .iter()
                 .filter(|path| body::get(&first, path) != body::get(&other, path))
@@ -87,12 +89,13 @@ impl Experiment<'_> {
         Deletes::Work
     }
 
-    /// Whether an update stores the number that the server gave the second object. Unlike a test value, that is valid.
+    /// Whether an update stores the number that the server gave the second object. It is asked after an update has ignored
+    /// the test value: a `position` of 2 is certainly valid, so a server that ignores it too does not take the argument.
     pub(super) async fn stores_value_of_second_object(&mut self, path: &str) -> bool {
         let Some((first, second)) = self.table.twin_reads() else {
             return false;
         };
-        let [first, second] = [first, second].map(|read| self.decoded(&Json::Null, read));
+        let [first, second] = [first, second].map(|read| self.decoded_read(read));
         let value = body::get(&second, path);
         if !value.is_number()
             || value == body::get(&first, path)
@@ -101,7 +104,7 @@ impl Experiment<'_> {
             return false;
         }
         let write = self.update(&self.encoding(), path, value).await;
-        body::set(&mut self.object.instance.config, path, Json::Null);
+        self.assume_configured(path, Json::Null);
         matches!(
             self.tracer(path, value).in_update(&write),
             Some(Trace::At(_))

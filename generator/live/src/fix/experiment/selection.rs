@@ -21,13 +21,9 @@ impl Experiment<'_> {
     /// Asks for the values of the first create that its read lacks.
     pub(super) async fn find_selection_for_create(&mut self) {
         let test_object = self.object.clone();
-        for (path, value) in test_object
-            .instance
-            .config
-            .as_object()
-            .into_iter()
-            .flatten()
-        {
+        let config = test_object.instance.config.as_object();
+        for (path, value) in config.into_iter().flatten() {
+            // The parts of the import ID are known from the URL, so the read need not have them.
             if !self.test_plan.resource.import.contains(path) {
                 self.find_selection(&test_object, path, value).await;
             }
@@ -63,8 +59,8 @@ impl Experiment<'_> {
         }
     }
 
-    /// Adds the arguments that get no test value, if asking like `example` makes their properties appear. A later run
-    /// could not add them, because it changes no line.
+    /// Extends the selection to the arguments that get no test value, if asking for them in the style of the term `example`
+    /// makes their properties appear. A later run could not add them, because `--fix` changes no existing line.
     async fn add_untested_arguments(
         &mut self,
         object: &TestObject,
@@ -72,9 +68,9 @@ impl Experiment<'_> {
         example: &str,
     ) {
         let prefix = if example.starts_with('+') { "+" } else { "" };
-        for (path, attribute) in arguments(&self.test_plan.resource.attributes, 0) {
-            let has_property =
-                |read: &Json| self.tracer(&path, &Json::Null).own_keys(read).is_some();
+        let nesting_depth = 0;
+        for (path, attribute) in arguments(&self.test_plan.resource.attributes, nesting_depth) {
+            let has_property = |read: &Json| self.property_keys(&path, read).is_some();
             let is_sent =
                 self.new_test_value(&path).is_some() || !object.instance.config[&path].is_null();
             if is_sent
@@ -110,14 +106,11 @@ impl Experiment<'_> {
         documented
             .flat_map(|read| read.parameters_in(Location::Query))
             .map(|parameter| parameter.name.clone())
-            .filter(|name| {
-                lists_fields(name)
-                    || ["expand", "include", "includes", "embed"]
-                        .contains(&body::normalised(name).as_str())
-            })
+            .filter(|name| lists_fields(name) || expands_relations(name))
             .collect()
     }
 
+    /// The top-level response property that has the argument.
     fn property(&self, path: &str) -> String {
         self.test_plan
             .wire_keys(path)
@@ -126,7 +119,11 @@ impl Experiment<'_> {
             .unwrap_or_default()
     }
 
-    /// The ways to ask for the argument. A list of fields may replace the default ones, so the last repeats them.
+    /// The values of `parameter` that may ask for the argument, in the order in which they are tried. For `owner_id`:
+    ///
+    /// - `expand` gets `owner_id`, then `owner`.
+    /// - `fields` gets `+owner_id`, `*owner`, `owner_id`, and last all known properties, since a list of fields may replace
+    ///   the default ones.
     fn terms(&self, parameter: &str, path: &str, object: &TestObject) -> Vec<String> {
         let property = self.property(path);
         let relation = relation_of(&property);
@@ -134,22 +131,22 @@ impl Experiment<'_> {
             return [property].into_iter().chain(relation).collect();
         }
         let read = object.read.pointer(&self.test_plan.envelope());
-        let mut all = BTreeSet::from([property.clone()]);
-        all.extend(
+        let mut all_properties = BTreeSet::from([property.clone()]);
+        all_properties.extend(
             read.and_then(Json::as_object)
                 .into_iter()
                 .flat_map(|members| members.keys().cloned()),
         );
         for (name, attribute) in &self.test_plan.resource.attributes {
             if attribute.is_readable() && !attribute.sensitive {
-                all.insert(self.property(name));
+                all_properties.insert(self.property(name));
             }
         }
         vec![
             format!("+{property}"),
             format!("*{}", relation.as_ref().unwrap_or(&property)),
             property,
-            Vec::from_iter(all).join(","),
+            Vec::from_iter(all_properties).join(","),
         ]
     }
 
@@ -175,6 +172,7 @@ impl Experiment<'_> {
         selection
     }
 
+    /// Whether a read with the selection has the value.
     async fn shows(
         &self,
         object: &TestObject,
@@ -195,6 +193,7 @@ impl Experiment<'_> {
     async fn read_with(&self, object: &TestObject, selection: &Selection) -> Option<Json> {
         let server = &self.context.server;
         let journaled = server.object(object.index);
+        // A resource without a read of its own is looked up in its list.
         let route = journaled.read.as_ref().or(journaled.list.as_ref())?;
         let mut request = route.request(journaled.id(), &journaled.scope)?;
         for (name, value) in &selection.query {
@@ -210,10 +209,11 @@ impl Experiment<'_> {
                 .into_iter()
                 .find(|element| body::is_marked(element, &object.instance.marker))?,
         };
-        let kept = BTreeSet::from_iter(body::members(read).into_iter().map(|member| member.keys));
+        let returned =
+            BTreeSet::from_iter(body::members(read).into_iter().map(|member| member.keys));
         let keeps_all = body::members(&object.read)
             .iter()
-            .all(|member| kept.contains(&member.keys));
+            .all(|member| returned.contains(&member.keys));
         (response.is_success() && keeps_all).then(|| read.clone())
     }
 }
@@ -222,6 +222,10 @@ fn encoded(text: &str) -> String {
     const RESERVED: &percent_encoding::AsciiSet =
         &NON_ALPHANUMERIC.remove(b'_').remove(b'-').remove(b'.');
     utf8_percent_encode(text, RESERVED).to_string()
+}
+
+fn expands_relations(parameter: &str) -> bool {
+    ["expand", "include", "includes", "embed"].contains(&body::normalised(parameter).as_str())
 }
 
 fn lists_fields(parameter: &str) -> bool {

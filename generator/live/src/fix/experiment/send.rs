@@ -14,11 +14,14 @@ use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_rest::observe::HttpRequest;
 
+/// How long a write is repeated while the server returns 429 or 503.
 const LONGEST_BUSY: Duration = Duration::from_secs(30);
 
 impl Experiment<'_> {
-    /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
-    pub(super) async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
+    /// Sends a write and waits for the task that it may start. A failed task counts as a rejection. The error has the
+    /// status 0 if nothing was sent.
+    pub(super) async fn send_write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
+        // The recorded traffic starts afresh with each write.
         self.context.server.take_traffic();
         self.discard_early_list();
         let exchange = self
@@ -34,6 +37,7 @@ impl Experiment<'_> {
                 body: task.last,
             }),
             task => {
+                // The table keeps the first task of the experiment.
                 self.table.task = self.table.task.take().or(task);
                 Ok(exchange)
             }
@@ -46,6 +50,7 @@ impl Experiment<'_> {
         let objects = server.own_object_count();
         loop {
             let exchange = server.send(request).await?;
+            // Each create adds an object to the journal, even if it fails.
             let is_create = server.own_object_count() != objects;
             let is_busy = match exchange.status {
                 429 => true,
@@ -58,20 +63,24 @@ impl Experiment<'_> {
         }
     }
 
-    /// Reads the object again, once neither that read nor the write's response shows it busy. `None` if it is not found.
-    pub(super) async fn refresh(
+    /// Reads the object again, with its ETag. If that read or the write's response has a busy status, it waits until the
+    /// server has finished. `None` if the object is not found.
+    pub(super) async fn read_settled(
         &mut self,
         test_object: &mut TestObject,
         write_response: &Json,
     ) -> Option<()> {
         let server = &self.context.server;
         test_object.read = server.look_up(test_object.index).await.found()?;
-        for busy in [test_object.read.clone(), write_response.clone()] {
-            let is_same_object = crate::body::is_marked(&busy, &test_object.instance.marker);
+        for response in [test_object.read.clone(), write_response.clone()] {
+            // The write's response may be a task, whose status is not the object's.
+            let is_same_object = crate::body::is_marked(&response, &test_object.instance.marker);
             if is_same_object
-                && let Some(settled) = self.fixture.settled(test_object.index, &busy).await
+                && let Some(settled) = self.fixture.settled(test_object.index, &response).await
             {
-                self.table.settling.get_or_insert([busy, settled.clone()]);
+                self.table
+                    .settling
+                    .get_or_insert([response, settled.clone()]);
                 test_object.read = settled;
                 break;
             }

@@ -4,6 +4,9 @@
 //! | --- | --- |
 //! | Rejected | It is sent with a companion; then come the values that the error allows, and other enum members |
 //! | Accepted, but no read has it as sent | All values of a boolean or short enum are sent, to see if `true` reads as `"yes"` |
+//!
+//! A *companion* is another argument that this one needs or excludes. The values that were sent in turn, each with the
+//! read after it, are the argument's *series*. From it the table works out the *wire form*: how reads spell each value.
 
 use super::Experiment;
 use super::requests::Encoding;
@@ -16,6 +19,7 @@ use crate::table::{Argument, Write};
 use gen_model::model::Kind;
 use serde_json::Value as Json;
 
+/// The most members of an enum that are tried.
 const MOST_CHOICES: usize = 8;
 
 impl Experiment<'_> {
@@ -23,8 +27,8 @@ impl Experiment<'_> {
     pub(super) fn new_test_value(&self, path: &str) -> Option<Json> {
         let instance = &self.object.instance;
         let test_values = self.fixture.test_values(&instance.marker, path)?;
-        let own = self.tracer(path, &Json::Null).own_keys(&self.object.read);
-        let stored = own.map(|keys| select(&self.object.read, &keys));
+        let keys = self.property_keys(path, &self.object.read);
+        let stored = keys.map(|keys| select(&self.object.read, &keys));
         test_values.new_value(
             body::get(&instance.config, path),
             stored.as_ref(),
@@ -32,7 +36,8 @@ impl Experiment<'_> {
         )
     }
 
-    /// Sets `argument.value`, or else another value, which then takes its place. `None` if no operation sends it.
+    /// Sets `argument.value`. After a rejection it tries companions, and then other values, of which the first accepted one
+    /// takes its place. If all fail, it returns the first rejection. `None` if no operation sends the argument.
     pub(super) async fn set_or_retry(
         &mut self,
         path: &str,
@@ -43,8 +48,9 @@ impl Experiment<'_> {
             return Some(first);
         };
         let first_value = argument.value.clone();
+        // A missing companion explains the rejection only if the resource's own update works for other arguments.
         if first.operation.is_none()
-            && self.has_updated()
+            && self.has_working_update()
             && let Some(write) = self
                 .set_with_companion(path, &first_value, &rejection.body)
                 .await
@@ -62,6 +68,7 @@ impl Experiment<'_> {
             argument.value = value;
             let next = self.set_or_enumerate(path, argument).await?;
             if next.write.rejection().is_none() {
+                // The lifecycles use the accepted value too.
                 self.context
                     .readjust(&self.test_plan.type_name, |adjustments| {
                         adjustments
@@ -114,6 +121,7 @@ impl Experiment<'_> {
         self.extend_series(&encoding, path, argument, &values, before)
             .await;
         let Some(form) = argument.wire_form() else {
+            // No property follows the values, so the series has shown nothing.
             self.object.instance.config = config;
             return Some(first);
         };
@@ -152,17 +160,21 @@ impl Experiment<'_> {
         }
     }
 
-    /// All values of a boolean or a short enumeration that may be tried.
+    /// All values of a boolean or a short enumeration that may be tried. Empty if the user has chosen the values, and for
+    /// a secret or an existing singleton.
     fn few_values(&self, path: &str) -> Vec<Json> {
-        let attribute = self.test_plan.attribute(path);
-        let attribute = attribute.filter(|one| {
-            !self.test_plan.is_overridden(path) && !self.table.is_borrowed && !one.sensitive
-        });
-        match attribute.map(|one| (&one.kind, choices(one))) {
-            Some((Kind::Boolean, _)) => vec![true.into(), false.into()],
-            Some((Kind::String, Some(all))) if all.len() <= MOST_CHOICES => {
-                let all = all.iter().map(|one| one.as_str().into());
-                all.filter(|one| self.test_plan.may_choose(path, one))
+        let Some(attribute) = self.test_plan.attribute(path) else {
+            return Vec::new();
+        };
+        if self.test_plan.is_overridden(path) || self.table.is_borrowed || attribute.sensitive {
+            return Vec::new();
+        }
+        match (&attribute.kind, choices(attribute)) {
+            (Kind::Boolean, _) => vec![true.into(), false.into()],
+            (Kind::String, Some(members)) if members.len() <= MOST_CHOICES => {
+                let values = members.iter().map(|member| member.as_str().into());
+                values
+                    .filter(|value| self.test_plan.may_choose(path, value))
                     .collect()
             }
             _ => Vec::new(),

@@ -2,6 +2,8 @@
 //!
 //! `update(encoding, "motto", "tf-abc-1")` returns the reads before and after, or the error. If the read after it shows
 //! no change, it is repeated for a short time, since reads may lag behind writes.
+//!
+//! Two updates without a change serve as controls: `repeat_without_change` and `write_invalid`.
 
 use super::requests::{Change, Encoding};
 use super::{Assignment, Experiment};
@@ -36,7 +38,7 @@ impl Experiment<'_> {
     }
 
     /// Builds the update that gives the test object these values.
-    pub(super) fn request(
+    pub(super) fn update_request(
         &self,
         encoding: &Encoding,
         values: &[Assignment],
@@ -52,23 +54,26 @@ impl Experiment<'_> {
         let mut request = self.requests.update(encoding, &change)?;
         let update = self.test_plan.resource.operations.update.as_ref();
         let sends_etag = encoding.dialect.needs_etag
-            || update.is_some_and(|one| one.if_match == Some(IfMatch::Needed));
+            || update.is_some_and(|update| update.if_match == Some(IfMatch::Needed));
         if sends_etag && let Some(etag) = self.object.etag.clone() {
             request.headers.push(("if-match".to_owned(), etag));
         }
         Ok(request)
     }
 
-    /// Sets the test object's argument, or removes it if `value` is null, and updates the test object's configuration and read.
+    /// Sets the test object's argument, or removes it if `value` is null. The test object then has the new configuration
+    /// and the read after the update.
     pub(super) async fn update(&mut self, encoding: &Encoding, path: &str, value: &Json) -> Write {
         let before = self.object.read.clone();
         let base = (self.table.first_config(), &*self.object.instance.marker);
+        // The changes include the argument's companions, which it needs or excludes.
         let changes = self.fixture.changes(base, path, value).await;
-        let sent = match self.request(encoding, &changes) {
-            Ok(request) => self.write(&request).await,
+        let sent = match self.update_request(encoding, &changes) {
+            Ok(request) => self.send_write(&request).await,
             Err(why) => Err(Response::unsent(why)),
         };
-        // After any other response, also a 500, the server may have stored the values.
+        // Unless the status is 4xx, the server may have stored the values, even with a 500. They are noted in case they
+        // make the object undeletable.
         let is_refused = matches!(&sent, Err(rejected) if (400..500).contains(&rejected.status));
         if !is_refused {
             for (path, value) in &changes {
@@ -79,6 +84,7 @@ impl Experiment<'_> {
             Ok(exchange) => exchange,
             Err(rejected) => return Write::Rejected(rejected),
         };
+        // The table keeps the first response of the resource's own update. A 202 only says that the work has begun.
         if encoding.operation.is_none() && exchange.status != 202 {
             self.table
                 .updated
@@ -104,32 +110,41 @@ impl Experiment<'_> {
             && self
                 .try_returned_ids(index, &self.object.instance, update)
                 .await;
-        // The provider follows an id that is made from the name.
+        // An id that changes with the name needs no mapping line, because the provider follows it by itself.
         self.table.moves_id |= has_moved && !is_rename;
     }
 
-    /// Reads until the object differs from `before`, for as long as reads may lag. Stores null if it is lost.
+    /// Reads until the object differs from `before`, for as long as reads may lag. Stores null if it is lost. `value` is
+    /// what the update has sent.
+    ///
+    /// It also adapts that wait to the server, so that updates which are ignored do not each cost `FIRST_READ_LAG`.
     async fn await_change(&mut self, update: &Exchange, before: &Json, value: &Json) {
         let mut test_object = std::mem::take(&mut self.object);
         let (started, mut pauses) = (Instant::now(), Pauses::within(self.longest_read_lag));
+        let is_lag_unmeasured = self.longest_read_lag == FIRST_READ_LAG;
         for attempt in 0.. {
-            if self.refresh(&mut test_object, &update.body).await.is_none() {
+            if self
+                .read_settled(&mut test_object, &update.body)
+                .await
+                .is_none()
+            {
                 test_object.read = Json::Null;
                 break;
             }
             if test_object.read != *before {
                 if attempt > 0 {
-                    // Reads lag. The limit is above `FIRST_READ_LAG`, which stands for "not measured".
+                    // Reads lag. The new limit stays above `FIRST_READ_LAG`, so that it counts as measured.
                     self.longest_read_lag =
                         (3 * started.elapsed()).max(FIRST_READ_LAG + Duration::from_secs(1));
-                } else if self.longest_read_lag == FIRST_READ_LAG {
+                } else if is_lag_unmeasured {
+                    // The first read has shown the change, so reads do not lag.
                     self.longest_read_lag = Duration::ZERO;
                 }
                 break;
             }
             if !pauses.next().await {
-                // An update that changes nothing is no sign of a lag, and there may be many.
-                if self.longest_read_lag == FIRST_READ_LAG && !value.is_null() {
+                // The server has probably ignored the value, and may ignore many more, so later waits are short.
+                if is_lag_unmeasured && !value.is_null() {
                     self.longest_read_lag = FIRST_READ_LAG / 8;
                 }
                 break;
@@ -150,33 +165,40 @@ impl Experiment<'_> {
             return None;
         }
         let is_partial = self.style() == Some(Style::Changed);
-        if is_partial && self.has_updated() {
+        // Such an update has only the changed argument and is known to work, so the argument is to blame.
+        if is_partial && self.has_working_update() {
             return None;
         }
-        let request = self.request(&self.encoding(), &[]).ok()?;
-        let Err(error) = self.write(&request).await else {
+        let request = self.unchanged_update().ok()?;
+        let Err(error) = self.send_write(&request).await else {
+            // The argument is to blame. This write may have changed the object's ETag, so it is read again.
             let mut test_object = self.object.clone();
-            self.refresh(&mut test_object, &Json::Null).await?;
+            self.read_settled(&mut test_object, &Json::Null).await?;
             self.object = test_object;
             return None;
         };
-        // A server may reject a partial update only because it is empty.
-        let is_update_broken = !is_partial && !self.has_updated();
+        // If no full update has ever worked, any error clears the argument. Otherwise only the very same error does: a
+        // server may reject a partial update just because it is empty.
+        let is_update_broken = !is_partial && !self.has_working_update();
         (is_update_broken || error == *rejected).then_some(error)
     }
 
-    /// Sends a malformed update, to record an error that a `gone` entry must not match.
+    /// Sends an update with malformed JSON, and records the error. A `gone` line, which tells the provider by which response
+    /// to recognise a deleted object, must not match such an error too.
     pub(super) async fn write_invalid(&mut self) {
-        // No `gone` entry is needed if a deleted object reads as 404 or 410, and none with a status of 2xx can match an error.
-        let is_unusual = self
-            .table
-            .deletion
-            .as_ref()
-            .is_none_or(|one| !matches!(one.after.status, 200..300 | 404 | 410));
-        let request = self.request(&self.encoding(), &[]);
-        if is_unusual && let Ok(mut request) = request {
+        // After a 404 or 410 no `gone` line is needed, and one for a 2xx response cannot match an error.
+        let deletion = self.table.deletion.as_ref();
+        let may_need_gone_error =
+            deletion.is_none_or(|deletion| !matches!(deletion.after.status, 200..300 | 404 | 410));
+        let request = self.unchanged_update();
+        if may_need_gone_error && let Ok(mut request) = request {
             request.body = b"{".to_vec();
-            self.table.invalid = self.write(&request).await.err();
+            self.table.invalid = self.send_write(&request).await.err();
         }
+    }
+
+    /// Builds an update that changes no argument.
+    fn unchanged_update(&self) -> Result<HttpRequest, String> {
+        self.update_request(&self.encoding(), &[])
     }
 }

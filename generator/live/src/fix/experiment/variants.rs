@@ -17,6 +17,8 @@ impl Experiment<'_> {
     /// The optional arguments that the server has required in any create of this run, also that of a parent.
     pub(super) fn demanded_arguments(&self) -> Vec<String> {
         let mut demands = self.context.adjustments(&self.test_plan.type_name).demands;
+        // An error with a condition or an alternative ("either … or …") does not count. Nor does the rejection of a null,
+        // since a create that omits the argument may still work.
         demands
             .retain(|path, demand| demand.is_outright && !demand.sent_null && !path.contains('.'));
         demands.into_keys().collect()
@@ -38,6 +40,7 @@ impl Experiment<'_> {
                 // This variant needs none of them.
                 Ok(object) => return self.discard(&object).await,
                 Err(CreateError::Rejected(response)) if response.status < 500 => response,
+                // Any other failure is inconclusive, so no argument counts as demanded by all variants.
                 Err(_) => return,
             };
             let named = named_arguments(self.test_plan, &rejected.body);
@@ -54,6 +57,7 @@ impl Experiment<'_> {
         let attributes = &self.test_plan.resource.attributes;
         let mut variants = Vec::new();
         for (name, attribute) in attributes {
+            // Attributes that exclude each other are variants too, and no enum value selects those.
             if !conflicting_attributes(attributes, name).is_empty() {
                 return None;
             }
@@ -65,11 +69,13 @@ impl Experiment<'_> {
                 .fixture
                 .test_values(&self.object.instance.marker, name)?;
             let first = &self.table.first_config()[name];
+            // The user's own values take precedence over the members of the enum.
             let mut values = if test_values.is_given || !first.is_string() {
                 test_values.values
             } else {
                 Vec::from_iter(members.iter().map(|member| Json::from(member.as_str())))
             };
+            // A value such as `state: deleted` is no variant.
             values.retain(|value| value != first && !self.test_plan.marks_deletion(name, value));
             if values.is_empty() {
                 return None;

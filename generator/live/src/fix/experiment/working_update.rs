@@ -6,7 +6,8 @@
 //! PUT   /pets/7/owner  {"owner": 3}                  200    each of the `other_operations`
 //! ```
 //!
-//! A dialect that works is stored in the table, and later updates start with it.
+//! A *dialect* is another way to write the update, such as a full body. One that works is stored in the table, and later
+//! updates start with it.
 
 use super::Experiment;
 use super::requests::Encoding;
@@ -27,6 +28,7 @@ impl Experiment<'_> {
     /// sends the argument, and no other works.
     pub(super) async fn set(&mut self, path: &str, value: &Json) -> Option<Update> {
         let config = self.object.instance.config.clone();
+        // The model's own way comes first: a follow-up request under `then`, or else the update.
         let operation = self.follow_up_for(path);
         let mut failed = None;
         let mut alternatives = Vec::new();
@@ -37,9 +39,10 @@ impl Experiment<'_> {
             if self.has_worked(&config, path, value, &write) {
                 return Some(Update { write, operation });
             }
+            // Dialects apply only to the resource's own update.
             if operation.is_none() {
                 self.table.erases_omitted |=
-                    self.is_partial() && self.erased(&config, path, &write).is_some();
+                    self.is_partial() && self.erased_argument(&config, path, &write).is_some();
                 for dialect in self.dialects(&config, path, value, &write) {
                     alternatives.push(Encoding {
                         dialect,
@@ -58,10 +61,11 @@ impl Experiment<'_> {
         {
             return Some(update);
         }
-        if !failed
+        // A failed update may have stored the value and erased others. Otherwise the configuration is as before.
+        let is_stored = failed
             .as_ref()
-            .is_some_and(|write| self.is_stored(path, value, write))
-        {
+            .is_some_and(|write| self.is_stored(path, value, write));
+        if !is_stored {
             self.object.instance.config = config;
         }
         Some(Update {
@@ -70,7 +74,8 @@ impl Experiment<'_> {
         })
     }
 
-    /// Tries each alternative from `config`, until one works. It may replace `failed` by a failure that shows more.
+    /// Tries each alternative from the configuration `config`, until one works. `failed` is the model's own update, which
+    /// it may replace by a failure that shows more.
     async fn try_alternatives(
         &mut self,
         alternatives: Vec<Encoding>,
@@ -86,16 +91,19 @@ impl Experiment<'_> {
         for encoding in alternatives {
             self.object.instance.config = config.clone();
             let mut write = self.update(&encoding, path, value).await;
-            // An earlier try may have stored the value, and erased others.
+            // An earlier try may have stored the value and erased others, so each is compared with the read before the first.
             if let (Write::Accepted { before, .. }, Some(first_read)) = (&mut write, &first_read) {
                 before.clone_from(first_read);
             }
-            // A counter changes whatever is sent, which is no reason to leave an update that works.
+            // A property that has changed to some other value may be a counter, which changes whatever is sent. That is no
+            // reason to give up an update that works for other arguments.
             let trace = self.tracer(path, value).in_update(&write);
-            let may_be_counter = matches!(trace, Some(Trace::Altered(_))) && self.has_updated();
+            let may_be_counter =
+                matches!(trace, Some(Trace::Altered(_))) && self.has_working_update();
             if self.has_worked(config, path, value, &write) && !may_be_counter {
-                let is_whole = matches!(encoding.dialect.style, Some(Style::Full | Style::Echo));
-                self.table.needs_whole_body |= is_whole && !self.has_updated();
+                let has_whole_body =
+                    matches!(encoding.dialect.style, Some(Style::Full | Style::Echo));
+                self.table.needs_whole_body |= has_whole_body && !self.has_working_update();
                 self.table.dialect = encoding.dialect;
                 return Some(Update {
                     write,
@@ -104,7 +112,7 @@ impl Experiment<'_> {
             }
             // If the model's update never works, an operation that is accepted shows which values the server ignores.
             let is_update_broken =
-                matches!(failed, Some(Write::Rejected(_))) && !self.has_updated();
+                matches!(failed, Some(Write::Rejected(_))) && !self.has_working_update();
             let is_ignored = write.reads().is_some() && !self.is_stored(path, value, &write);
             if is_update_broken && is_ignored && encoding.operation.is_some() {
                 *failed = Some(write);
@@ -118,71 +126,68 @@ impl Experiment<'_> {
     }
 
     fn has_worked(&self, config: &Json, path: &str, value: &Json, write: &Write) -> bool {
-        self.is_stored(path, value, write) && self.erased(config, path, write).is_none()
+        self.is_stored(path, value, write) && self.erased_argument(config, path, write).is_none()
     }
 
-    /// Another argument of `config` that the write has erased.
-    pub(super) fn erased<'c>(
+    /// Another argument of `config` that the read had before the write, and that is empty after it.
+    pub(super) fn erased_argument<'c>(
         &self,
         config: &'c Json,
         path: &str,
         write: &Write,
     ) -> Option<&'c String> {
         let (before, after) = write.reads()?;
+        // The update has removed these on purpose.
         let excluded = self.fixture.companions(path).excludes;
-        let mut others = config
-            .as_object()?
-            .iter()
-            .filter(|(name, _)| body::root(path) != *name && !excluded.contains(name));
-        let (name, _) = others.find(|(name, value)| {
-            match self.tracer(name, value).in_object(&Json::Null, before) {
-                Trace::At(keys) => {
-                    let now = select(after, &keys);
-                    !body::is_empty(value) && body::is_empty(&now) && !holds(&now, value)
-                }
-                _ => false,
+        let is_erased = |name: &str, value: &Json| {
+            let Trace::At(keys) = self.tracer(name, value).in_object(&Json::Null, before) else {
+                return false;
+            };
+            let current = select(after, &keys);
+            !body::is_empty(value) && body::is_empty(&current) && !holds(&current, value)
+        };
+        for (name, value) in config.as_object()? {
+            if body::root(path) != *name && !excluded.contains(name) && is_erased(name, value) {
+                return Some(name);
             }
-        })?;
-        Some(name)
+        }
+        None
     }
 
     /// Whether the resource's own update has stored some test value.
-    pub(super) fn has_updated(&self) -> bool {
-        let mut all = self
-            .table
-            .arguments
-            .iter()
-            .filter(|(_, one)| one.call.is_none());
-        all.any(|(path, one)| {
-            one.update
-                .as_ref()
-                .is_some_and(|write| self.is_stored(path, &one.value, write))
+    pub(super) fn has_working_update(&self) -> bool {
+        self.table.arguments.iter().any(|(path, argument)| {
+            let is_own_update = argument.call.is_none();
+            let update = argument.update.as_ref();
+            is_own_update
+                && update.is_some_and(|write| self.is_stored(path, &argument.value, write))
         })
     }
 
-    /// Finds an argument that acts as an idempotency token, so that the server ignores a second update with it, and
-    /// leaves it out of further updates. The object has `value` at `path` before and after.
+    /// Finds an argument that acts as an idempotency token, such as `client_token`, and leaves it out of further updates.
+    /// The server ignores a second update with the same token. The object has `value` at `path` before and after.
     pub(super) async fn detect_request_token(&mut self, path: &str, value: &Json) -> Option<()> {
         let config = self.object.instance.config.clone();
-        let is_unseen = |(name, own): &(&String, &Json)| {
+        // A token is a string that updates send, and that no read returns.
+        let may_be_token = |(name, configured): &(&String, &Json)| {
             let trace = self
-                .tracer(name, own)
+                .tracer(name, configured)
                 .in_object(&Json::Null, &self.object.read);
-            own.is_string() && self.test_plan.is_updated(name) && trace.keys().is_none()
+            configured.is_string() && self.test_plan.is_updated(name) && trace.keys().is_none()
         };
-        let unseen = Vec::from_iter(config.as_object()?.iter().filter(is_unseen));
-        let other = self.new_test_value(path)?;
-        if unseen.is_empty() {
+        let suspects = Vec::from_iter(config.as_object()?.iter().filter(may_be_token));
+        let second_value = self.new_test_value(path)?;
+        if suspects.is_empty() {
             return None;
         }
-        // First a second update with all arguments, and if that is ignored, one without each that no read returns.
-        let names = unseen.into_iter().map(|(name, _)| Some(name.clone()));
+        // First a second update leaves out nothing. If the server ignores it, each suspect is left out in turn.
+        let names = suspects.into_iter().map(|(name, _)| Some(name.clone()));
         for without in [None].into_iter().chain(names) {
             let mut encoding = self.encoding();
             encoding.dialect.without = without;
             self.object.instance.config = config.clone();
-            let write = self.update(&encoding, path, &other).await;
-            if self.is_stored(path, &other, &write) {
+            let write = self.update(&encoding, path, &second_value).await;
+            if self.is_stored(path, &second_value, &write) {
                 self.table.dialect = encoding.dialect;
                 break;
             }
