@@ -215,3 +215,27 @@ fn a_key_that_only_addresses_a_further_request_is_not_updated_by_it() {
         assert_eq!(name.replaces, replaces, "{then}");
     }
 }
+
+#[tokio::test]
+async fn a_follow_up_without_a_body_follows_every_create() {
+    let document = document(
+        "post /widgets name!,note id,name,note\nget /widgets/{id} - id,name,note\npatch /widgets/{id} note id,name,note\ndelete /widgets/{id} - -\npost /widgets/{id}/start - -",
+    );
+    let mapping = mapping(
+        4,
+        "then: [{when: create, call: 'POST /widgets/{id}/start'}]",
+    );
+    // `note` is the only argument that an update can send.
+    for config in [json!({"name": "a"}), json!({"name": "a", "note": "b"})] {
+        let mut api = api(&document, &mapping, |store, line, body| match line {
+            "POST /widgets/w1/start" => {
+                store.widgets.get_mut("w1").unwrap()["started"] = json!(true);
+                (204, Json::Null)
+            }
+            _ => store.respond(line, body),
+        })
+        .await;
+        api.converges(&config).await;
+        assert_eq!(api.first()["started"], true, "{config}");
+    }
+}
