@@ -51,7 +51,7 @@ fn reasons_are_only_printed() {
 /// The files that copy an explanation into a message or into another explanation.
 const PRINTERS: [&str; 15] = [
     "emit/src/view/docs/page.rs",
-    "live/src/fix/derive/update.rs",
+    "live/src/fix/derive/update/dialect.rs",
     "live/src/fix/experiment/dialect.rs",
     "lower/src/check/harm.rs",
     "review/src/findings/doubts.rs",

@@ -1,12 +1,15 @@
-//! Classifies each argument by what the live test's raw requests showed, so that the provider's lifecycle test knows
-//! which arguments to try in a group, alone, or not at all.
+//! Classifies each argument by the experiment's observations, so that the lifecycle test knows which arguments to try
+//! in a group, alone, or not at all.
+//!
+//! If `PATCH {"note": "xqza"}` is followed by a read with that note, and the provider's request clears it again, `note`
+//! is `Verified`. If the `PATCH` returns 422 and so does a create, it is `Unusable`.
 
 use super::Facts;
-use super::counters::differs_in_twin;
-use super::location::{is_listed_for_others, sighting};
-use super::side_effects::side_effects;
-use super::update::{in_create, in_update, is_ignored_by_update, updates_anything};
-use super::values::{usual_removal, working_removals};
+use super::evidence::{
+    differs_between_objects, in_create, in_update, is_ignored_by_update, is_returned_elsewhere,
+    is_stored_by_create, is_stored_by_update, side_effects, sighting, updates_anything,
+    usual_removal, working_removals,
+};
 use crate::plan::TestPlan;
 use crate::table::trace::Trace;
 use crate::table::{Argument, Table, Write};
@@ -19,11 +22,11 @@ pub enum ArgumentStatus {
     Verified,
     /// Stored and read back, but the provider's way of clearing it left the value.
     Unremoved,
-    /// The server accepts the sample, but the model does not explain all of the server's behaviour.
+    /// The server accepts the test value, but the model does not explain all of the server's behaviour.
     Suspect,
-    /// The server accepts the sample, and no response shows it as it was sent.
+    /// The server accepts the test value, and no response shows it as it was sent.
     Unseen,
-    /// The sample proves nothing, for this reason.
+    /// The test value proves nothing, for this reason.
     Unusable(String),
 }
 
@@ -46,76 +49,70 @@ fn argument_status<'a>(
     argument: &'a Argument,
 ) -> Option<ArgumentStatus> {
     let attribute = facts.attribute(path)?;
-    let [updated, created] = [
-        in_update(facts, path, argument),
-        in_create(facts, path, argument),
-    ];
-    let is_stored = |trace: &Option<Trace>| trace.as_ref().is_some_and(Trace::is_stored);
-    if !is_stored(&updated) && !is_stored(&created) {
-        return status_if_not_stored(facts, path, argument, updated.or(created));
+    let is_updated = is_stored_by_update(facts, path, argument);
+    if !is_updated && !is_stored_by_create(facts, path, argument) {
+        return status_if_not_stored(facts, path, argument);
     }
-    let is_position = argument.value.is_number()
+    // As a position in a list, which the server limits to the list's length.
+    let may_be_position = argument.value.is_number()
         && !facts.test_plan.is_reference(path)
-        && differs_in_twin(facts, path);
-    if is_position && !attribute.replaces && is_ignored_by_update(facts, path, argument) {
-        let reason =
-            "an update ignores the test's value, and the valid values may depend on other objects";
-        return Some(ArgumentStatus::Unusable(reason.to_owned()));
+        && differs_between_objects(facts, path);
+    if may_be_position && !attribute.replaces && is_ignored_by_update(facts, path, argument) {
+        return unusable(
+            "an update ignores the test's value, and the valid values may depend on other objects",
+        );
     }
-    let sighting = sighting(facts, path)?;
-    if matches!(sighting.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
-        return Some(ArgumentStatus::Unusable(
-            "the server changes it by itself".to_owned(),
-        ));
+    let seen = sighting(facts, path)?;
+    if matches!(seen.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
+        return unusable("the server changes it by itself");
     }
-    let is_removed = working_removals(facts, path)
-        .is_none_or(|all| usual_removal(facts, path).is_some_and(|usual| all.contains(&usual)));
-    let is_changed = attribute.replaces || is_stored(&updated) && argument.call.is_none();
-    Some(match (&sighting.trace, sighting.is_read(facts)) {
-        _ if !is_changed => ArgumentStatus::Suspect,
-        (Trace::At(_), true) if !is_removed => ArgumentStatus::Unremoved,
-        _ if !is_removed => ArgumentStatus::Suspect,
-        (Trace::At(_), true) => ArgumentStatus::Verified,
-        (Trace::At(_), false) => ArgumentStatus::Suspect,
-        _ => ArgumentStatus::Unseen,
+    let is_updated_as_modelled = is_updated && argument.call.is_none();
+    if !attribute.replaces && !is_updated_as_modelled {
+        return Some(ArgumentStatus::Suspect);
+    }
+    let is_removed = match working_removals(facts, path) {
+        Some(working) => usual_removal(facts, path).is_some_and(|usual| working.contains(&usual)),
+        None => true,
+    };
+    Some(match seen.trace {
+        Trace::At(_) if !seen.is_read(facts) => ArgumentStatus::Suspect,
+        Trace::At(_) if is_removed => ArgumentStatus::Verified,
+        Trace::At(_) => ArgumentStatus::Unremoved,
+        _ if is_removed => ArgumentStatus::Unseen,
+        _ => ArgumentStatus::Suspect,
     })
 }
 
-/// The status of an argument whose sample neither an update nor a create stored.
-fn status_if_not_stored(
-    facts: &Facts,
+/// The status of an argument whose test value neither an update nor a create stored.
+fn status_if_not_stored<'a>(
+    facts: &Facts<'a>,
     path: &str,
-    argument: &Argument,
-    trace: Option<Trace>,
+    argument: &'a Argument,
 ) -> Option<ArgumentStatus> {
-    let is_readable = facts
-        .attribute(path)
-        .is_some_and(|one| one.is_readable() && !one.sensitive);
-    let rejection = argument
-        .update
-        .iter()
-        .chain(&argument.create)
-        .find_map(Write::rejection);
-    let reason = match (rejection, trace) {
-        // If the server accepts no change at all, the values are hardly to blame.
-        (Some(_), None)
-            if argument.update.is_some()
-                && !updates_anything(facts)
-                && argument.create.is_none() =>
-        {
+    let trace = in_update(facts, path, argument).or_else(|| in_create(facts, path, argument));
+    let mut writes = argument.update.iter().chain(&argument.create);
+    if let Some(rejected) = writes.find_map(Write::rejection) {
+        let was_only_updated = argument.update.is_some() && argument.create.is_none();
+        // If the server accepts no change at all, the value is hardly to blame.
+        if trace.is_none() && was_only_updated && !updates_anything(facts) {
             return None;
         }
-        (Some(rejected), _) => format!(
+        return unusable(&format!(
             "the test's value was rejected with {}: {}",
             rejected.status, rejected.body
-        ),
-        (None, None) => return None,
-        (None, Some(_)) if !is_readable => return Some(ArgumentStatus::Unseen),
-        (None, Some(Trace::Absent)) if is_listed_for_others(facts, path) => {
-            "the test's value was not stored, although other objects have a value".to_owned()
+        ));
+    }
+    let attribute = facts.attribute(path)?;
+    match trace? {
+        _ if !attribute.is_readable() || attribute.sensitive => Some(ArgumentStatus::Unseen),
+        Trace::Absent if is_returned_elsewhere(facts, path) => {
+            unusable("the test's value was not stored, although other objects have a value")
         }
-        (None, Some(Trace::Absent)) => "no response shows the test's value".to_owned(),
-        (None, Some(_)) => "the server ignores the test's value".to_owned(),
-    };
-    Some(ArgumentStatus::Unusable(reason))
+        Trace::Absent => unusable("no response shows the test's value"),
+        _ => unusable("the server ignores the test's value"),
+    }
+}
+
+fn unusable(reason: &str) -> Option<ArgumentStatus> {
+    Some(ArgumentStatus::Unusable(reason.to_owned()))
 }

@@ -1,9 +1,14 @@
 //! Builds OpenAPI Overlay actions for properties and parameters that the live test saw but the document lacks, because
-//! a mapping can name only documented ones.
+//! a mapping can name only documented ones. `soft_delete: deleted_at` may need:
+//!
+//! ```text
+//! target: $['components']['schemas']['Widget']
+//! update: {properties: {deleted_at: {type: string, readOnly: true}}}
+//! ```
 
 use super::{Facts, Fix};
 use crate::draft::ACTIONS;
-use crate::table::trace;
+use crate::table::trace::select;
 use gen_model::model::Operation;
 use gen_model::source::Position;
 use gen_search::tree;
@@ -17,10 +22,10 @@ pub fn with_property(
     body: &Json,
     keys: &[&str],
 ) -> Fix {
-    let action = property(facts, operation, body, keys);
-    action
-        .into_iter()
-        .fold(fix, |fix, action| fix.and(&ACTIONS, action))
+    match property(facts, operation, body, keys) {
+        Some(action) => fix.and(&ACTIONS, action),
+        None => fix,
+    }
 }
 
 /// Adds to `fix` the actions that document the properties and parameters which `pagination` uses.
@@ -31,49 +36,43 @@ pub fn with_pagination(
     page: &Json,
     pagination: &Json,
 ) -> Fix {
-    if let Some(place) = pagination
-        .get("next")
-        .unwrap_or(&pagination["next_url"])
-        .as_str()
-    {
-        fix = with_property(facts, fix, list, page, &Vec::from_iter(place.split('.')));
+    let next = pagination.get("next").unwrap_or(&pagination["next_url"]);
+    if let Some(next) = next.as_str() {
+        fix = with_property(facts, fix, list, page, &Vec::from_iter(next.split('.')));
     }
-    let kinds = [
+    for (key, kind) in [
         ("page", "integer"),
         ("offset", "integer"),
         ("cursor", "string"),
-    ];
-    let actions = kinds
-        .iter()
-        .filter_map(|(key, kind)| parameter(facts, list, pagination[key].as_str()?, kind));
-    actions.fold(fix, |fix, action| fix.and(&ACTIONS, action))
+    ] {
+        if let Some(name) = pagination[key].as_str()
+            && let Some(action) = parameter(facts, list, name, kind)
+        {
+            fix = fix.and(&ACTIONS, action);
+        }
+    }
+    fix
 }
 
 /// The action that adds the property at `keys` of `body` to the response's schema; `None` if that has it.
 pub fn property(facts: &Facts, operation: &Operation, body: &Json, keys: &[&str]) -> Option<Json> {
     let api = &facts.analysis.api;
-    let value = trace::select(body, &tree::steps(keys));
-    let mut schema = api.schema(
-        facts
-            .analysis
-            .documented(operation)?
-            .answer()?
-            .schema
-            .as_ref()?,
-    );
-    let envelope = operation.unwraps.matches('/').count();
+    let response = facts.analysis.documented(operation)?.answer()?;
+    let mut schema = api.schema(response.schema.as_ref()?);
+    let envelope_depth = operation.unwraps.matches('/').count();
     for (depth, key) in keys.iter().enumerate() {
-        match schema.property(key).map(|one| api.schema(&one.schema)) {
-            Some(inner) => schema = inner,
+        match schema.property(key) {
+            Some(documented) => schema = api.schema(&documented.schema),
             // The mapping states this envelope.
-            None if depth < envelope => {}
+            None if depth < envelope_depth => {}
             None => {
-                let wrap = |inner: Json, key: &&str| json!({"type": "object", "properties": {*key: inner}});
-                let mut own = keys[depth + 1..].iter().rev().fold(schema_of(&value), wrap);
-                own["readOnly"] = true.into();
-                return Some(
-                    json!({"target": target(facts, &schema.position), "update": {"properties": {*key: own}}}),
-                );
+                let mut added = schema_of(&select(body, &tree::steps(keys)));
+                for inner in keys[depth + 1..].iter().rev() {
+                    added = json!({"type": "object", "properties": {*inner: added}});
+                }
+                added["readOnly"] = true.into();
+                let target = target(facts, &schema.position);
+                return Some(json!({"target": target, "update": {"properties": {*key: added}}}));
             }
         }
     }
@@ -122,14 +121,15 @@ fn parameter(facts: &Facts, operation: &Operation, name: &str, kind: &str) -> Op
 /// The JSONPath of a node, as the document's file has it.
 fn target(facts: &Facts, position: &Position) -> String {
     let origin = facts.analysis.api.sources.origin(position);
-    let mut parent = String::new();
-    let steps = origin.pointer.segments().map(|key| {
-        let is_index = ["allOf", "oneOf", "anyOf"]
-            .contains(&std::mem::replace(&mut parent, key.clone()).as_str());
-        match is_index {
-            true => format!("[{key}]"),
-            false => format!("['{}']", key.replace('\\', "\\\\").replace('\'', "\\'")),
+    let mut path = "$".to_owned();
+    let mut is_index = false;
+    for key in origin.pointer.segments() {
+        if is_index {
+            path += &format!("[{key}]");
+        } else {
+            path += &format!("['{}']", key.replace('\\', "\\\\").replace('\'', "\\'"));
         }
-    });
-    format!("${}", steps.collect::<String>())
+        is_index = ["allOf", "oneOf", "anyOf"].contains(&key.as_str());
+    }
+    path
 }

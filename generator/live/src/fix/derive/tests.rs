@@ -1,11 +1,14 @@
 //! Tables of small servers that each depart from one document, and the entries that they call for.
 
 use super::*;
-use crate::plan::Planner;
+use crate::plan::{Planner, TestPlan};
+use crate::table::Table;
+use gen_lower::report::Analysis;
 use gen_model::diagnostic::Sink;
 use gen_model::source::Sources;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 const DOCUMENT: &str = r##"
 openapi: 3.0.3

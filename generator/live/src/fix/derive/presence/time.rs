@@ -1,14 +1,20 @@
 //! Recognises the arguments that hold a point in time. The server may set one later, when something happens, and a
 //! default would make every plan take that back.
+//!
+//! If `done_at` is 0 in a new task, `default: 0` would reopen every task that somebody has finished.
 
-use super::Fix;
-use crate::plan::{TestPlan, has_form};
-use gen_model::model::{Attribute, Form, Kind};
+use crate::fix::derive::Fix;
+use crate::plan::has_form;
+use crate::plan::{TestPlan, choices};
+use gen_model::model::Form;
+use gen_model::model::{Attribute, Kind};
 use tfsdk_conventions::{is_listed, stamp};
 
 const LAST_WORDS: &str = "at created date datetime deadline epoch expiration expires expiry modified since timestamp ts until updated";
+
 /// What makes a `time` or an `on` a point in time, unlike `idle_time` and `always_on`.
 const EVENTS: &str = "begin creation due end expiration expire expiry finish last next start";
+
 const DESCRIBED: [&str; 5] = [
     "timestamp",
     "unix time",
@@ -16,37 +22,6 @@ const DESCRIBED: [&str; 5] = [
     "date and time",
     "point in time",
 ];
-
-pub(super) fn is_time(path: &str, attribute: &Attribute) -> bool {
-    let is_scalar = matches!(
-        attribute.kind,
-        Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
-    );
-    let description = attribute.description.to_lowercase();
-    let is_described = DESCRIBED.iter().any(|phrase| description.contains(phrase))
-        || attribute.kind != Kind::String
-            && description.starts_with("when ")
-            && !description.contains(',');
-    let has_format = has_form(attribute, Form::Timestamp) || has_form(attribute, Form::Date);
-    is_scalar
-        && crate::plan::choices(attribute).is_none()
-        && (has_format
-            || is_described
-            || is_named_like_time(path.rsplit('.').next().unwrap_or(path)))
-}
-
-fn is_named_like_time(name: &str) -> bool {
-    let words = Vec::from_iter(name.split('_'));
-    let is_event = |word: &str| is_listed(word, EVENTS) || word.ends_with("ed");
-    stamp::is_of_server(name)
-        || match words[..] {
-            [.., last] if is_listed(last, LAST_WORDS) => true,
-            [.., event, "time" | "on"] if is_event(event) => true,
-            ["last", .., "time"] | ["last", _] => !name.ends_with("name"),
-            ["last", .., event] => is_event(event),
-            _ => false,
-        }
-}
 
 /// Whether the fix would make a plan reset a time that is not configured.
 pub fn pins_time(fix: &Fix, test_plan: &TestPlan) -> bool {
@@ -61,6 +36,41 @@ pub fn pins_time(fix: &Fix, test_plan: &TestPlan) -> bool {
         && test_plan
             .attribute(path)
             .is_some_and(|attribute| is_time(path, attribute))
+}
+
+pub fn is_time(path: &str, attribute: &Attribute) -> bool {
+    let is_scalar = matches!(
+        attribute.kind,
+        Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
+    );
+    if !is_scalar || choices(attribute).is_some() {
+        return false;
+    }
+    let has_format = has_form(attribute, Form::Timestamp) || has_form(attribute, Form::Date);
+    let name = path.rsplit('.').next().unwrap_or(path);
+    has_format || is_described_as_time(attribute) || is_named_like_time(name)
+}
+
+fn is_described_as_time(attribute: &Attribute) -> bool {
+    let description = attribute.description.to_lowercase();
+    // "When the task was done" is a time, and "When set, limits the size" is not.
+    let says_when = attribute.kind != Kind::String
+        && description.starts_with("when ")
+        && !description.contains(',');
+    says_when || DESCRIBED.iter().any(|phrase| description.contains(phrase))
+}
+
+fn is_named_like_time(name: &str) -> bool {
+    let words = Vec::from_iter(name.split('_'));
+    let is_event = |word: &str| is_listed(word, EVENTS) || word.ends_with("ed");
+    stamp::is_of_server(name)
+        || match words[..] {
+            [.., last] if is_listed(last, LAST_WORDS) => true,
+            [.., event, "time" | "on"] if is_event(event) => true,
+            ["last", .., "time"] | ["last", _] => !name.ends_with("name"),
+            ["last", .., event] => is_event(event),
+            _ => false,
+        }
 }
 
 #[cfg(test)]

@@ -1,7 +1,11 @@
-//! Reports what the experiment has shown about the removal of arguments, apart from the other derived entries.
+//! Answers the questions about clearing that the experiment and the trials ask outside of `derive`'s stages.
+//!
+//! If only `PATCH {"note": null}` has cleared `note`, its removal line is `note: {clear: send_null}`. If no request
+//! has, `note` is unremovable.
 
-use super::values::{self, working_removals};
-use super::{Facts, Fix};
+use super::unconfigured;
+use crate::fix::derive::evidence::working_removals;
+use crate::fix::derive::{Facts, Fix};
 use crate::plan::TestPlan;
 use crate::table::Table;
 use gen_lower::report::Analysis;
@@ -9,10 +13,10 @@ use gen_model::model::Kind;
 
 /// The best `default`, `clear` or `optional` for each argument that the model has wrong.
 pub fn removal_lines(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
-    let needs = values::arguments(&Facts::new(table, analysis, test_plan));
+    let needs = unconfigured::needs(&Facts::new(table, analysis, test_plan));
     needs
         .into_iter()
-        .filter_map(|need| need.0.into_iter().next())
+        .filter_map(|need| need.alternatives.into_iter().next())
         .collect()
 }
 

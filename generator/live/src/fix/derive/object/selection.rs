@@ -1,6 +1,10 @@
-//! Derives the `query` that makes responses include the properties which they omit by default.
+//! Proposes the `query` that makes responses include the properties which they omit by default.
+//!
+//! ```text
+//! GET /widgets/7 lacks `note`, and GET /widgets/7?view=full has it   read: {query: {view: full}}
+//! ```
 
-use super::Fix;
+use crate::fix::derive::Fix;
 use crate::plan::TestPlan;
 use crate::table::Table;
 use gen_input::openapi::Location;

@@ -3,8 +3,8 @@
 //! A search proposes `find: {list: GET /records, where: {name: name}}`. Two records may have the same name and differ in
 //! their required `type`, so the line becomes `where: {name: name, type: type}`.
 
-use super::Fix;
 use crate::body;
+use crate::fix::derive::Fix;
 use crate::plan::{DEEPEST, TestPlan, arguments};
 use crate::table::Table;
 use crate::table::trace::Tracer;

@@ -1,8 +1,10 @@
-//! Decides from the live test's recorded responses whether `refresh: list` is safe: whether the list's elements can
-//! replace one read for each object.
+//! Decides whether `refresh: list` is safe: whether the list's elements can replace one read for each object.
+//!
+//! The experiment reads the list after each write. If `GET /widgets/7` has `"note": "xqza"` and that widget in
+//! `GET /widgets` lacks it, a refresh from the list would hide drift in `note`.
 
-use super::{Drafts, Facts, Fix};
 use crate::body;
+use crate::fix::derive::{Drafts, Facts, Fix};
 use crate::plan::TestPlan;
 use crate::table::{Listed, Table};
 use gen_lower::report::Analysis;
@@ -36,9 +38,11 @@ pub fn note_on_refresh(table: &Table, analysis: &Analysis, test_plan: &TestPlan)
             "`refresh: list` may hide drift, because {why}; set {line}"
         ));
     }
-    let was_tried = table.is_list_incomparable || !table.listed.is_empty();
-    let why =
-        why_unsafe(&facts).filter(|_| was_tried && may_choose_refresh(analysis, test_plan))?;
+    let was_compared = table.is_list_incomparable || !table.listed.is_empty();
+    if !was_compared || !may_choose_refresh(analysis, test_plan) {
+        return None;
+    }
+    let why = why_unsafe(&facts)?;
     Some(format!("`refresh: list` is not suggested, because {why}"))
 }
 
@@ -70,38 +74,43 @@ fn why_unsafe(facts: &Facts) -> Option<String> {
         return Some("the list was not compared with a read after an update".to_owned());
     }
     let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
-    let is_vouched_for = facts.analysis.lists_what_it_reads(facts.resource);
+    let is_documented_alike = facts.analysis.lists_what_it_reads(facts.resource);
     let attributes = &facts.resource.attributes;
-    let path = always_empty(attributes, &Vec::from_iter(&reads), is_vouched_for)?;
+    let path = always_empty(attributes, &Vec::from_iter(&reads), is_documented_alike)?;
     Some(format!(
         "`{path}` never had a value, so the list may omit it"
     ))
 }
 
 /// Finds an attribute, at any depth, that was empty in all `objects`, so that a list which omits it would have passed
-/// too. The test cannot set a computed attribute, so for those it suffices that the document lists them
-/// (`is_vouched_for`).
+/// too. The test cannot set a computed attribute, so `skips_computed` trusts a document whose list has them all.
 fn always_empty(
     attributes: &AttributeMap,
     objects: &[&Json],
-    is_vouched_for: bool,
+    skips_computed: bool,
 ) -> Option<String> {
-    let mut readable = attributes.iter().filter(|(_, one)| one.is_readable());
-    readable.find_map(|(name, attribute)| {
-        let values = objects.iter().map(|object| &object[name.as_str()]);
-        let mut values = values.filter(|value| !body::is_empty(value));
-        match attribute.kind.object() {
-            _ if attribute.presence == Presence::Computed && is_vouched_for => None,
-            Some(members) => {
-                let inner = values.flat_map(|value| objects_in(&attribute.kind, value));
-                let member = always_empty(members, &Vec::from_iter(inner), is_vouched_for)?;
-                Some(format!("{name}.{member}"))
-            }
-            None => values.next().is_none().then(|| name.to_string()),
+    for (name, attribute) in attributes.iter() {
+        let is_trusted = skips_computed && attribute.presence == Presence::Computed;
+        if is_trusted || !attribute.is_readable() {
+            continue;
         }
-    })
+        let mut values = Vec::from_iter(objects.iter().map(|object| &object[name.as_str()]));
+        values.retain(|value| !body::is_empty(value));
+        if let Some(members) = attribute.kind.object() {
+            let inner = values
+                .iter()
+                .flat_map(|value| objects_in(&attribute.kind, value));
+            if let Some(member) = always_empty(members, &Vec::from_iter(inner), skips_computed) {
+                return Some(format!("{name}.{member}"));
+            }
+        } else if values.is_empty() {
+            return Some(name.to_string());
+        }
+    }
+    None
 }
 
+/// The innermost elements of a collection, or the value itself if it is none.
 fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
     let (element, all): (&Kind, Vec<_>) = match (kind, value) {
         (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
@@ -117,16 +126,15 @@ fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
 
 /// Describes the first difference between a read and the same object in the list.
 fn difference(facts: &Facts) -> Option<String> {
-    let of_one = |Listed { read, element, .. }: &Listed| {
+    for Listed { read, element, .. } in &facts.table.listed {
         if element.is_null() {
             return Some("the list lacked an object that could be read".to_owned());
         }
-        let read = facts.decoded(read);
-        let element: Json =
-            serde_json::from_str(&facts.reading(element).values).unwrap_or_default();
+        let (read, element) = (facts.decoded(read), facts.decoded_object(element));
         let mut names = facts.resource.attributes.keys();
-        let name = names.find(|name| read[name.as_str()] != element[name.as_str()])?;
-        Some(format!("the list and the read differed in `{name}`"))
-    };
-    facts.table.listed.iter().find_map(of_one)
+        if let Some(name) = names.find(|name| read[name.as_str()] != element[name.as_str()]) {
+            return Some(format!("the list and the read differed in `{name}`"));
+        }
+    }
+    None
 }

@@ -1,4 +1,7 @@
-//! Builds the mapping entries that declare an argument's property in responses, so that the data sources get it too.
+//! Builds the mapping keys that declare an argument's property in responses, so that the data sources get it too.
+//!
+//! If the document has the integer `size` only in requests, and the server also returns it, the keys are
+//! `{undocumented: true, type: integer}`.
 
 use crate::body;
 use gen_model::model::{Attribute, Kind, Sent};
@@ -19,7 +22,7 @@ pub fn declaration(name: &str, attribute: &Attribute) -> Option<Json> {
     if attribute.kind != Kind::String {
         keys["type"] = type_expression(&attribute.kind)?.into();
     }
-    // Without its places, `undocumented` would add a property of the attribute's name.
+    // Without `from` and `to`, `undocumented` would add a property of the attribute's name.
     if attribute.sent_at.contains(WRAPPER) {
         keys["from"] = spelled(&attribute.sent_at.replace(WRAPPER, "")).into();
     } else if !attribute.sent_at.is_empty() {
@@ -47,6 +50,7 @@ fn type_expression(kind: &Kind) -> Option<String> {
     })
 }
 
+/// A property name or JSON pointer as the mapping writes it: `look.shade` for `/look/shade`.
 fn spelled(place: &str) -> String {
     let pointer = body::as_pointer(place);
     if pointer.contains('~') {

@@ -1,0 +1,145 @@
+//! Compares the outputs that updates changed with those that plans show as unknown.
+//!
+//! | Plans show | Updates | Result |
+//! | --- | --- | --- |
+//! | The prior value of `etag` | Change it, so that an apply fails | `volatile: true` |
+//! | `url` as unknown | Never changed it | A candidate for `stable` |
+
+use super::time::is_time;
+use crate::body;
+use crate::fix::derive::evidence::side_effects;
+use crate::fix::derive::proposal::CLEARING_KEYS;
+use crate::fix::derive::{Facts, Fix, Need};
+use crate::plan::{TestPlan, choices, is_stated};
+use crate::table::status::is_status;
+use crate::table::{Argument, Table, Write};
+use gen_lower::report::Analysis;
+use gen_model::model::{Attribute, Kind, PlanRule, Presence};
+
+/// Proposes `volatile` for the server's attributes whose prior value plans keep, although an update changes them.
+pub fn needs(facts: &Facts) -> Vec<Need> {
+    let mut changed = side_effects(facts);
+    if facts.table.is_of_format_1 {
+        changed.retain(|path| !is_inside_list(facts, path));
+    }
+    // The experiment has checked the id separately.
+    let id = facts.resource.import.last();
+    match id {
+        Some(id) if facts.table.moves_id => _ = changed.insert(id.clone()),
+        Some(id) => _ = changed.remove(id),
+        None => {}
+    }
+    let mut needs = Vec::new();
+    for path in &changed {
+        let Some(attribute) = facts.attribute(path) else {
+            continue;
+        };
+        let is_kept = attribute.plan == PlanRule::KeepsPriorValue
+            && !is_stated(attribute, &["volatile", "stable"]);
+        if is_kept && (Some(path) == id || belongs_to_server(facts, path, attribute)) {
+            let mut alternatives = Vec::from_iter(merge_with_argument(facts, path));
+            alternatives.push(Fix::attribute(
+                path,
+                "volatile",
+                true,
+                "an update changes it",
+            ));
+            needs.push(Need::one_of(alternatives));
+        }
+    }
+    needs
+}
+
+fn is_inside_list(facts: &Facts, path: &str) -> bool {
+    let mut parents = body::parents(path).filter_map(|parent| facts.attribute(parent));
+    parents.any(|parent| matches!(parent.kind, Kind::List(_)))
+}
+
+fn belongs_to_server(facts: &Facts, path: &str, attribute: &Attribute) -> bool {
+    match attribute.presence {
+        Presence::Computed => true,
+        // No update can reset a create-only argument, so it is as good as computed.
+        Presence::OptionalComputed if attribute.replaces => true,
+        // A secret that the server changes by itself is a token for its next update.
+        Presence::OptionalComputed => attribute.sensitive && !facts.is_configured(path),
+        _ => false,
+    }
+}
+
+/// Proposes `from` for an argument that is read from this computed attribute's property, so that it exists once.
+fn merge_with_argument(facts: &Facts, path: &str) -> Option<Fix> {
+    let keys = facts.test_plan.wire_keys(path);
+    let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();
+    let (name, _) =
+        all.find(|(name, _)| name != path && facts.test_plan.wire_keys(name) == keys)?;
+    let evidence = format!("responses have the value in `{}`", keys.join("."));
+    Some(Fix::attribute(
+        &name,
+        "from",
+        gen_search::tree::spelled(&keys),
+        &evidence,
+    ))
+}
+
+/// Leaves to the server an optional secret that it derives from another argument, as `password_hash` from `password`.
+pub fn derived_secrets(facts: &Facts) -> Vec<Need> {
+    if facts.table.is_of_format_1 {
+        return Vec::new();
+    }
+    let is_open_secret = |attribute: &Attribute| {
+        attribute.sensitive
+            && attribute.presence == Presence::Optional
+            && !is_stated(attribute, &CLEARING_KEYS)
+    };
+    let mut needs = Vec::new();
+    for path in side_effects(facts) {
+        let is_unconfigured = !facts.is_configured(&path);
+        if is_unconfigured && facts.attribute(&path).is_some_and(is_open_secret) {
+            let fix = Fix::attribute(
+                &path,
+                "default",
+                "server",
+                "an update of another argument changes it",
+            );
+            needs.push(fix.and(&["attributes", &path, "volatile"], true).into());
+        }
+    }
+    needs
+}
+
+/// The outputs that plans show as unknown in every update, although they had the same value in all reads.
+pub fn unchanged_outputs(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<String> {
+    let facts = Facts::new(table, analysis, test_plan);
+    let reads = table
+        .arguments
+        .values()
+        .flat_map(Argument::updates)
+        .filter_map(Write::reads);
+    let states =
+        Vec::from_iter(reads.map(|(before, after)| (facts.decoded(before), facts.decoded(after))));
+    let no_update_worked = states.iter().all(|(before, after)| before == after);
+    if no_update_worked {
+        return Vec::new();
+    }
+    let mut names = Vec::new();
+    for (name, attribute) in facts.resource.attributes.iter() {
+        let is_planned_unknown = attribute.presence == Presence::Computed
+            && attribute.plan == PlanRule::ChangesOnUpdate
+            && !is_stated(attribute, &["volatile", "stable"]);
+        let is_unchanged = states
+            .iter()
+            .all(|(before, after)| !body::is_empty(&before[name]) && before[name] == after[name]);
+        if is_planned_unknown && is_unchanged && !may_change_later(name, attribute) {
+            names.push(name.to_string());
+        }
+    }
+    names
+}
+
+/// A number, a status or a time may only have had no occasion to change.
+fn may_change_later(name: &str, attribute: &Attribute) -> bool {
+    attribute.kind != Kind::String
+        || choices(attribute).is_some()
+        || is_status(name)
+        || is_time(name, attribute)
+}
