@@ -3,16 +3,13 @@
 //! `POST /routers/configure` is named like an update, but with the body `{routers, commit}` it can store nothing that a
 //! router has. `POST /routers/amend` with `{id, note}` can.
 
-use gen_input::openapi::{Api, Location, Method, Operation, Shape};
+use super::Names;
+use gen_input::openapi::{Api, Method, Operation};
 use gen_lower::report::Analysis;
 use gen_model::naming;
-use gen_model::source::Position;
 use gen_search::Family;
 use std::collections::BTreeSet;
 use tfsdk_conventions::{Template, fold, id};
-
-/// Ends the walk through a recursive schema.
-const DEEPEST: usize = 4;
 
 /// The indexes of the family's candidate updates that are actions.
 pub(super) fn among_updates(analysis: &Analysis, family: &Family) -> BTreeSet<usize> {
@@ -39,7 +36,8 @@ pub(super) fn among_deletes(analysis: &Analysis, family: &Family) -> BTreeSet<us
             jobs.insert(delete.index);
         }
     }
-    if actions.len() + jobs.len() < family.deletes.len() {
+    let has_other_delete = actions.len() + jobs.len() < family.deletes.len();
+    if has_other_delete {
         actions.append(&mut jobs);
     }
     actions
@@ -55,6 +53,7 @@ fn is_job_with_options(api: &Api, family: &Family, operation: &Operation) -> boo
     operation.method != Method::Delete && starts_job(api, family, operation) && takes_options
 }
 
+/// Whether the operation returns 202, unlike the create. If both do, 202 is just how this API responds.
 fn starts_job(api: &Api, family: &Family, operation: &Operation) -> bool {
     is_asynchronous(operation) && !is_asynchronous(&api.operations[family.create.index])
 }
@@ -69,25 +68,26 @@ pub(super) fn is_stated_action(analysis: &Analysis, operation: &Operation) -> bo
     })
 }
 
+/// Whether a candidate update takes none of the object's properties, or starts a job and takes mostly other inputs.
 fn is_action(api: &Api, family: &Family, operation: &Operation) -> bool {
     let mut steps = family
         .reads
         .iter()
         .chain(&family.deletes)
         .chain([&family.create]);
-    let is_at_own_url = steps.any(|step| step.path == operation.path);
-    if is_at_own_url {
+    let is_at_lifecycle_url = steps.any(|step| step.path == operation.path);
+    if is_at_lifecycle_url {
         return false;
     }
     let mut inputs = Names::of_request(api, operation);
     inputs
         .names
         .retain(|name| !is_key(api, family, operation, name));
-    let shared = inputs.names.intersection(&properties(api, family)).count();
+    let stored = inputs.names.intersection(&properties(api, family)).count();
 
-    let stores_nothing = shared == 0 && !inputs.is_open;
-    let takes_mostly_options = 2 * shared <= inputs.names.len();
-    stores_nothing || starts_job(api, family, operation) && takes_mostly_options
+    let stores_nothing = stored == 0 && !inputs.is_open;
+    let takes_mostly_options = 2 * stored <= inputs.names.len();
+    stores_nothing || (starts_job(api, family, operation) && takes_mostly_options)
 }
 
 /// The names that the create takes or a read returns.
@@ -95,7 +95,7 @@ fn properties(api: &Api, family: &Family) -> BTreeSet<String> {
     let mut properties = Names::of_request(api, &api.operations[family.create.index]);
     for read in &family.reads {
         if let Some(schema) = api.operations[read.index].success() {
-            properties.add(api, "", schema, 0);
+            properties.add_body(api, schema);
         }
     }
     properties.names
@@ -104,27 +104,29 @@ fn properties(api: &Api, family: &Family) -> BTreeSet<String> {
 /// Whether the input only selects objects, as `id`, `router_ids` and `routers` do, and `name` if the delete takes it.
 fn is_key(api: &Api, family: &Family, operation: &Operation, name: &str) -> bool {
     let noun = family.topic.last().map_or("", String::as_str);
+    // `routerids` becomes `id`, and `routers` becomes empty.
     let stem = |name: &str| {
         let rest = name
             .strip_prefix(&naming::plural(noun))
             .or(name.strip_prefix(noun));
         rest.unwrap_or(name).trim_end_matches('s').to_owned()
     };
-    let own_stem = stem(name);
-    if own_stem.is_empty() || id::OPAQUE.contains(&own_stem.as_str()) {
+    let input_stem = stem(name);
+    let is_assigned_id = id::OPAQUE.contains(&input_stem.as_str());
+    if input_stem.is_empty() || is_assigned_id {
         return true;
     }
     let is_in_path = |path: &str| {
         Template::new(path)
             .parameters()
-            .any(|parameter| stem(&fold(parameter)) == own_stem)
+            .any(|parameter| stem(&fold(parameter)) == input_stem)
     };
     let selects_for_delete = family.deletes.iter().any(|delete| {
         let inputs = Names::of_request(api, &api.operations[delete.index]);
-        is_in_path(&delete.path) || inputs.names.iter().any(|input| stem(input) == own_stem)
+        is_in_path(&delete.path) || inputs.names.iter().any(|input| stem(input) == input_stem)
     });
     // In `POST /routers/{name}/edit`, a `name` in the body is a new one.
-    id::KEYS.contains(&own_stem.as_str()) && selects_for_delete && !is_in_path(&operation.path)
+    id::KEYS.contains(&input_stem.as_str()) && selects_for_delete && !is_in_path(&operation.path)
 }
 
 fn is_asynchronous(operation: &Operation) -> bool {
@@ -133,46 +135,4 @@ fn is_asynchronous(operation: &Operation) -> bool {
         .iter()
         .map(|response| response.status.as_str());
     statuses.find(|status| status.starts_with('2')) == Some("202")
-}
-
-/// The names of the values in a request or a response, at any depth, without case and separators.
-#[derive(Default)]
-pub(crate) struct Names {
-    pub names: BTreeSet<String>,
-    /// Whether it has a part that the document does not describe, and that may hold any property.
-    is_open: bool,
-}
-
-impl Names {
-    /// Those of the query and the body.
-    pub fn of_request(api: &Api, operation: &Operation) -> Self {
-        let mut inputs = Self::default();
-        for parameter in operation.parameters_in(Location::Query) {
-            inputs.names.insert(fold(&parameter.name));
-        }
-        if let Some(schema) = gen_search::field::request(operation) {
-            inputs.add(api, "", schema, 0);
-        }
-        inputs
-    }
-
-    fn add(&mut self, api: &Api, name: &str, position: &Position, depth: usize) {
-        let schema = api.schema(position);
-        match &schema.shape {
-            Shape::Array(Some(element)) if depth < DEEPEST => {
-                self.add(api, name, element, depth + 1)
-            }
-            Shape::Object(object) if depth < DEEPEST && !object.properties.is_empty() => {
-                for property in &object.properties {
-                    self.add(api, &property.name, &property.schema, depth + 1);
-                }
-            }
-            shape => {
-                self.is_open |= matches!(shape, Shape::Any | Shape::Object(_) | Shape::Union(_));
-                if !name.is_empty() {
-                    self.names.insert(fold(name));
-                }
-            }
-        }
-    }
 }

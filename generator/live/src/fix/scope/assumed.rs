@@ -1,26 +1,40 @@
 //! Makes a temporary (*assumed*) resource of a create that the provider does not use, so that a search can test it.
+//!
+//! If no resource uses `POST /fleet/vans`, and the document has `GET` and `DELETE /fleet/vans/{id}`, the run adds
+//! `resources: {van: {create: …, read: …, delete: …}}` in memory. Only the operations that then work are written.
 
 use super::{Names, actions, bulk};
 use crate::draft::Addition;
 use gen_input::mapping::Extent;
 use gen_lower::report::Analysis;
 use gen_model::model::{Operation, Resource};
-use gen_search::Family;
+use gen_model::naming;
+use gen_search::{Family, tree};
 use std::collections::BTreeSet;
 
+/// Whether `entries`, each at `resources.<name>.<key>`, have one for the resource of this name.
+pub(crate) fn has_entry_for(entries: &[Addition], name: &str) -> bool {
+    entries.iter().any(|entry| entry.keys[1] == name)
+}
+
+/// Guesses the mapping entries of the resource `name`. `None` if no operation could delete its objects.
 pub(super) fn entries(analysis: &Analysis, name: &str, family: &Family) -> Option<Vec<Addition>> {
     let actions = actions::among_deletes(analysis, family);
     let mut family = family.clone();
     family
         .deletes
         .retain(|delete| !actions.contains(&delete.index));
-    family.deletes.first()?;
+    if family.deletes.is_empty() {
+        return None;
+    }
     let noun = name.rsplit('_').next()?;
-    let attribute = |steps: &[String]| {
-        let named = gen_model::naming::root_property(gen_search::tree::name(&steps[1..]), noun);
-        named.map_or_else(|_| "id".to_owned(), |one| one.name)
-    };
-    let entry = gen_search::guess(&family, &attribute)?;
+    // The first step is the part of the request: `path`, `query` or `body`.
+    let attribute_for =
+        |steps: &[String]| match naming::root_property(tree::name(&steps[1..]), noun) {
+            Ok(attribute) => attribute.name,
+            Err(_) => "id".to_owned(),
+        };
+    let entry = gen_search::guess(&family, &attribute_for)?;
     let addition = |(key, value): (&String, &serde_json::Value)| Addition {
         keys: ["resources", name, key].map(str::to_owned).into(),
         value: value.clone(),
@@ -31,72 +45,79 @@ pub(super) fn entries(analysis: &Analysis, name: &str, family: &Family) -> Optio
 
 /// Whether nothing uses the create, although the mapping has not left it out.
 pub(super) fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
-    let (model, mapping, call) = (&analysis.model, &analysis.mapping, family.create.call());
-    let is_family_create = |one: &Operation| analysis.index_of(one) == Some(family.create.index);
-    let is_step = |resource: &Resource| {
-        let operations = &resource.operations;
-        let is_stated = !resource.operations.then.is_empty()
-            && operations
-                .then
-                .iter()
-                .any(|one| is_family_create(&one.call));
-        is_stated || is_family_create(&operations.create)
-    };
-    mapping.generate.resources == Extent::Auto
-        && !model
+    let model = &analysis.model;
+    let call = family.create.call();
+    let is_left_out = analysis.mapping.generate.resources != Extent::Auto
+        || model
             .skipped
             .iter()
-            .any(|one| one.deliberate && one.subject == call)
-        && !model.resources.values().any(is_step)
-        && !model
+            .any(|skipped| skipped.deliberate && skipped.subject == call);
+    if is_left_out {
+        return false;
+    }
+    let is_create =
+        |operation: &Operation| analysis.index_of(operation) == Some(family.create.index);
+    let sends_create = |resource: &Resource| {
+        let operations = &resource.operations;
+        is_create(&operations.create) || operations.then.iter().any(|then| is_create(&then.call))
+    };
+    let is_used = model.resources.values().any(sends_create)
+        || model
             .ephemeral
             .values()
-            .any(|one| is_family_create(&one.open))
-        && !actions::is_stated_action(analysis, &analysis.api.operations[family.create.index])
+            .any(|ephemeral| is_create(&ephemeral.open))
+        || actions::is_stated_action(analysis, &analysis.api.operations[family.create.index]);
+    !is_used
 }
 
-/// The name of the resource that has the family's operations with a wrong create, or else the shortest free one.
+/// The resource name under which to test the family. `creates` has the index of every family's create, and `taken` the
+/// names that other families have got.
 pub(super) fn name(
     analysis: &Analysis,
     family: &Family,
     creates: &BTreeSet<usize>,
     taken: &[(String, &Family)],
 ) -> Option<String> {
-    let is_own = |one: &Operation| {
-        family
-            .operations()
-            .any(|own| analysis.index_of(one) == Some(own.index))
-    };
-    let mut users = analysis.model.resources.iter().filter(|(_, resource)| {
-        let operations = &resource.operations;
-        let direct = operations.read.iter().filter(|read| read.among.is_empty());
-        direct
-            .chain(&operations.delete)
-            .chain([&operations.create])
-            .any(is_own)
-    });
-    let is_free = |name: &String| taken.iter().all(|(other, _)| other != name);
-    if let Some((name, resource)) = users.next() {
-        let short = analysis.short(name).to_owned();
-        let is_stated =
-            (analysis.mapping.resources.get(&short)).is_some_and(|one| one.create.is_some());
-        let has_other = analysis
+    let is_free = |name: &str| taken.iter().all(|(other, _)| other != name);
+    let mut resources = analysis.model.resources.iter();
+    // Such a resource is about the same objects, so the family's create may replace a wrong one there.
+    if let Some((type_name, resource)) =
+        resources.find(|(_, resource)| shares_operation(analysis, resource, family))
+    {
+        let name = analysis.short(type_name);
+        let entry = analysis.mapping.resources.get(name);
+        let is_create_stated = entry.is_some_and(|entry| entry.create.is_some());
+        let is_create_plausible = analysis
             .index_of(&resource.operations.create)
             .is_some_and(|index| creates.contains(&index));
-        return Some(short).filter(|name| !is_stated && !has_other && is_free(name));
+        let may_replace_create = !is_create_stated && !is_create_plausible;
+        return (may_replace_create && is_free(name)).then(|| name.to_owned());
     }
+    // The shortest name that is free: `van`, then `fleet_van`.
     let starts = (0..family.topic.len()).rev();
     let mut names = starts.map(|start| family.topic[start..].join("_"));
     names.find(|name| {
         let type_name = format!("{}_{name}", analysis.model.name);
         is_free(name)
-            && gen_model::naming::is_type_name(&type_name)
+            && naming::is_type_name(&type_name)
             && !analysis.model.resources.contains_key(&type_name)
     })
 }
 
-/// Whether the family's create is at an object's URL, and a resource creates such objects by sending most of the same
-/// properties to their collection. The search overlooks that create if its id is like `load_balancers_create`.
+/// Whether the resource's create, delete or read of a single object is in the family.
+fn shares_operation(analysis: &Analysis, resource: &Resource, family: &Family) -> bool {
+    let operations = &resource.operations;
+    let single_read = operations.read.iter().filter(|read| read.among.is_empty());
+    single_read
+        .chain(&operations.delete)
+        .chain([&operations.create])
+        .filter_map(|operation| analysis.index_of(operation))
+        .any(|index| family.operations().any(|member| member.index == index))
+}
+
+/// Whether the family's create, such as `PUT /balancers/{id}`, is really the update of a resource: one that sends most
+/// of the same properties to `POST /balancers`. `gen-search` overlooks that `POST` if its operation id is like
+/// `load_balancers_create`.
 pub(super) fn is_update_of_resource(analysis: &Analysis, family: &Family) -> bool {
     let api = &analysis.api;
     let collection = bulk::collection_of(&family.create.path);
@@ -106,10 +127,10 @@ pub(super) fn is_update_of_resource(analysis: &Analysis, family: &Family) -> boo
         .filter_map(|resource| analysis.documented(&resource.operations.create))
         .filter(|create| collection == Some(create.path.trim_end_matches('/')))
         .any(|create| {
-            2 * Names::of_request(api, create)
+            let shared = Names::of_request(api, create)
                 .names
                 .intersection(&inputs)
-                .count()
-                > inputs.len()
+                .count();
+            2 * shared > inputs.len()
         })
 }

@@ -11,6 +11,7 @@ pub(super) fn writes(api: &Api, family: &Family) -> BTreeSet<usize> {
     let mut indexes = BTreeSet::new();
     for write in family.updates.iter().chain(&family.deletes) {
         let path = write.path.trim_end_matches('/');
+        // A create such as `PUT /routers/{name}` is one segment below the collection.
         let is_at_collection = path == create || collection_of(create) == Some(path);
         if is_at_collection && is_bulk(api, &api.operations[write.index]) {
             indexes.insert(write.index);
@@ -20,6 +21,7 @@ pub(super) fn writes(api: &Api, family: &Family) -> BTreeSet<usize> {
 }
 
 /// Whether the operation replaces a collection, or does to it what another does to one of its objects.
+/// `DELETE /routers` is bulk beside `DELETE /routers/{id}`. Alone, it may be the API's way to delete one router.
 pub(super) fn is_bulk(api: &Api, operation: &Operation) -> bool {
     let path = operation.path.trim_end_matches('/');
     if path.ends_with('}') {
