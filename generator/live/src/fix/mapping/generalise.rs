@@ -1,4 +1,9 @@
 //! After a live test, replaces equal mapping entries of several resources by one under `defaults` or `rules`.
+//!
+//! | Added to `rack`, `site` and `van` | Written instead |
+//! | --- | --- |
+//! | `unwrap: data`, and no other resource was tested | `defaults: {unwrap: data}` |
+//! | `attributes: {status: {from: status.value}}` | `rules: [{match: "{rack,site,van}:status", from: status.value}]` |
 
 use super::Fixer;
 use super::rules::SharedSettings;
@@ -8,10 +13,12 @@ use serde_json::{Value as Json, json};
 
 /// Fewer equal entries are no pattern.
 const FEWEST: usize = 3;
+
+/// The keys of a resource that may move to `defaults`.
 const DEFAULTS: [&str; 2] = ["unwrap", "gone"];
 
 impl Fixer<'_> {
-    /// Merges equal additions, and saves the result.
+    /// Merges equal additions, saves the result, and suggests rules for the resources that were not tested.
     pub fn generalise(&mut self) {
         self.merge_into_defaults();
         let mut shared = SharedSettings::among(&self.additions);
@@ -28,9 +35,7 @@ impl Fixer<'_> {
         for pattern in &self.additions {
             additions = with_default(&additions, pattern, &self.measured).unwrap_or(additions);
         }
-        self.rewrite(additions, |old, new| {
-            old.resources.keys().eq(new.resources.keys())
-        });
+        self.rewrite(additions, has_same_resources);
     }
 
     /// A rule skips the attributes that it does not fit, so it is written only if it gives the provider that was tested.
@@ -41,8 +46,8 @@ impl Fixer<'_> {
             additions.retain(|addition| !settings.includes(addition));
             additions.push(settings.rule(&settings.owners));
         }
-        if !self.rewrite(additions, |old, new| decisions(old) == decisions(new)) && shared.len() > 1
-        {
+        let is_merged = self.rewrite(additions, |old, new| decisions(old) == decisions(new));
+        if !is_merged && shared.len() > 1 {
             let (first, second) = shared.split_at(shared.len() / 2);
             self.merge_into_rules(first);
             self.merge_into_rules(second);
@@ -57,15 +62,20 @@ impl Fixer<'_> {
     ) -> bool {
         if additions != self.additions
             && self.can_write(&additions)
-            && let Some(analysis) = self.draft("", &additions, None)
+            && let Some(analysis) = self.draft_for_all(&additions)
             && is_alike(&self.analysis.model, &analysis.model)
         {
-            (self.additions, self.analysis) = (additions, analysis.into());
+            self.additions = additions;
+            self.analysis = analysis.into();
             self.save();
             return true;
         }
         false
     }
+}
+
+fn has_same_resources(old: &Provider, new: &Provider) -> bool {
+    old.resources.keys().eq(new.resources.keys())
 }
 
 /// The resources and data sources, without the record of which line has decided what.
@@ -93,18 +103,28 @@ fn decisions(model: &Provider) -> Json {
     decisions
 }
 
-/// Merges the additions that equal `pattern`. A default applies to all resources, so each `measured` one must need it.
+/// Returns `additions` with one default in place of those that equal `pattern`. A default applies to all resources, so
+/// each one that was tested (`measured`) must need it.
 fn with_default(
     additions: &[Addition],
     pattern: &Addition,
     measured: &[String],
 ) -> Option<Vec<Addition>> {
-    let (first_owner, key) = resource_key(pattern).filter(|(_, key)| DEFAULTS.contains(key))?;
+    let (first_owner, key) = resource_key(pattern)?;
+    if !DEFAULTS.contains(&key) {
+        return None;
+    }
     let is_equal = |addition: &Addition| {
-        resource_key(addition).is_some_and(|(_, own)| own == key) && addition.value == pattern.value
+        let has_same_key = resource_key(addition).is_some_and(|(_, other_key)| other_key == key);
+        has_same_key && addition.value == pattern.value
     };
     let (equal, mut rest): (Vec<_>, Vec<_>) = additions.iter().cloned().partition(is_equal);
-    let is_owner = |name: &str| equal.iter().any(|addition| addition.keys[1] == name);
+    let is_owner = |name: &str| {
+        equal
+            .iter()
+            .filter_map(resource_key)
+            .any(|(owner, _)| owner == name)
+    };
     if equal.len() < FEWEST || !measured.iter().all(|name| is_owner(name)) {
         return None;
     }
@@ -118,7 +138,7 @@ fn with_default(
         ),
     };
     rest.push(default(key, pattern.value.clone()));
-    // An envelope that the document lacks takes this key along.
+    // `unwrap` needs `undocumented: true` beside it if the document lacks the envelope, so that key moves too.
     let is_undocumented = |addition: &Addition| {
         resource_key(addition).is_some_and(|(name, key)| key == "undocumented" && is_owner(name))
     };

@@ -1,9 +1,11 @@
 //! Finds the settings that several resources have got for the same attribute, and spells them as one rule, such as
-//! `{match: "{rack,site,van}:status", from: status.value}`.
+//! `{match: "{rack,site,van}:status", from: status.value}`. `generalise` writes such a rule for the tested
+//! resources. For untested ones with the same attribute, it is only suggested.
 
 use super::Fixer;
 use crate::draft::{Addition, edit};
 use crate::plan::is_argument;
+use gen_model::model::Kind;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,6 +14,7 @@ const CONVENTIONS: [&str; 7] = ["clear", "equal", "from", "order", "read", "to",
 
 /// The settings of one attribute that the same resources have.
 pub(super) struct SharedSettings {
+    /// The short names of those resources.
     pub owners: BTreeSet<String>,
     attribute: String,
     /// One owner's additions, by their last key.
@@ -19,7 +22,7 @@ pub(super) struct SharedSettings {
 }
 
 impl SharedSettings {
-    /// Those of two or more resources.
+    /// Groups the additions that two or more resources have, by their attribute and their set of owners.
     pub fn among(additions: &[Addition]) -> Vec<Self> {
         let mut groups = BTreeMap::<_, BTreeMap<String, Addition>>::new();
         for addition in additions {
@@ -29,7 +32,7 @@ impl SharedSettings {
             let equal = additions
                 .iter()
                 .filter(|other| is_same_setting(addition, other));
-            let owners = BTreeSet::from_iter(equal.map(|other| other.keys[1].clone()));
+            let owners = BTreeSet::from_iter(equal.map(resource_name));
             if owners.len() > 1 {
                 let settings = groups.entry((attribute.to_owned(), owners)).or_default();
                 settings
@@ -65,6 +68,7 @@ impl SharedSettings {
             rule[key] = setting.value.clone();
             evidence.insert(setting.evidence.as_str());
         }
+        // The key `-` appends to the list.
         Addition {
             keys: vec!["rules".to_owned(), "-".to_owned()],
             value: rule,
@@ -74,46 +78,46 @@ impl SharedSettings {
 }
 
 impl Fixer<'_> {
-    /// A note with the rule for the untested resources that have the attribute, and the type under which to report it.
+    /// A resource type, and a note for its report with the rule for the untested resources that have the attribute.
     pub(super) fn rule_for_untested(&self, shared: &SharedSettings) -> Option<(String, String)> {
-        if !shared
-            .settings
-            .keys()
-            .all(|key| CONVENTIONS.contains(&key.as_str()))
-        {
+        let mut keys = shared.settings.keys();
+        if !keys.all(|key| CONVENTIONS.contains(&key.as_str())) {
             return None;
         }
         let model = &self.analysis.model;
-        let owner = format!("{}_{}", model.name, shared.owners.first()?);
-        let tested = model
-            .resources
-            .get(&owner)?
-            .attributes
-            .find(&shared.attribute)?;
-        let mut untested = BTreeSet::new();
-        for (type_name, resource) in &model.resources {
-            let name = self.analysis.short(type_name).to_owned();
-            let is_alike = resource
-                .attributes
-                .find(&shared.attribute)
-                .is_some_and(|attribute| {
-                    let is_decided = shared.settings.keys().any(|key| attribute.has_mapped(key));
-                    attribute.kind == tested.kind && is_argument(attribute) && !is_decided
-                });
-            if is_alike && !self.measured.contains(&name) && !self.is_assumed(type_name) {
-                untested.insert(name);
-            }
+        let first_owner = format!("{}_{}", model.name, shared.owners.first()?);
+        let tested = model.resources.get(&first_owner)?;
+        let untested = self.untested_with(shared, &tested.attributes.find(&shared.attribute)?.kind);
+        if untested.is_empty() {
+            return None;
         }
-        untested.first()?;
         let rule = [shared.rule(&untested)];
-        self.draft("", &[&self.additions[..], &rule[..]].concat(), None)?;
+        // Only a rule that gives a valid model is suggested.
+        self.draft_for_all(&[&self.additions[..], &rule[..]].concat())?;
         let note = format!(
             "{} resources need the same for `{}`; for those that were not tested, consider {}",
             shared.owners.len(),
             shared.attribute,
             edit::line(&rule)
         );
-        Some((owner, note))
+        Some((first_owner, note))
+    }
+
+    /// The untested resources that have the attribute as an argument of this type, without any of the settings.
+    fn untested_with(&self, shared: &SharedSettings, kind: &Kind) -> BTreeSet<String> {
+        let mut untested = BTreeSet::new();
+        for (type_name, resource) in &self.analysis.model.resources {
+            let Some(attribute) = resource.attributes.find(&shared.attribute) else {
+                continue;
+            };
+            let is_decided = shared.settings.keys().any(|key| attribute.has_mapped(key));
+            let fits = attribute.kind == *kind && is_argument(attribute) && !is_decided;
+            let name = self.analysis.short(type_name).to_owned();
+            if fits && !self.measured.contains(&name) && !self.is_assumed(type_name) {
+                untested.insert(name);
+            }
+        }
+        untested
     }
 }
 
@@ -127,6 +131,12 @@ fn attribute_key(addition: &Addition) -> Option<[&str; 3]> {
     }
 }
 
+/// `van` for an addition below `resources.van`.
+fn resource_name(addition: &Addition) -> String {
+    addition.keys[1].clone()
+}
+
+/// Whether both give the same value to the same keys below their resources.
 fn is_same_setting(addition: &Addition, other: &Addition) -> bool {
     addition.keys.get(2..) == other.keys.get(2..) && addition.value == other.value
 }

@@ -1,116 +1,91 @@
-//! Finds the fewest mapping entries that give a resource the operations which the live test's search found. Such
-//! entries may also add the resource.
+//! Finds the fewest fixes that give a resource the operations which a search has found. They may also add the resource.
+//!
+//! Suppose that the model has a wrong read and a wrong delete. `read: {call: …}` alone may make inference choose the
+//! right delete too, so only that line is kept. If the differences alone give no such model, or the resource is only
+//! assumed, the starting point is a fix for every operation.
 
 use super::Fixer;
 use crate::fix::derive::Fix;
 use gen_lower::report::Analysis;
-use std::rc::Rc;
+use serde_json::Value as Json;
 
 /// An entry for one operation may change what is inferred for the others.
 const MOST_ROUNDS: usize = 3;
 const STEPS: [&str; 4] = ["create", "read", "update", "delete"];
 
 impl Fixer<'_> {
-    /// Whether the resource exists only through a temporary entry, which is never written.
-    pub fn is_assumed(&self, type_name: &str) -> bool {
-        let short = self.analysis.short(type_name);
-        self.assumed.iter().any(|one| one.keys[1] == short)
-    }
-
-    pub(super) fn was_assumed(&self, type_name: &str) -> bool {
-        let (short, all) = (
-            self.analysis.short(type_name),
-            &self.context.options.searches.assumed,
-        );
-        all.iter().any(|one| one.keys[1] == short)
-    }
-
-    /// The analysis without the resource's temporary entry. It may lack the resource.
-    pub fn without_assumption(&self, type_name: &str) -> Rc<Analysis> {
-        let own = self
-            .is_assumed(type_name)
-            .then(|| self.trial(type_name, &[], None));
-        own.flatten().map_or_else(|| self.analysis.clone(), Rc::new)
-    }
-
-    /// Returns the fewest entries after which `needed` asks for no more. `needed` returns the entries that a model
-    /// lacks, or with `true` the entries for all operations. The latter are the fallback.
+    /// Returns the fewest fixes after which the model lacks nothing. `lacking` returns the fixes for the differences
+    /// between a model and the search's result, and `complete` those for all operations.
     ///
     /// # Errors
-    /// The entries for all operations, if even they give no valid model.
+    /// The fixes for all operations, if even they give no valid model.
     pub fn structure(
         &self,
         type_name: &str,
-        needed: impl Fn(&Analysis, bool) -> Vec<Fix>,
+        lacking: impl Fn(&Analysis) -> Vec<Fix>,
+        complete: impl Fn() -> Vec<Fix>,
     ) -> Result<Vec<Fix>, Vec<Fix>> {
-        let is_assumed = self.is_assumed(type_name);
-        if !is_assumed && needed(&self.analysis, false).is_empty() {
-            return Ok(Vec::new());
+        let mut converged = None;
+        if !self.is_assumed(type_name) {
+            let differences = lacking(&self.analysis);
+            if differences.is_empty() {
+                return Ok(Vec::new());
+            }
+            converged = self.converge(type_name, differences, &lacking);
         }
-        let mut ways = [false, true]
-            .into_iter()
-            .filter(|all_operations| *all_operations || !is_assumed);
-        let found = ways.find_map(|all_operations| {
-            self.converge(type_name, needed(&self.analysis, all_operations), &needed)
-        });
-        let (fixes, analysis) = found.ok_or_else(|| needed(&self.analysis, true))?;
-        Ok(self.merged_by_operation(
-            type_name,
-            self.without_redundant(type_name, fixes, &analysis),
-        ))
+        let converged = converged.or_else(|| self.converge(type_name, complete(), &lacking));
+        let Some((fixes, analysis)) = converged else {
+            return Err(complete());
+        };
+        let fewest = self.without_redundant(type_name, fixes, &analysis);
+        Ok(self.merged_by_operation(type_name, &fewest))
     }
 
-    /// Rebuilds the model with `fixes`, and adds what `needed` still asks for until that is nothing.
+    /// Rebuilds the model with `fixes`, and adds what it still lacks until that is nothing.
     fn converge(
         &self,
         type_name: &str,
         mut fixes: Vec<Fix>,
-        needed: &impl Fn(&Analysis, bool) -> Vec<Fix>,
+        lacking: &impl Fn(&Analysis) -> Vec<Fix>,
     ) -> Option<(Vec<Fix>, Analysis)> {
         fixes.retain(|fix| self.can_add(type_name, fix));
         for _ in 0..MOST_ROUNDS {
-            self.can_write(&self.additions_with(type_name, &fixes))
-                .then_some(())?;
+            if !self.can_write(&self.additions_with(type_name, &fixes)) {
+                return None;
+            }
             let analysis = self.trial(type_name, &fixes, None)?;
-            analysis.model.resources.get(type_name)?;
-            let mut more = needed(&analysis, false);
+            if !analysis.model.resources.contains_key(type_name) {
+                return None;
+            }
+            let mut more = lacking(&analysis);
             more.retain(|fix| self.can_add(type_name, fix));
             if more.is_empty() {
                 return Some((fixes, analysis));
             }
             more.retain(|fix| !fixes.contains(fix));
-            more.first()?;
+            // The model lacks only what these fixes should have given it, so another round would not help.
+            if more.is_empty() {
+                return None;
+            }
             fixes.extend(more);
         }
         None
     }
 
-    /// Drops each entry that does not change the resource.
+    /// Drops each entry without which the resource has the same structure as in `wanted`, the last entry first.
     fn without_redundant(
         &self,
         type_name: &str,
         mut fixes: Vec<Fix>,
-        analysis: &Analysis,
+        wanted: &Analysis,
     ) -> Vec<Fix> {
-        let essence = |analysis: &Analysis| {
-            let resource = analysis.model.resources.get(type_name)?;
-            let kinds = resource.attributes.iter();
-            let kinds =
-                Vec::from_iter(kinds.map(|(name, one)| (name.clone(), one.presence, one.replaces)));
-            Some((
-                resource.operations.clone(),
-                resource.find.clone(),
-                resource.soft_delete.clone(),
-                kinds,
-            ))
-        };
-        for own in (0..fixes.len()).rev() {
-            for at in (0..fixes[own].entries.len()).rev() {
+        let wanted = structure_of(wanted, type_name);
+        for fix in (0..fixes.len()).rev() {
+            for entry in (0..fixes[fix].entries.len()).rev() {
                 let mut fewer = fixes.clone();
-                fewer[own].entries.remove(at);
-                if self
-                    .trial(type_name, &fewer, None)
-                    .is_some_and(|one| essence(&one) == essence(analysis))
+                fewer[fix].entries.remove(entry);
+                if let Some(analysis) = self.trial(type_name, &fewer, None)
+                    && structure_of(&analysis, type_name) == wanted
                 {
                     fixes = fewer;
                 }
@@ -120,33 +95,63 @@ impl Fixer<'_> {
         fixes
     }
 
-    /// Merges the entries of each operation into one, if the mapping does not have that operation yet.
-    fn merged_by_operation(&self, type_name: &str, fixes: Vec<Fix>) -> Vec<Fix> {
-        let step = |fix: &Fix| match &fix.entries[0].0[..] {
-            [step, _] if STEPS.contains(&step.as_str()) => Some(step.clone()),
-            _ => None,
-        };
-        let mut all = Vec::new();
-        for parts in fixes.chunk_by(|one, other| step(one).is_some() && step(one) == step(other)) {
-            let entries = Vec::from_iter(parts.iter().flat_map(|fix| &fix.entries));
-            let members = entries
-                .iter()
-                .filter_map(|(keys, value)| Some((keys.get(1)?.clone(), value.clone())));
-            let whole = Fix::new(
-                &[&entries[0].0[0]],
-                serde_json::Value::from_iter(members),
-                &parts[0].evidence,
-            );
-            let is_first = fixes.iter().find(|one| step(one) == step(&parts[0])) == Some(&parts[0]);
-            match entries.len() > 1
-                && step(&parts[0]).is_some()
-                && is_first
+    /// Joins `read.call` and `read.unwrap` into one `read: {call: …, unwrap: …}`, if the mapping has no `read` yet.
+    fn merged_by_operation(&self, type_name: &str, fixes: &[Fix]) -> Vec<Fix> {
+        let is_same_step =
+            |fix: &Fix, next: &Fix| step_of(fix).is_some() && step_of(fix) == step_of(next);
+        let mut merged = Vec::new();
+        for parts in fixes.chunk_by(is_same_step) {
+            // After an earlier fix for the same step, the key exists and can only be extended.
+            let first_of_step = fixes.iter().find(|fix| step_of(fix) == step_of(&parts[0]));
+            if first_of_step == Some(&parts[0])
+                && let Some(whole) = joined(parts)
                 && self.can_add(type_name, &whole)
             {
-                true => all.push(whole),
-                false => all.extend_from_slice(parts),
+                merged.push(whole);
+            } else {
+                merged.extend_from_slice(parts);
             }
         }
-        all
+        merged
     }
+}
+
+/// The parts of a resource that a search decides, for comparison.
+fn structure_of(analysis: &Analysis, type_name: &str) -> Option<impl PartialEq + use<>> {
+    let resource = analysis.model.resources.get(type_name)?;
+    let attributes = resource.attributes.iter();
+    let attributes =
+        attributes.map(|(name, attribute)| (name.clone(), attribute.presence, attribute.replaces));
+    Some((
+        resource.operations.clone(),
+        resource.find.clone(),
+        resource.soft_delete.clone(),
+        Vec::from_iter(attributes),
+    ))
+}
+
+/// `read` for a fix that begins with `read.call`.
+fn step_of(fix: &Fix) -> Option<&str> {
+    let (keys, _) = fix.entries.first()?;
+    match &keys[..] {
+        [step, _] if STEPS.contains(&step.as_str()) => Some(step),
+        _ => None,
+    }
+}
+
+/// One fix with all entries of `parts`, if they are about a step and have more than one entry.
+fn joined(parts: &[Fix]) -> Option<Fix> {
+    let step = step_of(&parts[0])?;
+    let entries = Vec::from_iter(parts.iter().flat_map(|fix| &fix.entries));
+    if entries.len() < 2 {
+        return None;
+    }
+    let members = entries
+        .iter()
+        .filter_map(|(keys, value)| Some((keys.get(1)?.clone(), value.clone())));
+    Some(Fix::new(
+        &[step],
+        Json::from_iter(members),
+        &parts[0].evidence,
+    ))
 }

@@ -1,7 +1,24 @@
-//! Runs `gen-search` against the real server, to find the read, update and delete that belong to a create, with their
-//! key and envelopes. The result is proposed as mapping entries.
+//! Finds the read, update and delete that belong to a create, by running `gen-search` against the real server. The
+//! inputs are the resource's family of candidate operations from `scope`, and its sample values. The result is fixes.
 //!
-//! `host` supplies its values and sends its requests. `lines` converts its result to the entries that the model lacks.
+//! ```text
+//! POST /pets/add {"name": "xqza"}   200 {"pet": {"id": 7, "name": "xqza"}}
+//! GET  /pets/show?id=7              200 {"pet": {"id": 7, "name": "xqza"}}   read: {call: GET /pets/show, …}
+//! POST /pets/drop {"id": 7}         200, and the read then returns 404       delete: {call: POST /pets/drop, …}
+//! ```
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which values does the search send, and how do its requests reach the server? | `host` |
+//! | Which of its updates are needless? | `modelled_update` |
+//! | Which of its findings hold only while the object has no siblings? | `siblings` |
+//! | Which fixes does the model need to match the findings? | `lines` |
+//!
+//! Terms of `gen-search`:
+//! - A *call* is one request, as JSON with the parts `path`, `query` and `body`. *Steps* lead to a value in JSON.
+//! - The *key* is the value that identifies the object, such as its id or name.
+//! - The *marker* is a text that is unique to one test object.
+//! - The *structure* is the result: for each of create, read, update and delete, the `Step` that has worked.
 
 mod host;
 mod lines;
@@ -16,9 +33,13 @@ use crate::fixture::Fixture;
 use crate::log::Observed;
 use gen_search::{Entry, Family, Log, Miss, Structure};
 use host::Host;
+use lines::Lines;
 use std::cell::RefCell;
 
-/// Returns the entries for the operations that a search finds, or why it finds none.
+/// The fixes for the operations that a search has found, or why it has found none.
+type Conclusion = Result<Vec<Fix>, String>;
+
+/// Searches for the resource's operations, and adds the requests to the run's log.
 ///
 /// # Errors
 /// The resource's create cannot be searched.
@@ -26,7 +47,7 @@ pub async fn run(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
-) -> Result<Result<Vec<Fix>, String>, String> {
+) -> Result<Conclusion, String> {
     let family = context.options.searches.family(type_name);
     let family = family.ok_or("the test could not try its create operation")?;
     let (log, obstacle) = probe(context, fixer, type_name, &family)
@@ -60,6 +81,7 @@ pub fn replay(
     let family = context.options.searches.family(type_name);
     let family = family
         .ok_or_else(|| format!("the log has a search for `{type_name}`, which needs none"))?;
+    // An earlier release may have sent writes that this one withholds, and its log must still be readable.
     let logged = context.options.searches.logged_family(type_name);
     let log = Log::of(logged.unwrap_or(&family), entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
@@ -83,35 +105,47 @@ async fn probe(
     Ok((log, host.finish().await))
 }
 
-/// Converts the result of a search to entries.
+/// Ends the search, and converts its result to fixes. The report lists the create of an assumed resource that gets none.
 fn conclude(
     context: &Context,
     fixer: &Fixer,
     type_name: &str,
     family: &Family,
     structure: Result<Structure, String>,
-) -> Result<Vec<Fix>, String> {
-    let (searches, is_assumed) = (&context.options.searches, fixer.is_assumed(type_name));
+) -> Conclusion {
+    let searches = &context.options.searches;
     searches.finish(type_name);
-    let fixes = structure.and_then(|structure| {
-        let lines = lines::Lines::new(&structure, &fixer.analysis, type_name, is_assumed);
-        let fixes = fixer.structure(type_name, |analysis, is_whole| {
-            lines.needed(analysis, is_whole)
-        });
-        fixes.map_err(|fixes| {
-            let additions = fixes
-                .iter()
-                .flat_map(|fix| fixer.additions_for(type_name, fix));
-            let lines = edit::line(&Vec::from_iter(additions));
-            format!("these operations have worked, but the mapping cannot express them: {lines}")
-        })
-    });
-    if let (Err(why), true) = (&fixes, is_assumed) {
+    let conclusion = structure.and_then(|structure| fixes_for(fixer, type_name, &structure));
+    if let Err(why) = &conclusion
+        && fixer.is_assumed(type_name)
+    {
         searches.report(family, why);
     }
-    fixes
+    conclusion
 }
 
+fn fixes_for(fixer: &Fixer, type_name: &str, structure: &Structure) -> Conclusion {
+    let lines = Lines::new(
+        structure,
+        &fixer.analysis,
+        type_name,
+        fixer.is_assumed(type_name),
+    );
+    let fewest = fixer.structure(
+        type_name,
+        |analysis| lines.lacking(analysis),
+        || lines.complete(),
+    );
+    fewest.map_err(|invalid| {
+        let additions = invalid
+            .iter()
+            .flat_map(|fix| fixer.additions_for(type_name, fix));
+        let lines = edit::line(&Vec::from_iter(additions));
+        format!("these operations have worked, but the mapping cannot express them: {lines}")
+    })
+}
+
+/// Explains for which step no operation has worked, and what the user can do.
 fn describe(miss: &Miss) -> String {
     let tried = miss.tried.iter().map(|(call, status)| match status {
         0 => format!("{call} was not sent"),

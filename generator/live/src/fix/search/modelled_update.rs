@@ -1,5 +1,8 @@
-//! Follows a search to see whether the model's own update works. Another one is then sent only for an argument that the
-//! model cannot update: after a working `PATCH /pets/{id}` without `note`, `PUT /pets/{id}/note` is, and `POST /pets/edit` is not.
+//! Watches a search's requests to see whether the model's own update works. If it does, the search sends another update
+//! only for an argument that the model cannot update.
+//!
+//! After a working `PATCH /pets/{id}` that has no `note`, the search still tries `PUT /pets/{id}/note`, but not
+//! `POST /pets/edit` with the same properties as the `PATCH`.
 
 use crate::fix::scope::{Names, uses};
 use gen_lower::report::Analysis;
@@ -12,11 +15,12 @@ use tfsdk_conventions::fold;
 pub struct ModelledUpdate<'a> {
     analysis: &'a Analysis,
     resource: &'a Resource,
-    /// The values of the latest create, and of the latest read.
+    /// The values that the latest create sent.
     created: BTreeSet<String>,
-    shown: BTreeSet<String>,
-    /// The new values of the model's update, which the server has just accepted.
-    awaited: BTreeSet<String>,
+    /// The values that the latest read returned.
+    returned: BTreeSet<String>,
+    /// The new values of the model's update, which the server has just accepted. A read with one shows that it works.
+    expected: BTreeSet<String>,
     has_worked: bool,
 }
 
@@ -26,8 +30,8 @@ impl<'a> ModelledUpdate<'a> {
             analysis,
             resource,
             created: BTreeSet::new(),
-            shown: BTreeSet::new(),
-            awaited: BTreeSet::new(),
+            returned: BTreeSet::new(),
+            expected: BTreeSet::new(),
             has_worked: false,
         }
     }
@@ -38,33 +42,26 @@ impl<'a> ModelledUpdate<'a> {
 
     pub fn note_read(&mut self, response: &Response) {
         if response.is_success() {
-            self.shown = values(&response.body);
-            self.has_worked |= !self.awaited.is_disjoint(&self.shown);
+            self.returned = values(&response.body);
+            self.has_worked |= !self.expected.is_disjoint(&self.returned);
         }
     }
 
     pub fn note_update(&mut self, call: &Call, response: &Response) {
-        self.awaited.clear();
-        let update = self.resource.operations.update.as_ref();
-        let index = update.and_then(|update| self.analysis.index_of(update));
-        if response.is_success() && index == Some(call.operation.index) {
-            let known = &self.created | &self.shown;
-            self.awaited = &values(&call.request[BODY]) - &known;
+        self.expected.clear();
+        if response.is_success() && self.update_index() == Some(call.operation.index) {
+            let known = &self.created | &self.returned;
+            self.expected = &values(&call.request[BODY]) - &known;
             // No read can show more of an update that has no value to change.
-            self.has_worked |= self.awaited.is_empty();
+            self.has_worked |= self.expected.is_empty();
         }
     }
 
     /// Whether `call` could store nothing that the model's update does not.
     pub fn makes_needless(&self, call: &Call) -> bool {
         let index = call.operation.index;
-        let operations = &self.resource.operations;
-        let create = self.analysis.index_of(&operations.create);
-        let update = operations
-            .update
-            .as_ref()
-            .and_then(|update| self.analysis.index_of(update));
-        let (Some(create), Some(update)) = (create, update) else {
+        let create = self.analysis.index_of(&self.resource.operations.create);
+        let (Some(create), Some(update)) = (create, self.update_index()) else {
             return false;
         };
         if !self.has_worked || uses(self.analysis, self.resource, index) {
@@ -73,10 +70,16 @@ impl<'a> ModelledUpdate<'a> {
         let api = &self.analysis.api;
         let inputs = |index: usize| Names::of_request(api, &api.operations[index]).names;
         let mut not_updated = &inputs(create) - &inputs(update);
+        // The input with the object's key only selects the object, and stores nothing.
         if let Some((steps, _)) = &call.key {
             not_updated.remove(&fold(tree::name(steps)));
         }
         not_updated.is_disjoint(&inputs(index))
+    }
+
+    fn update_index(&self) -> Option<usize> {
+        self.analysis
+            .index_of(self.resource.operations.update.as_ref()?)
     }
 }
 

@@ -1,5 +1,7 @@
 //! Names the attributes that hold the path parameters and the key which the live test's search found, keeping the
-//! model's names where it can.
+//! model's names where it can, so that a fix renames nothing in users' configurations.
+//!
+//! If the model fills `POST /zones/{zone}/records` from `zone_id`, the fixes use `zone_id` too, and not `zone`.
 
 use super::Lines;
 use crate::server::{Parameters, Route, Scope};
@@ -16,30 +18,39 @@ impl Entries for Lines<'_> {
         self.noun
     }
 
-    /// Keeps the model's name, unless the model only assumes the resource and the response property `shown` names the key.
-    fn parameter(&self, name: &str, shown: Option<&str>) -> String {
-        let inferred = self
-            .inferred
-            .and_then(|one| one.operations.create.path_parameters.get(name));
-        match (shown.filter(|_| self.is_assumed), inferred) {
-            (None, Some(inferred)) => inferred.clone(),
-            (shown, _) => self.named(shown.unwrap_or(name)),
+    /// The attribute for the parameter `name` in the create's path. If that is the object's key, `property` is where
+    /// responses have its value.
+    fn parameter(&self, name: &str, property: Option<&str>) -> String {
+        // The names of an assumed resource are guesses, so the response's name is better.
+        if self.is_assumed
+            && let Some(property) = property
+        {
+            return self.named(property);
+        }
+        let create = self.inferred.map(|resource| &resource.operations.create);
+        match create.and_then(|create| create.path_parameters.get(name)) {
+            Some(attribute) => attribute.clone(),
+            None => self.named(name),
         }
     }
 
     /// The model's attribute for `key`, if the model already reads or deletes by that key with the same operation.
     fn assigned(&self, key: &Key) -> Option<String> {
-        let (structure, resource) = (self.structure, self.inferred?);
-        let steps = [
-            (&structure.read, &resource.operations.read),
-            (&structure.delete, &resource.operations.delete),
-        ];
-        let mut all = steps.into_iter().filter_map(|(step, one)| {
-            let is_same = self.analysis.index_of(one.as_ref()?) == Some(step.call.operation.index);
-            key_attribute(step, resource, one.as_ref()?)
-                .filter(|_| is_same && step.call.key() == Some(key))
-        });
-        all.find(|name| takes_id(resource, name, key))
+        let resource = self.inferred?;
+        for (found, modelled) in [
+            (&self.structure.read, &resource.operations.read),
+            (&self.structure.delete, &resource.operations.delete),
+        ] {
+            if let Some(modelled) = modelled
+                && self.analysis.index_of(modelled) == Some(found.call.operation.index)
+                && found.call.key() == Some(key)
+                && let Some(attribute) = key_attribute(found, resource, modelled)
+                && takes_id(resource, &attribute, key)
+            {
+                return Some(attribute);
+            }
+        }
+        None
     }
 }
 
@@ -49,23 +60,21 @@ pub(super) fn key_attribute(
     resource: &Resource,
     modelled: &Operation,
 ) -> Option<String> {
-    let value = tree::text(&step.call.key()?.value)?;
+    let key = tree::text(&step.call.key()?.value)?;
     let route = Route::to_object(modelled, resource);
-    let own = Parameters::from([("key".to_owned(), value.clone())]);
-    let found = route.matches(
-        &route
-            .to_call(&step.call, "key")
-            .request(&own, &Scope::default())?,
-    )?;
-    found
-        .into_iter()
-        .find(|(_, one)| *one == value)
-        .map(|(name, _)| name)
+    // Rebuilds the search's request, and parses it as if the model had sent it.
+    let parameters = Parameters::from([("key".to_owned(), key.clone())]);
+    let request = route
+        .to_call(&step.call, "key")
+        .request(&parameters, &Scope::default())?;
+    let mut by_attribute = route.matches(&request)?.into_iter();
+    let (attribute, _) = by_attribute.find(|(_, value)| *value == key)?;
+    Some(attribute)
 }
 
-/// Whether the attribute gets a key that the server has assigned.
+/// Whether the attribute can hold a key that the server has assigned: it is computed, or read from the key's property.
 pub(super) fn takes_id(resource: &Resource, name: &str, key: &Key) -> bool {
-    let attribute = resource.attributes.find(name);
-    attribute
-        .is_some_and(|one| one.presence == Presence::Computed || fold(&one.wire) == fold(&key.name))
+    resource.attributes.find(name).is_some_and(|attribute| {
+        attribute.presence == Presence::Computed || fold(&attribute.wire) == fold(&key.name)
+    })
 }
