@@ -66,14 +66,17 @@ fn argument_status<'a>(
     if matches!(seen.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
         return unusable("the server changes it by itself");
     }
+    // `call` is set if only another operation than the model's update has stored the value.
     let is_updated_as_modelled = is_updated && argument.call.is_none();
     if !attribute.replaces && !is_updated_as_modelled {
         return Some(ArgumentStatus::Suspect);
     }
     let is_removed = match working_removals(facts, path) {
         Some(working) => usual_removal(facts, path).is_some_and(|usual| working.contains(&usual)),
+        // No removal was tried, so none has failed.
         None => true,
     };
+    // `Trace::At` means that the read has the value as it was sent.
     Some(match seen.trace {
         Trace::At(_) if !seen.is_read(facts) => ArgumentStatus::Suspect,
         Trace::At(_) if is_removed => ArgumentStatus::Verified,

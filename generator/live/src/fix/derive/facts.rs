@@ -7,18 +7,21 @@
 //! ```
 
 use crate::body;
-use crate::plan::TestPlan;
+use crate::plan::{TestPlan, arguments};
 use crate::table::Table;
-use crate::table::trace::Tracer;
+use crate::table::trace::{Trace, Tracer};
 use gen_lower::report::Analysis;
-use gen_model::model::{Attribute, Resource};
+use gen_model::model::{Attribute, Resource, Sent};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
 use tfsdk_rest::observe::Reading;
 
 pub struct Facts<'a> {
+    /// The observations.
     pub table: &'a Table,
+    /// The document, the mapping and the whole model.
     pub analysis: &'a Analysis,
+    /// The tested resource in that model, with its sample values and references.
     pub test_plan: &'a TestPlan,
     pub resource: &'a Resource,
 }
@@ -47,6 +50,16 @@ impl<'a> Facts<'a> {
         self.test_plan.attribute(path)
     }
 
+    /// The arguments outside any object, by name.
+    pub fn top_level_arguments(&self) -> Vec<(String, &'a Attribute)> {
+        arguments(&self.resource.attributes, 0)
+    }
+
+    /// The top-level arguments and the direct members of those that are objects, by path.
+    pub fn arguments_and_members(&self) -> Vec<(String, &'a Attribute)> {
+        arguments(&self.resource.attributes, 1)
+    }
+
     /// Whether the value contains the run's token, and so comes from a test value.
     pub fn has_token(&self, value: &Json) -> bool {
         body::mentions(value, &self.table.token)
@@ -55,6 +68,18 @@ impl<'a> Facts<'a> {
     /// Prepares to look in responses for `value`, which was sent for the argument at `path`.
     pub fn tracer(&self, path: &str, value: &'a Json) -> Tracer<'a> {
         Tracer::new(self.test_plan, path, value, &self.table.token)
+    }
+
+    /// Where the first object's read has the value that its create sent for the argument.
+    pub fn trace_in_first_read(&self, path: &str) -> Option<Trace> {
+        let no_earlier_read = &Json::Null;
+        let tracer = self.tracer(path, body::get(self.config(), path));
+        Some(tracer.in_object(no_earlier_read, self.table.first_read()?))
+    }
+
+    /// The keys of the argument's own property in a response, whatever value that has.
+    pub fn property_of(&self, path: &str, response: &Json) -> Option<Steps> {
+        self.tracer(path, &Json::Null).own_keys(response)
     }
 
     /// The object inside the envelope of a read response.
@@ -92,4 +117,10 @@ impl<'a> Facts<'a> {
     pub fn value_in(&self, read: &Json, path: &str) -> Json {
         body::get(&self.decoded(read), path).clone()
     }
+}
+
+/// Whether requests have a property for the attribute. A `oneOf` variant has none: its members are directly in the
+/// enclosing object (`inline`), or it is that whole value (`whole`).
+pub fn has_own_property(attribute: &Attribute) -> bool {
+    !attribute.inline && !attribute.whole && attribute.sent != Sent::Never
 }

@@ -26,6 +26,7 @@
 //! Terms:
 //! - The *first object* is created with only the required arguments, and the *second object* (`Table::twin`) likewise.
 //! - The *token* is a random text in every value that is unique to the run, such as `xqz` in `tf-acc-xqzaaa`.
+//! - A *trace* says where a read has a value that was sent, and a `Tracer` finds it. `evidence` has examples.
 //! - A *path* names an attribute (`look.shade`), and *keys* lead to a JSON property (`["data", "look", "shade"]`).
 //! - A key is *stated* if the mapping sets it.
 //! - A saved log of *format 1* must replay to the fixes that it first gave, so newer rules skip it.

@@ -36,6 +36,7 @@ pub fn with_pagination(
     page: &Json,
     pagination: &Json,
 ) -> Fix {
+    // Either key names a property of the page, with the next cursor or the next URL.
     let next = pagination.get("next").unwrap_or(&pagination["next_url"]);
     if let Some(next) = next.as_str() {
         fix = with_property(facts, fix, list, page, &Vec::from_iter(next.split('.')));
@@ -91,7 +92,7 @@ fn schema_of(value: &Json) -> Json {
         Json::Object(all) => {
             let properties: Json = all
                 .iter()
-                .map(|(name, one)| (name.clone(), schema_of(one)))
+                .map(|(name, member)| (name.clone(), schema_of(member)))
                 .collect();
             json!({"type": "object", "properties": properties})
         }
@@ -101,15 +102,17 @@ fn schema_of(value: &Json) -> Json {
 /// Adds a query parameter that the operation lacks.
 fn parameter(facts: &Facts, operation: &Operation, name: &str, kind: &str) -> Option<Json> {
     let documented = facts.analysis.documented(operation)?;
-    if documented.parameters.iter().any(|one| one.name == name) {
+    if documented.parameters.iter().any(|known| known.name == name) {
         return None;
     }
     let file = facts.analysis.api.sources.file(documented.position.file);
+    // Swagger 2.0 has the type in the parameter itself.
     let parameter = match file.tree.get("swagger") {
         Some(_) => json!({"name": name, "in": "query", "type": kind}),
         None => json!({"name": name, "in": "query", "schema": {"type": kind}}),
     };
     let list = documented.position.child("parameters");
+    // An update of an existing list appends to it.
     Some(match file.at(&list.pointer) {
         Some(_) => json!({"target": target(facts, &list), "update": parameter}),
         None => {

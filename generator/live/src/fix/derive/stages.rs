@@ -15,7 +15,8 @@ use std::rc::Rc;
 
 type Rule = fn(&Facts) -> Vec<Need>;
 
-// A search finds the same as these two groups. After one, they only give alternatives for a check that still fails.
+// A search for the operations finds the same as these two groups of rules. If one has run, they only give alternatives,
+// for a check that still fails.
 const ENVELOPE_RULES: &[Rule] = &[
     envelopes::of_responses,
     envelopes::of_requests,
@@ -150,6 +151,7 @@ pub fn derive(table: &Table, analysis: Rc<Analysis>, drafts: &dyn Drafts) -> Der
             needs.extend(run(&facts, ENVELOPE_RULES));
             needs.extend(run(&facts, ID_AND_ABSENCE_RULES));
         }
+        // A `PUT` might delete the objects below this one, so only the user may choose it.
         if table.has_children {
             derived.refused.extend(operations::put_for_patch(&facts));
         }
@@ -192,11 +194,11 @@ impl Pass<'_> {
                 }
             }
             _ => {
-                let shortest = needs
+                let simplest = needs
                     .iter()
                     .map(|need| need.alternatives[0].clone())
                     .collect();
-                if self.try_fixes(needs, shortest, derived).is_err() {
+                if self.try_fixes(needs, simplest, derived).is_err() {
                     let (first, second) = needs.split_at(needs.len() / 2);
                     self.satisfy(first, derived);
                     self.satisfy(second, derived);

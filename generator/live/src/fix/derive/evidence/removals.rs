@@ -31,6 +31,7 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
     let attribute = facts.attribute(path)?;
     let mut working = BTreeSet::new();
     for (removal, write) in &argument.removals {
+        // Clearing a map or a free-form object may leave its keys. Logs of format 1 are replayed without that check.
         let leaves_keys =
             !facts.table.is_of_format_1 && argument.keeps_keys(attribute, keys, write);
         if write.restores(keys, initial.as_ref()) && !leaves_keys {

@@ -15,6 +15,7 @@ use std::collections::BTreeSet;
 pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
     let mut effects = BTreeSet::new();
     for (updated, argument) in &facts.table.arguments {
+        // The companions are the other arguments that the same updates changed on purpose.
         let was_sent = |path: &str| {
             body::is_related(path, updated)
                 || argument
@@ -31,6 +32,7 @@ pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
     effects
 }
 
+/// Compares two states of an object whose attributes' paths begin with `prefix`.
 fn changed_paths(
     attributes: &AttributeMap,
     prefix: &str,
@@ -46,6 +48,7 @@ fn changed_paths(
         let path = format!("{prefix}{name}");
         let is_computed = attribute.presence == Presence::Computed;
         match &attribute.kind {
+            // A computed object whose prior value plans keep is reported as a whole, and any other by its members.
             Kind::Object(members)
                 if !is_computed || attribute.plan == PlanRule::ChangesOnUpdate =>
             {

@@ -9,11 +9,12 @@
 
 use super::{in_create, in_update};
 use crate::body::{self, covers};
+use crate::fix::derive::facts::has_own_property;
 use crate::fix::derive::{Facts, Fix};
 use crate::plan::{DEEPEST, arguments};
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Write};
-use gen_model::model::{Attribute, Sent};
+use gen_model::model::Attribute;
 use serde_json::Value as Json;
 
 /// A value that was sent for an argument, the read after it, and where that read has the value.
@@ -30,6 +31,7 @@ impl Sighting<'_> {
     pub fn is_read(&self, facts: &Facts) -> bool {
         let decoded = facts.value_in(self.read, &self.path);
         let is_decoded = match &self.trace {
+            // The server has changed the value, as by hashing it, so any value will do.
             Trace::Altered(_) => !decoded.is_null(),
             _ if decoded.is_null() && !self.stored().is_null() => false,
             _ => covers(&decoded, self.value),
@@ -40,7 +42,11 @@ impl Sighting<'_> {
     /// The paths of the enclosing objects that the provider does not read.
     pub fn unread_parents(&self, facts: &Facts) -> Vec<&str> {
         let around = body::parents(&self.path);
-        let is_unread = |path: &&str| facts.attribute(path).is_some_and(|one| !one.is_readable());
+        let is_unread = |path: &&str| {
+            facts
+                .attribute(path)
+                .is_some_and(|parent| !parent.is_readable())
+        };
         around.filter(is_unread).collect()
     }
 
@@ -61,9 +67,9 @@ impl Sighting<'_> {
 /// an update comes before a create with the test value, and that before the first create.
 pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
     let attribute = facts.attribute(path)?;
-    let mut found = Vec::new();
+    let mut sighted = Vec::new();
     let mut add = |value, read, trace| {
-        found.push(Sighting {
+        sighted.push(Sighting {
             path: path.to_owned(),
             attribute,
             value,
@@ -86,35 +92,33 @@ pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
     let configured = body::get(facts.config(), path);
     // A boolean from the first create cannot be located: any property may have the same value.
     let can_be_located = !body::is_empty(configured) && !configured.is_boolean();
-    if can_be_located && let Some(read) = facts.table.first_read() {
-        add(
-            configured,
-            read,
-            facts.tracer(path, configured).in_object(&Json::Null, read),
-        );
+    if can_be_located
+        && let Some(read) = facts.table.first_read()
+        && let Some(trace) = facts.trace_in_first_read(path)
+    {
+        add(configured, read, trace);
     }
-    found
+    sighted
         .into_iter()
         .min_by_key(|seen| (!seen.trace.is_stored(), seen.trace == Trace::Absent))
 }
 
 /// The [`sighting`] of each argument that the create or the update sends as a property of its own.
 pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
+    // A request under `then` sends these arguments.
     let is_for_follow_up = |path: &str| {
         let follow_ups = facts.resource.operations.then.iter();
         follow_ups
             .flat_map(|then| then.supplied())
             .any(|name| body::root(path) == name)
     };
-    let mut found = Vec::new();
+    let mut sighted = Vec::new();
     for (path, attribute) in arguments(&facts.resource.attributes, DEEPEST) {
-        let has_own_property =
-            !attribute.inline && !attribute.whole && attribute.sent != Sent::Never;
-        if has_own_property && !attribute.write_only && !is_for_follow_up(&path) {
-            found.extend(sighting(facts, &path));
+        if has_own_property(attribute) && !attribute.write_only && !is_for_follow_up(&path) {
+            sighted.extend(sighting(facts, &path));
         }
     }
-    found
+    sighted
 }
 
 /// Whether responses represent some of the argument's values differently, such as `1` for `true`.
@@ -129,7 +133,7 @@ pub fn has_wire_form(facts: &Facts, path: &str) -> bool {
 
 /// Whether some read, or the list element of somebody else's object, has the argument's property.
 pub fn is_returned_elsewhere(facts: &Facts, path: &str) -> bool {
-    let has_property = |object: &Json| facts.tracer(path, &Json::Null).own_keys(object).is_some();
+    let has_property = |object: &Json| facts.property_of(path, object).is_some();
     if facts.table.reads().any(has_property) {
         return true;
     }

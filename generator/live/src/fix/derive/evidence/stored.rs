@@ -11,7 +11,6 @@ use crate::body;
 use crate::fix::derive::Facts;
 use crate::table::trace::{Trace, select};
 use crate::table::{Argument, Write};
-use serde_json::Value as Json;
 
 /// Where the read after an update has the test value; `None` if no update was accepted.
 pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
@@ -22,8 +21,7 @@ pub fn in_update<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
 pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option<Trace> {
     // The first object already has a unique name, so that needs no create of its own.
     if facts.test_plan.name.as_deref() == Some(path) {
-        let name = facts.tracer(path, body::get(facts.config(), path));
-        return Some(name.in_object(&Json::Null, facts.table.first_read()?));
+        return facts.trace_in_first_read(path);
     }
     let trace = facts
         .tracer(path, &argument.value)

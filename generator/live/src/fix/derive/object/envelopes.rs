@@ -45,7 +45,8 @@ pub fn of_responses(facts: &Facts) -> Vec<Need> {
             _ => format!("{} returns the object in `{pointer}`", operation.call()),
         };
         if is_shared {
-            return vec![unwrap(&[], pointer, &evidence)];
+            let whole_resource = &[];
+            return vec![unwrap(whole_resource, pointer, &evidence)];
         }
         needs.push(unwrap(&[step], pointer, &evidence));
     }
@@ -81,6 +82,7 @@ fn envelope<'a>(
     operation: &'a Operation,
     response: &Json,
 ) -> Option<Envelope<'a>> {
+    // The test does not look for values behind a list or the object's own name.
     if is_opaque(&operation.unwraps) {
         return None;
     }

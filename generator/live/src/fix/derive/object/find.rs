@@ -15,6 +15,7 @@ use tfsdk_conventions::Template;
 
 /// Completes the `find` in the fix, if it has one.
 pub fn with_full_find(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
+    // `element` is the first object as its list showed it.
     let was_listed = !table.element.is_null();
     for (keys, find) in &mut fix.entries {
         if *keys == ["find"] && find.is_object() {
@@ -101,13 +102,14 @@ fn parents_outside_path(list: &str, test_plan: &TestPlan) -> Vec<String> {
 fn listed_property(table: &Table, test_plan: &TestPlan, path: &str) -> Option<String> {
     let sent = body::get(table.first_config(), path);
     let tracer = Tracer::new(test_plan, path, sent, &table.token);
-    let trace = tracer.in_object(&Json::Null, &table.element);
+    let no_earlier_read = &Json::Null;
+    let trace = tracer.in_object(no_earlier_read, &table.element);
     let keys = trace.keys()?;
     let is_as_sent = tree::get(&table.element, keys) == sent;
     is_as_sent.then(|| tree::spelled(keys))
 }
 
-/// The scalar arguments in which two elements of one list may differ.
+/// The scalar arguments in which two elements of one list may differ, other than secrets and the parts of the import ID.
 pub fn distinguishing_arguments(test_plan: &TestPlan) -> Vec<String> {
     let is_scalar = |attribute: &Attribute| {
         matches!(
@@ -116,12 +118,13 @@ pub fn distinguishing_arguments(test_plan: &TestPlan) -> Vec<String> {
         )
     };
     let resource = &test_plan.resource;
-    let mut all = arguments(&resource.attributes, DEEPEST);
-    all.retain(|(path, attribute)| {
+    let mut candidates = arguments(&resource.attributes, DEEPEST);
+
+    candidates.retain(|(path, attribute)| {
         is_scalar(attribute)
             && !attribute.sensitive
             && !attribute.write_only
             && !resource.import.contains(path)
     });
-    all.into_iter().map(|(path, _)| path).collect()
+    candidates.into_iter().map(|(path, _)| path).collect()
 }

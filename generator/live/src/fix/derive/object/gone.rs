@@ -40,7 +40,7 @@ fn gone(facts: &Facts) -> Option<Fix> {
         )
     };
     match status {
-        // The provider already takes an empty array for absence.
+        // With `unwrap: /0`, the read returns an array, and the provider already takes an empty one for absence.
         200..300 if read.unwraps.ends_with("/0") => None,
         200..300 if body.is_null() => Some(fix(&["read", "gone"], body)),
         200..300 if body::is_empty(body) => Some(fix(&["gone"], body)),
@@ -62,11 +62,11 @@ fn gone(facts: &Facts) -> Option<Fix> {
     }
 }
 
-/// Whether this status of a read can only mean absence: a read sends no body and no condition. The provider checks a
-/// 403 against the list.
+/// Whether this status can only mean absence. A read sends no body and no condition, so nothing else explains a conflict
+/// or a failed precondition, unless a slow delete is still running. The provider checks a 403 against the list.
 fn only_means_absence(status: u16, deletion: &Deletion) -> bool {
-    let is_checked = status == 403 && deletion.is_unlisted;
-    (is_checked || matches!(status, 409 | 412 | 417 | 424)) && !deletion.was_slow
+    let is_confirmed_by_list = status == 403 && deletion.is_unlisted;
+    (is_confirmed_by_list || matches!(status, 409 | 412 | 417 | 424)) && !deletion.was_slow
 }
 
 /// The error code or phrase that says that the object is missing, and that no other recorded error has.

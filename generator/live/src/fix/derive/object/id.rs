@@ -25,6 +25,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         .collect()
 }
 
+/// Makes an id argument computed if the server rejected every create that had it.
 fn refused_id(facts: &Facts) -> Option<Fix> {
     let name = facts.table.refused_id.as_ref()?;
     if !is_argument(facts.attribute(name)?) {
@@ -40,6 +41,7 @@ fn refused_id(facts: &Facts) -> Option<Fix> {
 
 /// Makes a required id computed if the server replaced the sent value with an unrelated one.
 fn replaced_id(facts: &Facts) -> Option<Fix> {
+    // The last attribute of the import ID is the object's own id.
     let name = facts.resource.import.last()?;
     if facts.attribute(name)?.presence != Presence::Required || facts.test_plan.is_overridden(name)
     {
@@ -76,6 +78,7 @@ fn id_source(facts: &Facts) -> Option<Need> {
     Some(Need::one_of(object.sources()))
 }
 
+/// The first object, with the id under which the experiment could read it.
 struct NewObject<'a> {
     facts: &'a Facts<'a>,
     created: &'a Created,
@@ -100,6 +103,7 @@ impl NewObject<'_> {
     }
 
     fn is_found_by_provider(&self) -> bool {
+        // `told` is the source that the mapping's `id` names.
         match &self.facts.resource.operations.create.told {
             Some(Told::Header(name)) => self.is_in_header(name),
             Some(Told::Answer(pointer)) => self
@@ -154,7 +158,8 @@ impl NewObject<'_> {
         properties
     }
 
-    /// The alternative fixes, the best first.
+    /// The alternative fixes, the best first: a property of the response, an argument, a header, the list, and last a `from`
+    /// for the id attribute.
     fn sources(&self) -> Vec<Fix> {
         let resource = self.facts.resource;
         let mut fixes = Vec::new();
@@ -186,6 +191,7 @@ impl NewObject<'_> {
             }
         }
         for (name, value) in &self.created.headers {
+            // The length of the body may equal a small id by chance.
             if name != "content-length" && self.is_id(&value.as_str().into()) {
                 fixes
                     .push(self.id_from(&format!("header:{name}"), &format!("the header `{name}`")));

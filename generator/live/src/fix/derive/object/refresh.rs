@@ -62,18 +62,24 @@ fn why_unsafe(facts: &Facts) -> Option<String> {
         return Some(why.to_owned());
     }
     let listed = &facts.table.listed;
+    // An argument that the overrides skip has no test value.
     if let Some(name) = listed
         .last()
-        .and_then(|one| facts.test_plan.skipped_and_empty(&one.read))
+        .and_then(|comparison| facts.test_plan.skipped_and_empty(&comparison.read))
     {
         return Some(format!(
             "`{name}` never had a value, so the list may omit it"
         ));
     }
-    if !listed.iter().any(|one| one.follows_update) {
+    // Only an update shows whether the list lags behind the read.
+    if !listed.iter().any(|comparison| comparison.follows_update) {
         return Some("the list was not compared with a read after an update".to_owned());
     }
-    let reads = Vec::from_iter(listed.iter().map(|one| facts.decoded(&one.read)));
+    let reads = Vec::from_iter(
+        listed
+            .iter()
+            .map(|comparison| facts.decoded(&comparison.read)),
+    );
     let is_documented_alike = facts.analysis.lists_what_it_reads(facts.resource);
     let attributes = &facts.resource.attributes;
     let path = always_empty(attributes, &Vec::from_iter(&reads), is_documented_alike)?;
@@ -120,7 +126,7 @@ fn objects_in<'a>(kind: &Kind, value: &'a Json) -> Vec<&'a Json> {
         _ => return vec![value],
     };
     all.into_iter()
-        .flat_map(|one| objects_in(element, one))
+        .flat_map(|inner| objects_in(element, inner))
         .collect()
 }
 

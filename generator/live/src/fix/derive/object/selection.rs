@@ -34,7 +34,7 @@ pub fn selection(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Op
     if fix.entries.is_empty() {
         return None;
     }
-    // An entry for a read from a list must name that list.
+    // If the read selects the object from a list (`among`), a new `read` entry must also name that list.
     let entry = analysis
         .mapping
         .resources

@@ -32,7 +32,10 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
     }
     let evidence = Vec::from_iter(fixes.iter().map(|fix| fix.evidence.as_str())).join("; ");
     // Each fix has its `wait` first, and then its overlay actions.
-    let waits = Json::from_iter(fixes.iter_mut().map(|fix| fix.entries.remove(0).1));
+    let waits = Json::from_iter(fixes.iter_mut().map(|fix| {
+        let (_, wait) = fix.entries.remove(0);
+        wait
+    }));
     let mut merged = Fix::new(&["wait"], waits, &evidence);
     merged
         .entries
@@ -55,6 +58,7 @@ pub fn lag(facts: &Facts) -> Vec<Need> {
 fn for_task(facts: &Facts) -> Option<Fix> {
     let task = facts.table.task.as_ref()?;
     let mut modelled = facts.resource.waiting.waits.iter();
+    // Any wait that watches neither an attribute nor the object's absence is one for a task.
     let awaits_task = modelled.any(|wait| !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone));
     if awaits_task {
         return None;
@@ -88,7 +92,7 @@ fn for_status(facts: &Facts) -> Option<Fix> {
     let field = Vec::from_iter(names).join(".");
     let mut fail = documented_failures(facts, &field);
     if fail.is_empty() {
-        fail = in_case_of(ready.value, &["failed", "error"]);
+        fail = with_letter_case_of(ready.value, &["failed", "error"]);
     }
     let evidence = format!(
         "`{}` went from {} to {} after a write",
@@ -125,17 +129,19 @@ fn documented_failures(facts: &Facts, field: &str) -> Vec<String> {
 
 /// Builds the mapping's `wait.operation` from the response of the finished task.
 fn operation(facts: &Facts, task: &Task) -> Json {
-    let (object, mut operation) = (task.object(&task.last), json!({"url": task.url}));
+    // The response may have the task inside an envelope, where the mapping's paths then begin.
+    let object = task.object(&task.last);
+    let mut operation = json!({"url": task.url});
     let place = |member: &Member| [&object.keys[..], &member.keys].concat().join(".");
     if let Some(status) = status(object.value) {
         operation["field"] = place(&status).into();
         operation["done"] = json!([status.value]);
-        operation["fail"] = in_case_of(status.value, FAILURES).into();
+        operation["fail"] = with_letter_case_of(status.value, FAILURES).into();
     }
     let mut texts = members(object.value)
         .into_iter()
-        .filter(|one| one.value.is_string());
-    if let Some(message) = texts.find(|one| one.key().starts_with("err")) {
+        .filter(|member| member.value.is_string());
+    if let Some(message) = texts.find(|member| member.key().starts_with("err")) {
         operation["message"] = place(&message).into();
     }
     if let Some(result) = result(facts, task) {
@@ -168,7 +174,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
 }
 
 /// Spells `words` in the letter case of `done`: `FAILED` beside `READY`, and `Failed` beside `Ready`.
-fn in_case_of(done: &Json, words: &[&str]) -> Vec<String> {
+fn with_letter_case_of(done: &Json, words: &[&str]) -> Vec<String> {
     let done = done.as_str().unwrap_or_default();
     let spell = |word: &&str| match done.starts_with(char::is_uppercase) {
         true if done == done.to_uppercase() => word.to_uppercase(),

@@ -106,6 +106,7 @@ fn is_settable<'a>(
         Some(Trace::At(_)) if grows => !is_next_number(facts, path, argument),
         trace => trace.is_some_and(|trace| trace.is_stored()),
     };
+    // An update may ignore the test value, and yet store the value that the server gave the second object.
     by_update || argument.takes_twins_value || is_stored_by_create(facts, path, argument)
 }
 
@@ -116,6 +117,7 @@ fn is_next_number(facts: &Facts, path: &str, argument: &Argument) -> bool {
     next.is_some_and(|next| argument.value == next)
 }
 
+/// Why the observations do not rule out that a user can set the value.
 fn doubt(facts: &Facts, path: &str, argument: &Argument, pattern: Pattern) -> Option<&'static str> {
     if argument.writes().any(|write| write.rejection().is_some()) {
         return Some("the server rejected the test's value, and may take another value");

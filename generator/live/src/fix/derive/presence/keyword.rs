@@ -33,6 +33,7 @@ pub fn setting(
     let (first_read, second_read) = table.twin_reads()?;
     let initial = facts.value_in(first_read, path);
     let attribute = test_plan.attribute(path)?;
+    // A new object with other values for the other arguments had another value here.
     let follows_others = table.follows_others.get(path) == Some(&true);
     let is_fixed = initial == facts.value_in(second_read, path)
         && !follows_others
@@ -44,8 +45,8 @@ pub fn setting(
         return Some(initial);
     }
     let is_plain = is_setting(path, attribute, &initial) || is_keyword(path, attribute, &initial);
-    let is_local = test_plan.is_reference(path) || is_account_specific(path, &initial);
-    (is_plain && !is_local).then_some(initial)
+    let belongs_to_account = test_plan.is_reference(path) || is_account_specific(path, &initial);
+    (is_plain && !belongs_to_account).then_some(initial)
 }
 
 /// `owner_id: 0` and `owner_id: -1` stand for no owner.
@@ -63,6 +64,7 @@ pub fn is_keyword(path: &str, attribute: &Attribute, value: &Json) -> bool {
         && text
             .chars()
             .all(|c| c.is_ascii_alphabetic() || "_-".contains(c));
+    // `default: server` has another meaning, and `localhost` is a host.
     is_word
         && !["server", "localhost"].contains(&text)
         && !attribute.sensitive
@@ -77,6 +79,7 @@ pub fn is_account_specific(path: &str, value: &Json) -> bool {
         return false;
     };
     let is_place = PLACES.contains(&last_word(path)) && !path.ends_with("time_zone");
+    // As a date or a UUID.
     let is_time_or_id = text.chars().filter(char::is_ascii_digit).count() >= 8
         && text.matches(['-', '.']).count() >= 2;
     is_place || is_time_or_id || text.contains("://") || last_word(path) == "id"

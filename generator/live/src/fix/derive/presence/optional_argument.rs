@@ -84,6 +84,7 @@ impl OptionalArgument<'_> {
         {
             return Some(self.for_wrong_default(initial));
         }
+        // Even 0 is a value that a plan would show.
         if !is_blank(initial) || initial.is_number() {
             return self.for_server_value(initial);
         }
@@ -110,6 +111,7 @@ impl OptionalArgument<'_> {
         self.is_derived && may_vary && !is_decided
     }
 
+    /// The fix for an argument whose initial value is not the one that the provider plans.
     fn for_wrong_default(&self, initial: &Json) -> Fix {
         let evidence = "a new object has another value than the documented default";
         match self.constant_default(initial) {
@@ -122,8 +124,9 @@ impl OptionalArgument<'_> {
     /// The fix for an argument that has a value although it is not configured.
     fn for_server_value(&self, initial: &Json) -> Option<Fix> {
         let evidence = "the server fills in a value";
+        // No update can restore a create-only value.
         if self.attribute.replaces {
-            return (!self.is_computed()).then(|| self.left_to_server(evidence));
+            return (!self.is_optional_computed()).then(|| self.left_to_server(evidence));
         }
         if self.is_planned_by_members() {
             return Some(self.entry(
@@ -132,7 +135,8 @@ impl OptionalArgument<'_> {
                 "the server fills in some of its nested attributes",
             ));
         }
-        if self.is_computed() && self.attribute.is_enforced() {
+        // The provider already plans a default for it.
+        if self.is_optional_computed() && self.attribute.is_enforced() {
             return None;
         }
         if self.must_send(initial)
@@ -140,7 +144,7 @@ impl OptionalArgument<'_> {
         {
             return Some(default);
         }
-        if self.is_computed() && !self.is_reset_wrongly() {
+        if self.is_optional_computed() && !self.is_reset_wrongly() {
             return None;
         }
         Some(if self.is_boolean() {
@@ -163,7 +167,8 @@ impl OptionalArgument<'_> {
         if self.working_removals.is_some() {
             return self.works(Removal::Initial) && !self.can_reset();
         }
-        is_setting(&self.path, self.attribute, initial) || (self.is_keyword && !self.is_computed())
+        is_setting(&self.path, self.attribute, initial)
+            || (self.is_keyword && !self.is_optional_computed())
     }
 
     /// Whether the provider omits a reset that would work, or sends one for a copied value that stays as it is.
@@ -190,7 +195,7 @@ impl OptionalArgument<'_> {
             return true;
         }
         let keeps_prior_value =
-            self.is_computed() && self.attribute.plan == PlanRule::KeepsPriorValue;
+            self.is_optional_computed() && self.attribute.plan == PlanRule::KeepsPriorValue;
         let has_changing_member = members
             .values()
             .any(|member| member.plan == PlanRule::ChangesOnUpdate);
@@ -206,7 +211,7 @@ impl OptionalArgument<'_> {
             return None;
         }
         // The server may fill in a value that every new object had configured.
-        if self.is_computed() && self.initial.is_none() {
+        if self.is_optional_computed() && self.initial.is_none() {
             return None;
         }
         if self.is_boolean() && self.works(Removal::Initial) {
@@ -219,7 +224,7 @@ impl OptionalArgument<'_> {
                 "send_empty",
                 "an empty value clears it on the server",
             ))
-        } else if self.works(Removal::Plain) && self.is_computed() && !self.is_time {
+        } else if self.works(Removal::Plain) && self.is_optional_computed() && !self.is_time {
             Some(self.entry("optional", true, "it is empty unless it is configured"))
         } else if self.works(Removal::Initial) {
             self.constant_default(self.initial.as_ref()?)
@@ -254,14 +259,15 @@ impl OptionalArgument<'_> {
         let initial = self.initial.as_ref()?;
         let is_fixed = self.is_constant && self.is_independent && !self.is_derived;
         let is_plain = self.is_keyword || is_setting(&self.path, self.attribute, initial);
-        let is_local =
+        let belongs_to_account =
             self.is_account_specific || self.is_time || (initial.is_number() && self.may_refer);
-        (is_fixed && is_plain && !is_local).then(|| Fix::observed_default(&self.path, initial))
+        (is_fixed && is_plain && !belongs_to_account)
+            .then(|| Fix::observed_default(&self.path, initial))
     }
 
     /// The value that the provider plans while the argument is not configured.
     fn assumed_default(&self) -> Option<Json> {
-        if !self.is_computed() {
+        if !self.is_optional_computed() {
             return None;
         }
         let Reset::To(literal) = self.attribute.effective_reset()? else {
@@ -289,7 +295,8 @@ impl OptionalArgument<'_> {
         self.attribute.kind == Kind::Boolean
     }
 
-    fn is_computed(&self) -> bool {
+    /// Whether the model already lets the server or a default supply the value.
+    fn is_optional_computed(&self) -> bool {
         self.attribute.presence == Presence::OptionalComputed
     }
 

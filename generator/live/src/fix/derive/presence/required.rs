@@ -22,6 +22,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         let Some(attribute) = facts.attribute(path) else {
             continue;
         };
+        // In a log of format 1, any mapping entry for the attribute has prevented the fix.
         let is_decided = if facts.table.is_of_format_1 {
             attribute.is_mapped()
         } else {

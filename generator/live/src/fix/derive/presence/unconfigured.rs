@@ -13,11 +13,12 @@ use super::time::is_time;
 use crate::fix::derive::evidence::{
     is_stored_by_update, side_effects, usual_removal, working_removals,
 };
+use crate::fix::derive::facts::has_own_property;
 use crate::fix::derive::proposal::CLEARING_KEYS;
 use crate::fix::derive::{Facts, Need};
 use crate::plan::{is_argument, is_stated, number_may_refer};
 use crate::table::{Argument, Write};
-use gen_model::model::{Attribute, AttributeMap, Kind, Presence, Sent};
+use gen_model::model::{Attribute, AttributeMap, Kind, Presence};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
@@ -92,21 +93,22 @@ fn optional_arguments<'a>(
     prefix: &str,
     objects: Values<'a>,
 ) -> Vec<Candidate<'a>> {
-    let mut found = Vec::new();
+    let mut candidates = Vec::new();
     for (name, attribute) in attributes.iter() {
         if !is_argument(attribute) || !attribute.is_readable() {
             continue;
         }
         let (path, values) = (format!("{prefix}{name}"), objects.at(name));
         match &attribute.kind {
+            // The members of a deeper object count only if the first object has it.
             Kind::Object(members) if prefix.is_empty() || !values.first.is_null() => {
-                found.extend(optional_arguments(members, &format!("{path}."), values));
+                candidates.extend(optional_arguments(members, &format!("{path}."), values));
             }
             Kind::List(element)
                 if let Kind::Object(members) = &**element
                     && !values.configured[0].is_null() =>
             {
-                found.extend(optional_arguments(
+                candidates.extend(optional_arguments(
                     members,
                     &format!("{path}."),
                     values.at(0),
@@ -114,18 +116,17 @@ fn optional_arguments<'a>(
             }
             _ => {}
         }
-        let has_own_property =
-            !attribute.inline && !attribute.whole && attribute.sent != Sent::Never;
+
         let lacks_default = attribute.presence != Presence::Required && attribute.default.is_none();
-        if has_own_property && lacks_default && !attribute.sensitive {
-            found.push(Candidate {
+        if has_own_property(attribute) && lacks_default && !attribute.sensitive {
+            candidates.push(Candidate {
                 path,
                 attribute,
                 values,
             });
         }
     }
-    found
+    candidates
 }
 
 /// The first element of a list of objects that only an update set. It shows the initial values of its members.
@@ -158,7 +159,8 @@ fn added_elements<'a>(facts: &Facts<'a>) -> Vec<AddedElement<'a>> {
     facts.table.arguments.iter().filter_map(added).collect()
 }
 
-/// Whether the mapping leaves the argument's default and clearing open. An `optional` from this run does.
+/// Whether the mapping leaves the argument's default and clearing open. An `optional` that this run has added leaves
+/// them open too.
 fn is_left_open(facts: &Facts, candidate: &Candidate) -> bool {
     let mut keys = CLEARING_KEYS.to_vec();
     if facts.table.made_optional.contains(&candidate.path) {
@@ -180,6 +182,7 @@ fn observe<'a>(
     } = candidate;
     let Values { first, second, .. } = values;
     let table = facts.table;
+    // A log of format 1 must replay to the fixes that it first gave, without the observations that came later.
     let has_new_rules = !table.is_of_format_1;
     let follows_others = table.follows_others.get(&path).copied();
     let differs_in_second = has_new_rules && !second.is_null() && first != second;
@@ -231,7 +234,7 @@ fn initial_member(facts: &Facts, path: &str, parent: &str) -> Json {
     {
         reads.push(before);
     }
-    // A create with its own test value may be the same request as that of its siblings.
+    // One create may send several test values, so a sibling's create counts only if this member was in none.
     if argument.is_none_or(|argument| argument.create.is_none()) {
         for (other, sibling) in &facts.table.arguments {
             let is_sibling = other != path

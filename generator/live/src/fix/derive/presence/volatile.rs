@@ -19,10 +19,11 @@ use gen_model::model::{Attribute, Kind, PlanRule, Presence};
 /// Proposes `volatile` for the server's attributes whose prior value plans keep, although an update changes them.
 pub fn needs(facts: &Facts) -> Vec<Need> {
     let mut changed = side_effects(facts);
+    // A log of format 1 must replay to the fixes that it first gave, which left out the members of lists.
     if facts.table.is_of_format_1 {
         changed.retain(|path| !is_inside_list(facts, path));
     }
-    // The experiment has checked the id separately.
+    // Only the experiment's own finding (`moves_id`) says whether an update gives the object another id.
     let id = facts.resource.import.last();
     match id {
         Some(id) if facts.table.moves_id => _ = changed.insert(id.clone()),
@@ -69,9 +70,9 @@ fn belongs_to_server(facts: &Facts, path: &str, attribute: &Attribute) -> bool {
 /// Proposes `from` for an argument that is read from this computed attribute's property, so that it exists once.
 fn merge_with_argument(facts: &Facts, path: &str) -> Option<Fix> {
     let keys = facts.test_plan.wire_keys(path);
-    let mut all = crate::plan::arguments(&facts.resource.attributes, 0).into_iter();
+    let mut arguments = facts.top_level_arguments().into_iter();
     let (name, _) =
-        all.find(|(name, _)| name != path && facts.test_plan.wire_keys(name) == keys)?;
+        arguments.find(|(name, _)| name != path && facts.test_plan.wire_keys(name) == keys)?;
     let evidence = format!("responses have the value in `{}`", keys.join("."));
     Some(Fix::attribute(
         &name,

@@ -23,6 +23,7 @@ pub fn declaration(name: &str, attribute: &Attribute) -> Option<Json> {
         keys["type"] = type_expression(&attribute.kind)?.into();
     }
     // Without `from` and `to`, `undocumented` would add a property of the attribute's name.
+    // `wire` is where responses have the value, and `sent_at` is set if requests have it elsewhere.
     if attribute.sent_at.contains(WRAPPER) {
         keys["from"] = spelled(&attribute.sent_at.replace(WRAPPER, "")).into();
     } else if !attribute.sent_at.is_empty() {
@@ -53,6 +54,7 @@ fn type_expression(kind: &Kind) -> Option<String> {
 /// A property name or JSON pointer as the mapping writes it: `look.shade` for `/look/shade`.
 fn spelled(place: &str) -> String {
     let pointer = body::as_pointer(place);
+    // A key with `/` or `~` can only be written in a pointer.
     if pointer.contains('~') {
         return pointer;
     }

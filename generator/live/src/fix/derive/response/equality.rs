@@ -174,6 +174,7 @@ fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
         return None;
     }
     let is_timestamp = sent.contains('T') && sent.contains(':');
+    let has_same_date = stored.get(..10) == sent.get(..10);
     if stored.eq_ignore_ascii_case(sent) {
         Some("case_insensitive")
     } else if stored
@@ -187,7 +188,7 @@ fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
         Some("json")
     } else if sent.contains("://") && stored.trim_end_matches('/') == sent.trim_end_matches('/') {
         Some("url")
-    } else if is_timestamp && stored.get(..10) == sent.get(..10) {
+    } else if is_timestamp && has_same_date {
         Some("timestamp")
     } else if parsed_alike::<std::net::IpAddr>(sent, stored).is_some() {
         Some("ip")

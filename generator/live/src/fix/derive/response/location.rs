@@ -10,7 +10,7 @@ use super::unreturned::unreturned;
 use crate::body::covers;
 use crate::fix::derive::evidence::{Sighting, has_wire_form, sightings};
 use crate::fix::derive::{Facts, Fix, Need};
-use crate::plan::{TestPlan, arguments, is_stated};
+use crate::plan::{TestPlan, is_stated};
 use crate::table::Table;
 use crate::table::trace::{EACH, Trace, select};
 use gen_lower::report::Analysis;
@@ -23,7 +23,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
     // The mapping's `read: never` is final.
     sighted.retain(|seen| seen.attribute.is_readable() || !is_stated(seen.attribute, &["read"]));
     let mut needs = Vec::from_iter(sighted.iter().filter_map(|seen| need(facts, seen)));
-    for (path, attribute) in arguments(&facts.resource.attributes, 0) {
+    for (path, attribute) in facts.top_level_arguments() {
         if sighted.iter().all(|seen| seen.path != path) {
             needs.extend(filled_reference(facts, &path, attribute));
         }
@@ -32,11 +32,13 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 }
 
 fn need(facts: &Facts, seen: &Sighting) -> Option<Need> {
+    // `wire_forms` proposes the `from` of such an argument.
     if has_wire_form(facts, &seen.path) {
         return None;
     }
     match &seen.trace {
         Trace::At(keys) if !seen.is_read(facts) => relocation(facts, seen, keys),
+        // The property has another value than was sent, which may be an object around it: `{"id": 7}` for 7.
         Trace::Altered(keys) if !seen.is_read(facts) => {
             let keys = [
                 keys.clone(),
@@ -76,7 +78,7 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
         return None;
     }
     let read = facts.table.first_read()?;
-    let property = facts.tracer(path, &Json::Null).own_keys(read)?;
+    let property = facts.property_of(path, read)?;
     let is_top_level = facts.without_envelope(&property)?.len() == 1;
     if !is_top_level {
         return None;
@@ -165,7 +167,8 @@ fn relocation(facts: &Facts, seen: &Sighting, keys: &[String]) -> Option<Need> {
 }
 
 fn is_read_by_another(facts: &Facts, path: &str, keys: &[String]) -> bool {
-    arguments(&facts.resource.attributes, 1)
+    facts
+        .arguments_and_members()
         .iter()
         .any(|(other, attribute)| {
             other != path && attribute.is_readable() && facts.test_plan.wire_keys(other) == keys

@@ -7,7 +7,7 @@ use crate::body::{self, members};
 use crate::draft::ACTIONS;
 use crate::fix::derive::overlay;
 use crate::fix::derive::{Facts, Fix, Need};
-use crate::plan::arguments;
+
 use gen_model::model::{Kind, Operation};
 use gen_search::tree::{self, Steps};
 use serde_json::Value as Json;
@@ -28,8 +28,10 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 fn unconfigured_members(facts: &Facts, read: &Json) -> Vec<Steps> {
     let decoded = facts.decoded(read);
     let mut added = Vec::new();
-    for (path, attribute) in arguments(&facts.resource.attributes, 1) {
-        if !attribute.inline || !matches!(attribute.kind, Kind::Map(_)) {
+    for (path, attribute) in facts.arguments_and_members() {
+        let holds_additional_properties =
+            attribute.inline && matches!(attribute.kind, Kind::Map(_));
+        if !holds_additional_properties {
             continue;
         }
         let configured = body::get(facts.config(), &path);
@@ -42,6 +44,7 @@ fn unconfigured_members(facts: &Facts, read: &Json) -> Vec<Steps> {
     added
 }
 
+/// The overlay action for the property at `keys`, if its value differs between reads and is not the object's id.
 fn declare(facts: &Facts, operation: &Operation, read: &Json, keys: &[String]) -> Option<Need> {
     let pointer = facts.test_plan.envelope() + &tree::pointer(keys);
     let member = members(read)

@@ -34,6 +34,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 
 /// The provider's warnings after the first create, and after each write of a test value.
 fn warnings(facts: &Facts) -> Vec<Similarity> {
+    // `prior` is the configuration before an update, and `None` for a create.
     let after_write = |prior: Option<&str>, config: &Json, read: &Json| {
         facts.test_plan.codec().similarities(
             prior,
@@ -49,20 +50,23 @@ fn warnings(facts: &Facts) -> Vec<Similarity> {
     for (path, argument) in &facts.table.arguments {
         let mut config = facts.config().clone();
         body::set(&mut config, path, argument.value.clone());
-        let mut found = Vec::new();
+        let mut after_writes = Vec::new();
         if let Some(Write::Accepted { after, .. }) = &argument.update {
-            found.extend(after_write(Some(&first_config), &config, after));
+            after_writes.extend(after_write(Some(&first_config), &config, after));
         }
         if let Some(Write::Accepted { after, .. }) = &argument.create {
-            found.extend(after_write(None, &config, after));
+            after_writes.extend(after_write(None, &config, after));
         }
+        // A further update has sent a list in another order, to see whether the server sorts it.
         if let Some((unsorted, read)) = &argument.unsorted {
             let prior = config.to_string();
             body::set(&mut config, path, unsorted.clone());
-            found.extend(after_write(Some(&prior), &config, read));
+            after_writes.extend(after_write(Some(&prior), &config, read));
         }
-        found.retain(|warning| format!("{}.", warning.attribute).starts_with(&format!("{path}.")));
-        warnings.extend(found);
+        // Only the warnings about this argument or its members count.
+        after_writes
+            .retain(|warning| format!("{}.", warning.attribute).starts_with(&format!("{path}.")));
+        warnings.extend(after_writes);
     }
     warnings
 }
@@ -149,32 +153,34 @@ impl Rewrite {
     }
 }
 
-/// Adds to `found` each sent string, at any depth, paired with the string that the server stored for it.
-fn add_strings(sent: &Json, stored: &Json, found: &mut BTreeSet<(String, String)>) {
+/// Adds to `pairs` each sent string, at any depth, paired with the string that the server stored for it.
+fn add_strings(sent: &Json, stored: &Json, pairs: &mut BTreeSet<(String, String)>) {
     match (sent, stored) {
         (Json::String(sent), Json::String(stored)) => {
             match [sent, stored].map(|text| document(text)) {
-                [Some(sent), Some(stored)] => add_strings(&sent, &stored, found),
-                _ => drop(found.insert((sent.clone(), stored.clone()))),
+                [Some(sent), Some(stored)] => add_strings(&sent, &stored, pairs),
+                _ => drop(pairs.insert((sent.clone(), stored.clone()))),
             }
         }
         (Json::Array(sent), Json::Array(stored)) => {
-            for element in sent.iter().filter(|one| !stored.contains(one)) {
-                let may_correspond = |one: &&Json| {
-                    element
-                        .as_str()
-                        .zip(one.as_str())
-                        .is_none_or(|(sent, stored)| is_similar(sent, stored))
-                };
-                stored
-                    .iter()
-                    .filter(may_correspond)
-                    .for_each(|one| add_strings(element, one, found));
+            // The server may reorder the elements, so a changed one is paired with each that it may have become.
+            for element in sent.iter().filter(|element| !stored.contains(element)) {
+                for candidate in stored {
+                    let may_correspond = match (element, candidate) {
+                        (Json::String(sent), Json::String(stored)) => is_similar(sent, stored),
+                        _ => true,
+                    };
+                    if may_correspond {
+                        add_strings(element, candidate, pairs);
+                    }
+                }
             }
         }
-        (Json::Object(sent), _) => sent
-            .iter()
-            .for_each(|(key, member)| add_strings(member, &stored[key], found)),
+        (Json::Object(sent), _) => {
+            for (key, member) in sent {
+                add_strings(member, &stored[key], pairs);
+            }
+        }
         _ => {}
     }
 }

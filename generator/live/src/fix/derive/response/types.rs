@@ -15,6 +15,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
     let mut by_path = BTreeMap::new();
     for read in facts.table.reads() {
         let object = facts.object(read);
+        // A misfit is a value that the provider cannot decode: its attribute, and where the object has it.
         for (path, pointer) in facts.reading(object).misfits {
             let Some(attribute) = facts.attribute(&path) else {
                 continue;

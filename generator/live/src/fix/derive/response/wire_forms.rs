@@ -19,6 +19,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 }
 
 fn need(facts: &Facts, path: &str, argument: &Argument) -> Option<Need> {
+    // `form.table` pairs each sent value with the returned one, and `form.keys` lead to the property with those.
     let form = argument.wire_form()?;
     let is_decoded = argument
         .series

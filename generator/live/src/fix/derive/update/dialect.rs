@@ -76,6 +76,7 @@ fn body_without(facts: &Facts, update: &Operation, unwanted: &str) -> Option<Fix
 fn working_body(facts: &Facts, update: &Operation) -> Option<(Json, &'static str)> {
     let dialect = &facts.table.dialect;
     let has_template = matches!(update.body, Body::Fixed(_));
+    // The update has worked only if it repeated the object's name in an update-only argument.
     if let Some(argument) = &dialect.name_in {
         if has_template {
             return None;
@@ -113,7 +114,7 @@ fn updated_arguments<'a>(facts: &Facts<'a>) -> impl Iterator<Item = (&'a String,
     })
 }
 
-/// Spells out the arguments in the fix's template for the update, if that erases those which it omits.
+/// Makes the update's `body` in the fix a template with all arguments, if an update erases those that it omits.
 pub fn with_full_template(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
     if !table.erases_omitted || table.dialect.style != Some(Style::Full) {
         return fix;

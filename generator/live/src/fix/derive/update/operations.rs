@@ -67,7 +67,7 @@ pub fn put(facts: &Facts) -> Vec<Need> {
 /// Builds the entry that replaces the `PATCH` by a `PUT`, if only the `PUT` could remove a value.
 pub fn put_for_patch(facts: &Facts) -> Option<Fix> {
     let update = facts.resource.operations.update.as_ref();
-    let update = update.filter(|one| one.method == Method::Patch)?;
+    let update = update.filter(|update| update.method == Method::Patch)?;
     let path = facts.table.needs_put.as_ref()?;
     let mut evidence = format!("PATCH leaves a removed value of `{path}`, and PUT does not");
     if facts.table.has_children {

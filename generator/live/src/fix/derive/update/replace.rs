@@ -42,6 +42,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
                     error.status
                 )
             }
+            // A log of format 1 must replay to the fix that it first gave. Other runs only suggest it.
             Some(_)
                 if facts.table.is_of_format_1 && is_ignored_by_update(facts, path, argument) =>
             {
@@ -83,6 +84,7 @@ pub fn doubtful_replacements(table: &Table, analysis: &Analysis, test_plan: &Tes
     let evidence = "a create stores it, and an update is accepted but does not; first rule out that the server limits the value, \
         applies it later, or needs another argument or operation for it";
     let ignored = table.arguments.iter().filter(|(path, argument)| {
+        // An update that stores the second object's value has only ignored an invalid test value.
         !test_plan.replaces(path)
             && !argument.takes_twins_value
             && is_ignored_by_update(&facts, path, argument)
