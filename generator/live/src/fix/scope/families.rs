@@ -46,5 +46,6 @@ fn best_families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> 
         *best = rank(family).max(*best);
     }
     families.retain(|family| rank(family) == best_by_create[&family.create.index]);
+    families.iter_mut().for_each(Family::unwrap_rows);
     families
 }

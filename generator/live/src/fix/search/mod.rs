@@ -54,7 +54,7 @@ pub async fn run(
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.add_to_log(type_name, || Observed::Search(log.entries()));
-    let mut structure = gen_search::conclude_unwrapping_rows(&family, &log)
+    let mut structure = gen_search::conclude(&family, &log)
         .map_err(|miss| obstacle.unwrap_or_else(|| describe(&miss)));
     if let Ok(structure) = &mut structure {
         siblings::forget_positions(structure);
