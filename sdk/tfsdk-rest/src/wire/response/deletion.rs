@@ -1,12 +1,16 @@
-//! Recognises the progress of a deletion in an object that can still be read after its delete request, by its statuses
-//! and flags. The destroy polls while it is `Running`. Names are compared *folded*: in lower case without separators.
+//! Recognises the progress of a deletion in an object that can still be read after its delete request.
 //!
 //! ```text
-//! {"status": "deleting"}                              Running
-//! {"status": "DELETE_FAILED"}                         Failed
-//! {"status": "deleting", "purge_at": "2999-01-01"}    Recorded: nobody waits for that
-//! {"status": "active"}                                Unmarked
+//! object                                              progress    the destroy
+//! {"status": "deleting"} or {"is_deleting": true}     Running     polls until the timeout
+//! {"status": "DELETE_FAILED"}                         Failed      fails
+//! {"status": "deleted"} or {"archived": true}         Recorded    succeeds
+//! {"status": "deleting", "purge_at": "2999-01-01"}    Recorded    succeeds, since a grace period may last days
+//! {"status": "active"}                                Unmarked    polls briefly, then warns
 //! ```
+//!
+//! The caller first drops the statuses of other things with [`with_own_statuses`], and then asks [`Deletion::since`].
+//! Names are compared *folded*: in lower case without separators.
 
 use super::soft_delete::{deletion_mark, is_unset};
 use crate::value::time::loose_moment;
@@ -20,13 +24,13 @@ use tfsdk_conventions::{fold, is_listed};
 pub(crate) enum Deletion {
     Running(String),
     Failed(String),
-    /// The object is kept as deleted, or for a grace period that may be days.
+    /// The server has recorded the deletion, but keeps the object: as soft-deleted, or for a grace period.
     Recorded,
     /// The object shows no sign of a deletion.
     Unmarked,
 }
 
-/// Folded statuses and flag names of a running deletion.
+/// Folded phrases for a running deletion. They count as a status value, and as the name of a flag.
 const RUNNING: [&str; 5] = [
     "beingdeleted",
     "deleteinprogress",
@@ -41,27 +45,26 @@ const STATUS_ENDINGS: [&str; 4] = ["status", "state", "phase", "lifecycle"];
 const CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 impl Deletion {
+    /// The progress that `object` shows, whichever request has caused it.
     pub(crate) fn of(object: &Json) -> Self {
         if members(object).any(|(name, value)| is_end_of_grace_period(&fold(name), value)) {
             return Self::Recorded;
         }
-        // `status` and `metadata` describe the object itself. Any other nested object may be a reference to another
-        // one.
-        let own_parts =
-            members(object).filter(|(name, _)| is_status(&fold(name)) || *name == "metadata");
-        let mut properties = members(object).chain(own_parts.flat_map(|(_, part)| members(part)));
-        if let Some(progress) = properties.find_map(|(name, value)| Self::of_property(name, value))
-        {
-            return progress;
+        for (name, value) in own_properties(object) {
+            if let Some(progress) = Self::of_property(name, value) {
+                return progress;
+            }
         }
-        match deletion_mark(object) {
-            Some(_) => Self::Recorded,
-            None => Self::Unmarked,
+        let is_soft_deleted = deletion_mark(object).is_some();
+        if is_soft_deleted {
+            Self::Recorded
+        } else {
+            Self::Unmarked
         }
     }
 
-    /// The progress since the object was `before`. A status that it had already, such as `terminated`, does not come
-    /// from this delete, and neither does the failure of an earlier attempt.
+    /// The progress that this delete has caused. `before` is the object before it. A server that was `terminated`
+    /// already, or `DELETE_FAILED` from an earlier attempt, shows nothing about this request.
     pub(crate) fn since(before: &Json, object: &Json) -> Self {
         match Self::of(object) {
             Self::Recorded if has_earlier_status(before, object) => Self::Unmarked,
@@ -70,24 +73,36 @@ impl Deletion {
         }
     }
 
+    /// `None` if the property shows nothing about a deletion.
     fn of_property(name: &str, value: &Json) -> Option<Self> {
         let folded = fold(name);
-        if is_flag(&folded) {
+        if is_deleting_flag(&folded) {
             return (!is_unset(value)).then(|| Self::Running(name.to_owned()));
         }
-        if !is_status(&folded) {
+        if !names_status(&folded) {
             return None;
         }
         let status = value.as_str()?;
         let word = fold(status);
-        match of_object(status) {
-            State::Deleting => Some(Self::Running(status.to_owned())),
-            _ if RUNNING.contains(&word.as_str()) => Some(Self::Running(status.to_owned())),
+        let state = of_object(status);
+        if state == State::Deleting || RUNNING.contains(&word.as_str()) {
+            return Some(Self::Running(status.to_owned()));
+        }
+        match state {
+            // A plain `failed` may be about anything, so the status must name the deletion.
             State::Failed if word.contains("delet") => Some(Self::Failed(status.to_owned())),
             State::Deleted => Some(Self::Recorded),
             _ => None,
         }
     }
+}
+
+/// The properties of `object`, then those in its nested `status` or `metadata`, such as Kubernetes'
+/// `metadata.deletionTimestamp`. Any other nested object may describe another resource.
+fn own_properties(object: &Json) -> impl Iterator<Item = (&String, &Json)> {
+    let is_own_part = |name: &str| names_status(&fold(name)) || name == "metadata";
+    let own_parts = members(object).filter(move |(name, _)| is_own_part(name));
+    members(object).chain(own_parts.flat_map(|(_, part)| members(part)))
 }
 
 /// `object` without the statuses of other things. For the resource type `acme_disk`, that drops `backup_status`.
@@ -112,14 +127,19 @@ fn is_foreign_status(folded_name: &str, noun: &str) -> bool {
     subject.is_some_and(|subject| !is_own(subject))
 }
 
-/// Whether the status that marks `object` as deleted is the one from `before`, and does not literally say "deleted".
+/// Whether the status that marks `object` as deleted is the one from `before`. An existing object may well be
+/// `terminated` or `archived`. But `deleted` leaves no doubt, so it counts even if it is not new.
 fn has_earlier_status(before: &Json, object: &Json) -> bool {
-    let status_of = |object: &Json| {
-        let (_, status) = deletion_mark(object)?;
-        Some(fold(&status?))
+    let Some(status) = deleted_status(object) else {
+        return false;
     };
-    status_of(object)
-        .is_some_and(|status| !status.starts_with("delet") && status_of(before) == Some(status))
+    !status.starts_with("delet") && deleted_status(before) == Some(status)
+}
+
+/// The folded status that marks `object` as soft-deleted. `None` if there is no mark, or it is a flag or a time.
+fn deleted_status(object: &Json) -> Option<String> {
+    let (_pointer, status) = deletion_mark(object)?;
+    status.as_deref().map(fold)
 }
 
 /// Whether a property such as `purge_at` or `scheduledDeletionDate` says when the object will finally vanish. A time in
@@ -136,18 +156,19 @@ fn is_end_of_grace_period(folded_name: &str, value: &Json) -> bool {
 
 fn is_past(time_or_date: &Json) -> bool {
     let text = (time_or_date.as_str()).map_or(time_or_date.to_string(), str::to_owned);
+    // A date counts from its midnight.
     let time = loose_moment(&text).or_else(|| loose_moment(&format!("{text}T00:00")));
     time.is_some_and(|time| time < SystemTime::now() + CLOCK_SKEW)
 }
 
-fn is_status(folded_name: &str) -> bool {
+fn names_status(folded_name: &str) -> bool {
     STATUS_ENDINGS
         .iter()
         .any(|ending| folded_name.ends_with(ending))
 }
 
 /// Whether a property such as `is_deleting` or `deletionTimestamp` shows a running deletion just by being set.
-fn is_flag(folded_name: &str) -> bool {
+fn is_deleting_flag(folded_name: &str) -> bool {
     let word = folded_name.trim_start_matches("is");
     matches!(word, "deleting" | "terminating" | "deletiontimestamp") || RUNNING.contains(&word)
 }

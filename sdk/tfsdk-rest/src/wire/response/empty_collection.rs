@@ -12,6 +12,7 @@
 //!
 //! `read.unwraps` is the pointer to the collection. The response is either an *envelope*, which exists only for its
 //! list, or a *parent* object that has the collection among other properties, as `GET /shelves/7` has `/spec/boxes`.
+//! A parent may have any properties, so it only must not be a notice. An envelope must also look like that of a list.
 
 use super::notice::{is_good_news, names_condition, says_all_is_well};
 use super::{has_condition, is_notice, paging, reports_error};
@@ -29,14 +30,19 @@ pub(crate) fn omits_collection(read: &Operation, json: &Json) -> bool {
     if says_none_found(read, json) {
         return true;
     }
-    if !parent_omits_collection(read, json) {
-        return false;
+    let passes_as_parent = parent_omits_collection(read, json);
+    if is_envelope_without_list(read, json) {
+        return passes_as_parent && describes_list(read, json);
     }
-    // A parent object may have any properties. An envelope exists only for its list, so it must be recognisable without it.
-    let first_step = PropertyPath::new(read.unwraps).steps().next();
-    let is_envelope_without_list =
-        first_step.is_some_and(|name| json.get(&name).is_none() && is_in_envelope(read, &name));
-    !is_envelope_without_list || describes_list(read, json)
+    passes_as_parent
+}
+
+/// Whether the response to `read` should be an envelope, and `json` lacks the very property that it should wrap.
+fn is_envelope_without_list(read: &Operation, json: &Json) -> bool {
+    let Some(property) = PropertyPath::new(read.unwraps).steps().next() else {
+        return false;
+    };
+    json.get(&property).is_none() && is_in_envelope(read, &property)
 }
 
 /// Like [`omits_collection`], if `json` is known to be a parent object. Follows `unwraps` as far as it leads, and
@@ -58,7 +64,8 @@ pub(crate) fn parent_omits_collection(read: &Operation, json: &Json) -> bool {
         return false;
     }
     // A `status` or a `message` may be the parent's own, but only if something else identifies the parent.
-    !has_condition(holder) || is_about_request(read, json) || is_about_request(read, holder)
+    let is_identified = is_about_request(read, json) || is_about_request(read, holder);
+    is_identified || !has_condition(holder)
 }
 
 /// Whether a step of `unwraps` selects one of any number of objects: `0`, `*` or a placeholder such as `{name}`.
@@ -81,12 +88,14 @@ fn is_about_request(read: &Operation, json: &Json) -> bool {
 
 /// Whether the response to `read` only wraps its `property`, as that to `GET /boxes` wraps `boxes` or `items`.
 fn is_in_envelope(read: &Operation, property: &str) -> bool {
+    // With an `unwraps` such as `/0`, the response is the collection itself.
     if selects(property) {
         return false;
     }
     let is_named_by_path = collection_name(read) == fold(property);
     let is_generic = envelope::is_generic(property.trim_end_matches('s'));
-    read.pages.is_some() || is_named_by_path || is_generic
+    let is_paginated = read.pages.is_some();
+    is_paginated || is_named_by_path || is_generic
 }
 
 /// Whether `json` is recognisable as the envelope of an empty list: it is empty, has metadata of a list, or reports

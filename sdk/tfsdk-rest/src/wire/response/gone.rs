@@ -9,6 +9,13 @@
 //!
 //! `unwraps` is the pointer to the object in the response. A step such as `0`, `*` or `{name}` *selects* the object
 //! from a list or map, which may lack it. An entry of `gone` has a status, and may have a pattern for the body.
+//!
+//! | When | Function |
+//! | --- | --- |
+//! | Any response arrives | [`says_gone`]; for a `GET` also [`is_empty_for_null`] |
+//! | A read has succeeded, and those have not matched | [`lacks_object`], if [`may_lack_object`] |
+//! | Its body may be just `null` or `[]`, which need not come from the API | [`has_nothing`] |
+//! | A tool such as the live test tries a pattern for `gone` | [`read_has`] |
 
 use super::empty_collection::selects;
 use super::pattern::{body_matches, contains_or_omits};
@@ -18,7 +25,7 @@ use crate::value::pointer;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::placeholder;
 
-/// Whether `response` is one of the `gone_entries` responses for a missing object, or 404 or 410 if there are none.
+/// Whether `response` matches one of the operation's `gone_entries`. Without entries, 404 and 410 mean gone.
 pub(crate) fn says_gone(gone_entries: &[Gone], response: &Response) -> bool {
     if gone_entries.is_empty() {
         return response.is_gone();
@@ -40,9 +47,9 @@ pub(crate) fn is_empty_for_null(gone_entries: &[Gone], response: &Response) -> b
     response.body.is_empty() && response.cut_off.is_none() && gone_entries.iter().any(expects_null)
 }
 
-/// Whether the `response` to a read matches `pattern`, the `body` of an entry of `gone`. An empty pattern matches any
-/// body. A successful response may omit what the pattern has as null: `{}` matches `{"data": null}`, and no body
-/// matches `null`.
+/// Whether a provider would take the `response` to a read for gone, if an entry had its status and the body `pattern`.
+/// This combines the rules for patterns of [`says_gone`], [`is_empty_for_null`] and [`lacks_object`]. So a successful
+/// response may omit what the pattern has as null: `{}` matches `{"data": null}`, and no body matches `null`.
 pub(crate) fn read_has(pattern: &str, response: &Response) -> bool {
     if pattern.is_empty() || body_matches(pattern, response) {
         return true;
@@ -58,8 +65,9 @@ pub(crate) fn read_has(pattern: &str, response: &Response) -> bool {
 
 /// Whether a successful response to `read` can mean that there is no object.
 pub(crate) fn may_lack_object(read: &Operation) -> bool {
-    read.unwraps.split('/').skip(1).any(selects)
-        || read.gone.iter().any(|gone| gone.status / 100 == 2)
+    let selects_from_collection = read.unwraps.split('/').skip(1).any(selects);
+    let lists_success_as_gone = read.gone.iter().any(|gone| gone.status / 100 == 2);
+    selects_from_collection || lists_success_as_gone
 }
 
 /// Whether this successful response to a read means that there is no object. Either the list or map from which
@@ -69,6 +77,7 @@ pub(crate) fn lacks_object(read: &Operation, status: u16, json: &Json) -> bool {
     if reports_error(json) {
         return false;
     }
+    // `{}` has no element at `/items/0`, but neither has `{"status": "maintenance"}`, which proves nothing.
     if has_no_element(json, read.unwraps) && omits_collection(read, json) {
         return true;
     }

@@ -13,16 +13,19 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which request comes next? | `next` |
-//! | Has the list ended, and is it complete? | `end` |
+//! | Has the list ended? | `end`, by the `signs` in the metadata |
+//! | Does it lack objects then? | `incomplete` |
 //! | Does the server count pages from 0 or from 1? | `numbering` |
 //! | Was an element on an earlier page? | `seen` |
 //! | What if an expression converts the pages? | `converted` |
 
 mod converted;
 mod end;
+mod incomplete;
 mod next;
 mod numbering;
 mod seen;
+mod signs;
 
 pub(crate) use converted::Page;
 pub(crate) use next::Next;
