@@ -20,8 +20,8 @@ use tfsdk::value::json::Json;
 pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     let declaration = resource.declaration;
     let mut record = resource.private.get();
+    // The record gets a digest of each sent write-only value, so none is *untracked* (sent without a digest) any more.
     write_only_versions::remember(declaration, config, &mut record.write_only);
-    // From this write on, the digests above show which write-only values were sent.
     record.untracked.clear();
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));
@@ -39,8 +39,9 @@ pub(crate) fn recall_applied(
     let Some(outline) = &record.configured else {
         return;
     };
-    // `created` means that a null in the state is "not set", so that setting the argument would replace the object.
-    if lacks_sent_value(attributes, outline, prior) {
+    // While `created` is true, a null in the state proves that a create-only argument was never sent, so configuring it
+    // replaces the object. That would be wrong for `seed` in the table above.
+    if had_write_only_value(attributes, outline, prior) {
         record.created = false;
     }
     // Only optional and computed arguments need the outline: the prior state shows whether any other was configured.
@@ -51,9 +52,11 @@ pub(crate) fn recall_applied(
     }
     // The last applied configuration, rebuilt from the outline and the values of the state.
     let applied = ignored::configured_part(attributes, outline, prior);
+    // Plans warn if one of these create-only arguments is removed, since its value stays on the server.
     record
         .create_only
         .extend(create_only::configured(declaration, &applied));
+    // Plans return these arguments to their default if they are removed, as `ttl` in the table above.
     let resets_on_removal =
         |attribute: &Attribute| is_optional_computed(attribute) && attribute.is_reset();
     if object.has(resets_on_removal) {
@@ -70,6 +73,7 @@ pub(crate) fn recall_applied(
 pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
     let is_added = |name: &str| added.iter().any(|added| added == name);
     for (secret, version) in resource.declaration.binding.versions {
+        // If the argument is new too, no earlier release can have sent it.
         if is_added(version) && !is_added(secret) {
             resource
                 .private
@@ -85,7 +89,7 @@ fn is_optional_computed(attribute: &Attribute) -> bool {
 }
 
 /// Whether `outline` has a create-only argument that no read returns and `state` lacks, because it was write-only then.
-fn lacks_sent_value(attributes: &[Attribute], outline: &Json, state: &Value) -> bool {
+fn had_write_only_value(attributes: &[Attribute], outline: &Json, state: &Value) -> bool {
     attributes.iter().any(|attribute| {
         let Some(configured) = outline.get(attribute.name) else {
             return false;
@@ -95,9 +99,9 @@ fn lacks_sent_value(attributes: &[Attribute], outline: &Json, state: &Value) -> 
             (_, Value::Null) => attribute.replaces && !attribute.returned && !attribute.write_only,
             (Json::Array(outlines), collection) => {
                 let mut pairs = outlines.iter().zip(elements(collection));
-                pairs.any(|(outline, element)| lacks_sent_value(members, outline, element))
+                pairs.any(|(outline, element)| had_write_only_value(members, outline, element))
             }
-            (outline, object) => lacks_sent_value(members, outline, object),
+            (outline, object) => had_write_only_value(members, outline, object),
         }
     })
 }

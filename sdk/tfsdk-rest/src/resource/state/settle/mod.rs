@@ -10,27 +10,29 @@
 //! | Which state results from a read? | `refresh` |
 //! | How does the object differ from the plan? | `observe` |
 //! | Which repairs are sent? | `repairs` |
+//! | Which remaining values count as the server's own? | `survivors` |
+//! | Which hidden flags has the server turned off? | `lowered` |
 //! | Which removed arguments have kept their value? | `not_reset` |
 //! | What replaces an unknown value that no read returns? | `unknown` |
 
+mod lowered;
 mod not_reset;
 mod observe;
 mod refresh;
 mod repairs;
+mod survivors;
 mod unknown;
 
 pub(crate) use refresh::{managed_part, next_refresh, refreshed};
 pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 
 use super::differences;
-use crate::convergence::{Compared, Leniency, replace_lowered, restore_filled, substitutes};
+use crate::convergence::{Compared, Leniency, substitutes};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::side_effects::{losses, unplanned};
 use crate::resource::update::{shown, unconfirmed};
 use crate::wire::request::{Content, Decision, Phase};
-use observe::{accept_survivors, observe};
-use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
 
 /// The advice for a value that the server has stored in a similar spelling.
@@ -44,6 +46,7 @@ pub(crate) struct Written<'a> {
     pub exchange: &'a Exchange<'a>,
     /// The configuration, plan and prior state of the RPC.
     pub content: Content<'a>,
+    /// Whether the requests set, remove, keep or leave each attribute.
     pub decision: &'a Decision,
     /// The state so far. It has the identity, and the secrets that were returned once.
     pub known: &'a Value,
@@ -70,25 +73,38 @@ pub(crate) struct Settled {
     pub has_leftovers: bool,
 }
 
-/// Returns the state after a write, and the values that the server enforced. Repairs the object once if it is not
-/// as planned, warns of what still differs, and saves the findings and the new memory in the private state.
+/// Repairs the object if `stored`, the read after a write, is not as planned. Then warns of what still differs, and
+/// saves the findings and the new memory in the private state.
 pub(crate) async fn settle(
     mut written: Written<'_>,
     stored: Value,
     diagnostics: &mut Diagnostics,
 ) -> Settled {
+    // This checks the elements that others have in a shared collection, before the comparison drops them.
     losses::note_lost_foreign(written, &stored);
     let mut observed = observe::observe_in_any_order(written, stored).await;
     let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
 
-    let mut observed = judge_remaining(&mut written, observed, repairs.has_failed, diagnostics);
+    if survivors::needs_another_apply(written, &repairs) {
+        // With this mark, the next apply accepts the values that it cannot remove either.
+        observed.compared.learned.mark_missed_write();
+    } else {
+        observed = survivors::accept_survivors(written, observed, diagnostics);
+        // A read that lacks a change of the update may lag. The comparison is then repeated, and learns nothing about
+        // the unchanged values.
+        if shown::may_be_stale(written, &observed) {
+            written.may_be_stale = true;
+            observed = observe::observe(written, observed.stored, Leniency::Survivors);
+        }
+    }
     // Later updates then know that the server blanks whatever their bodies omit.
     if repairs.proves_resets {
         observed.compared.learned.mark_blanks_omitted();
     }
 
+    // `warned` has the addresses that need no further warning as unplanned changes.
     let mut warned = repairs.warned;
-    warned.extend(warn_of_lowered(written, &observed, diagnostics));
+    warned.extend(lowered::warn_of_lowered(written, &observed, diagnostics));
     unplanned::warn_of_unplanned(written, &observed, warned, diagnostics);
     record_substitutes(written, &mut observed);
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
@@ -97,33 +113,6 @@ pub(crate) async fn settle(
         enforced: repairs.enforced,
         has_leftovers: repairs.has_leftovers,
     }
-}
-
-/// Decides whether the values that still differ after the repairs count as the server's own.
-///
-/// After an import, for example, the state has values of *unknown origin*: a user or the server may have set them. One that
-/// the write could not remove is a *survivor*, and is taken for the server's.
-fn judge_remaining(
-    written: &mut Written<'_>,
-    mut observed: Observed,
-    has_failed_repair: bool,
-    diagnostics: &mut Diagnostics,
-) -> Observed {
-    let memory = written.resource.memory();
-    // One failed repair does not show that the server insists on a value. The mark lets the next apply try once more.
-    if has_failed_repair && memory.has_unknown_origins() && !memory.has_missed_write() {
-        observed.compared.learned.mark_missed_write();
-        return observed;
-    }
-    if memory.has_unknown_origins() {
-        observed = accept_survivors(*written, observed, diagnostics);
-    }
-    // A read that lacks a change of the update may lag, so nothing is learned from it about the unchanged values.
-    if shown::may_be_stale(*written, &observed) {
-        written.may_be_stale = true;
-        observed = observe(*written, observed.stored, Leniency::Survivors);
-    }
-    observed
 }
 
 /// Warns of each remaining difference, and saves the findings and the new memory. Returns the state.
@@ -143,36 +132,6 @@ fn warn_and_save(written: Written<'_>, observed: Observed, diagnostics: &mut Dia
     record.findings = findings;
     record.memory = learned.into();
     value
-}
-
-/// Warns of the *lowered* flags: unconfigured booleans that were true on the server and are not after the write, as when a
-/// new `email` resets `verified`. The state hides them, so they are no difference from the plan. Returns their addresses.
-fn warn_of_lowered(
-    written: Written<'_>,
-    observed: &Observed,
-    diagnostics: &mut Diagnostics,
-) -> BTreeSet<String> {
-    let (attributes, content) = (written.resource.declaration.attributes, written.content);
-    let (write, memory) = ((content, &observed.stored), written.resource.memory());
-    if !memory.has_values() {
-        return BTreeSet::new();
-    }
-    // The flags that the plan has as true are differences from it, so they are taken out first. Then the memory adds
-    // the values that the state hides, and the flags among those are the result.
-    let mut expected = content.plan.clone();
-    replace_lowered(attributes, write, &Value::Bool(false), &mut expected);
-    restore_filled(attributes, &memory, content.prior, &mut expected);
-    let lowered = replace_lowered(attributes, write, &Value::Null, &mut expected);
-    for address in &lowered {
-        diagnostics.warning(
-            "The API has a value that was not planned",
-            format!(
-                "`{address}` is not configured, and is no longer true after the update. If it must be true, \
-                 configure it."
-            ),
-        );
-    }
-    lowered
 }
 
 /// Records the create-only arguments for which the server stored another value, such as `zone = "a"` for `"b"`. A

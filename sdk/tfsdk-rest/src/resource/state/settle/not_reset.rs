@@ -5,7 +5,7 @@
 //! | --- | --- | --- |
 //! | `ttl = 60` | 60 | yes |
 //! | `ttl = 60` | 300, 0 or none | no: that is the server's default |
-//! | `retry = {count = 3, mode = "fast"}` | `{"count": 3, "mode": ""}` | yes: only half was cleared |
+//! | `retry = {count = 3, mode = "fast"}` | `{"count": 3, "mode": ""}` | yes: the number has stayed |
 
 use super::refresh::{next_refresh, refreshed};
 use super::{Observed, Written};
@@ -30,37 +30,42 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
         Against::Plan,
     )
     .differences;
-    // The object just before the write, if someone else has changed it since the plan.
-    let changed_by_others = written.exchange.concurrent_changes().state().clone();
+    // The old value is the prior one, or one that someone else has set since the plan. Their state is null unless a read
+    // before the write has recorded it.
+    let their_state = written.exchange.concurrent_changes().state().clone();
+    let mut old_states = vec![content.prior];
+    if !their_state.is_null() {
+        old_states.push(&their_state);
+    }
     // The server may have the prior `Web` as `web`, which is still the old value.
     let in_prior_spelling = refreshed(written.resource, content.prior, observed.stored.clone());
 
     differences.retain(|difference| {
         let path = &difference.path;
-        let stored = next_state.get(path);
-        let is_left_to_server = content.plan.get(path).is_some_and(Value::is_unknown);
-        if !is_left_to_server || stored.is_some_and(|stored| is_reset(declaration, path, stored)) {
+        // A difference from a known planned value is reported by the comparison with the real plan.
+        if !content.plan.get(path).is_some_and(Value::is_unknown) {
             return false;
         }
-        let is_kept_from = |earlier: &Value| {
-            let before = earlier.get(path);
-            stored == before
-                || in_prior_spelling.get(path) == before
-                || is_mostly_kept(stored, before)
-        };
-        is_kept_from(content.prior)
-            || (!changed_by_others.is_null() && is_kept_from(&changed_by_others))
+        let stored = next_state.get(path);
+        if stored.is_some_and(|stored| is_at_default(declaration, path, stored)) {
+            return false;
+        }
+        old_states.iter().any(|old_state| {
+            let old = old_state.get(path);
+            stored == old || in_prior_spelling.get(path) == old || is_mostly_kept(stored, old)
+        })
     });
     differences
 }
 
 /// Whether `stored` is empty, or an object with only the server's defaults.
-fn is_reset(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
+fn is_at_default(declaration: &'static Resource, path: &AttributePath, stored: &Value) -> bool {
     let attribute = observations::chain(declaration, path).pop();
     is_zero(stored)
         || attribute.is_some_and(|attribute| has_defaults(attribute.kind.members(), stored))
 }
 
+/// Whether an object differs from the old one, but not because the server has reset it.
 fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
     let (Some(stored), Some(before)) = (stored, before) else {
         return false;
@@ -77,7 +82,8 @@ fn has_defaults(members: &[Attribute], object: &Value) -> bool {
     !members.is_empty() && object.as_object().is_some() && members.iter().all(is_default)
 }
 
-/// Whether the server cleared an object as far as it can: only numbers, which have no empty value, are unchanged.
+/// Whether the server has only stored the emptied object that a removal sends, and has not reset it. Each member is
+/// then empty, except for unchanged numbers, which have no empty value.
 fn is_half_cleared(stored: &Value, prior: &Value) -> bool {
     stored.as_object().is_some_and(|members| {
         members.iter().all(|(name, value)| {

@@ -88,10 +88,11 @@ impl Repairs {
                 }
             };
             keep_secrets(declaration.attributes, &observed.stored, &mut stored);
-            // `lost` names the attributes whose planned value the server lacked. It enforces those that are unchanged.
+            // `lost` names the attributes whose planned value the server lacked.
             for name in &repair.lost {
                 let value = member(&stored, name);
-                if value == member(&observed.stored, name) {
+                let has_ignored_repair = value == member(&observed.stored, name);
+                if has_ignored_repair {
                     self.enforced.push((*name, value.clone()));
                 }
             }
