@@ -8,6 +8,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | What is the new state after a read or a write? | `comparison`; `order` for lists that the server shuffles; `substitutes` for values that no diff can correct; `secrets` for those that responses hide |
+//! | What is saved after a failed update? | `half_applied` |
 //! | What is known about the server's behaviour? | `memory` |
 //! | What does the plan of an update show? | `plan`; `variants` after a change of the variant; `create_only` for removals that it cannot show |
 //! | What does an update send? | `removal` for removed arguments; `restore` for filled-in values; `theirs` for changes by others; `versions` for optimistic locking; `ignored` for `ignore_changes`. `edits` applies these to a request |
@@ -45,6 +46,7 @@ pub(crate) mod create_only;
 mod edits;
 pub mod findings;
 mod followers;
+mod half_applied;
 pub(crate) mod ignored;
 mod import;
 pub(crate) mod losses;
@@ -73,13 +75,14 @@ pub(crate) use comparison::{
 };
 pub(crate) use findings::Difference;
 pub(crate) use followers::Followers;
+pub(crate) use half_applied::{mark_configured, unite_subsets};
 pub(crate) use import::{
     differs_only_by_import, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
     record_imported_defaults, reduce_to_managed_part, unconfigured_changes,
 };
 pub(crate) use lowered::replace_lowered;
 pub(crate) use memory::{Memory, typed};
-pub(crate) use restore::{mark_configured, restore_blanked, restore_filled, unite_subsets};
+pub(crate) use restore::{restore_blanked, restore_filled};
 pub(crate) use secrets::{
     drop_masks, expect_new_secrets, forget_unread, is_unread, keep_secrets, renew_secrets,
     restore_unknown_secrets, without_write_only,

@@ -9,14 +9,11 @@
 //!
 //! A value's *tie* says how it depends on an argument that the update changes. It may only `Mention` the old value, be
 //! a `Slug` of it, or `Link` to the old target. A link is never sent back, since it could move the object there.
-//!
-//! The last two functions restore a state and its memory after an update that has failed halfway.
 
-use super::memory::{Fact, Memory, NEW_ELEMENT, entry_key};
+use super::memory::{Memory, entry_key};
 use super::stale::{keys_in_edited_elements, keys_of_stale_members};
-use super::visit::{Place, Then, Traversal, descend_if};
-use crate::declaration::{Attribute, Equality, Kind, Presence};
-use crate::value::equality::json_text;
+use super::visit::{Place, Then, Traversal};
+use crate::declaration::{Attribute, Kind};
 use crate::value::followers::{Changes, Tie};
 use crate::value::{is_zero, member, pointer};
 use std::collections::BTreeSet;
@@ -71,7 +68,8 @@ fn restore(
             &attribute.kind,
             [planned, prior, stored],
         ) {
-            if changes.tie_of(attribute, &filled) <= Some(max_tie) {
+            let tie = changes.tie_of(attribute, &filled);
+            if tie.is_none_or(|tie| tie <= max_tie) {
                 *planned = filled;
             }
             return Then::Skip;
@@ -126,36 +124,4 @@ fn missing_value(
         return None;
     }
     memory.filled(key, kind).filter(|filled| !is_zero(filled))
-}
-
-/// Adds to each subset (a document of which only the configured members count) in `state` the members that only `prior`
-/// has, so that the next update can still remove them.
-pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, state: &mut Value) {
-    let traversal = Traversal::new(attributes, [prior]);
-    traversal.visit(state, |place, value, [prior]| {
-        let attribute = place.attribute;
-        if attribute.sameness() == Equality::Subset && value != prior && !prior.is_null() {
-            let united = json_text::united(&attribute.kind, value, prior);
-            *value = united.unwrap_or_else(|| prior.clone());
-        }
-        descend_if(value != prior)
-    });
-}
-
-/// Records which optional and computed arguments `config` sets, as a successful write does.
-pub(crate) fn mark_configured(
-    attributes: &'static [Attribute],
-    [config, prior]: [&Value; 2],
-    memory: &mut Memory,
-) {
-    let traversal = Traversal::new(attributes, [prior]);
-    traversal.inspect(config, |place, config, _| {
-        let attribute = place.attribute;
-        let is_reset = attribute.presence == Presence::OptionalComputed && attribute.is_reset();
-        // An element that the prior state lacks has no position in the memory.
-        if is_reset && !config.is_null() && !place.key.starts_with(NEW_ELEMENT) {
-            memory.mark(&place.key, Fact::Configured);
-        }
-        Then::Descend
-    });
 }

@@ -47,13 +47,13 @@ pub(crate) fn record(
     let traversal = Traversal::new(attributes, [refreshed, stored]);
     traversal.inspect(state, |place, sent, [refreshed, stored]| {
         let (attribute, key) = (place.attribute, &place.key);
-        let is_known = |earlier: &Memory| {
+        let was_recorded_in = |earlier: &Memory| {
             earlier.has(key, Fact::Substituted)
                 && earlier.has_rewrite(key, &attribute.kind, [sent, stored])
         };
         if can_be_substituted(attribute)
             && changed(attribute, refreshed, sent)
-            && earlier.is_none_or(is_known)
+            && earlier.is_none_or(was_recorded_in)
         {
             memory.record_at(place, [sent, stored]);
             memory.mark(key, Fact::Substituted);
@@ -169,6 +169,7 @@ impl Search<'_> {
         let Some(stored) = self.memory.value(key, Fact::Stored, kind) else {
             return true;
         };
+        // A refresh may have put another value into the state since the record.
         let is_about_state = self.memory.value(key, Fact::Sent, kind).as_ref() == Some(configured);
         // A later release of the provider may declare an equality, or a secret, that explains the difference.
         let is_equal = equal(kind, equality, configured, &stored, View::Returned);
@@ -193,7 +194,8 @@ pub(crate) fn without_outdated(
     let mut outdated = recorded(attributes, memory, [state, stored]);
     outdated.retain(|substitute| {
         let (configured, stored) = (&substitute.configured, &substitute.other);
-        // A similar one stays until the server has the configured value, since a diff shows any other.
+        // The record of a similar value ends only when the server has the configured one. Any third value shows as a
+        // diff, and the next write then builds a new memory.
         if substitute.is_similar {
             return configured == stored;
         }
@@ -209,8 +211,8 @@ pub(crate) fn without_outdated(
     Some(memory)
 }
 
-/// Whether `plan` has, at `address`, the create-only value that the server has and the state does not show. That change
-/// needs no replacement.
+/// Whether `plan` has, at `address`, the create-only value that the server has and the state does not show. With the
+/// header's example, changing the configuration from `zone = "b"` to `"a"` needs no replacement.
 pub(crate) fn is_planned(
     attributes: &'static [Attribute],
     memory: &Memory,
@@ -226,10 +228,11 @@ pub(crate) fn is_planned(
         let attribute = place.attribute;
         let is_on_the_way = is_at_or_below(address, &place.address());
         if is_on_the_way && can_be_substituted(attribute) && planned.is_wholly_known() {
-            // This asks whether the memory has the planned value as one that the server stored. The state's value
-            // matters only for a secret.
+            // The memory knows what was sent only if it has `planned` as the value that the server stored. For the
+            // digest of a secret, this tests whether the server has filled that value in.
             let sent = memory.sent(&place.key, &attribute.kind, [&Value::Null, planned]);
-            is_substitute |= sent.is_some() && !changes_unreturned(attribute, planned, prior);
+            let server_has_planned = sent.is_some();
+            is_substitute |= server_has_planned && !changes_unreturned(attribute, planned, prior);
         }
         descend_if(is_on_the_way && can_contain_substituted(attribute))
     });

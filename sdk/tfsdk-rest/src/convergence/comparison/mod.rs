@@ -28,21 +28,27 @@
 //! | Which two values are compared? | `node` is one pair; `objects`, `maps` and `lists` pair their parts |
 //! | What is the verdict on a pair, and what follows from it? | `verdict`, with the `predicates` on its two values; `walk` |
 //! | Did the write send this value? | `carried` |
-//! | Is a difference after a write acceptable? | `rewrites` by the circumstances, `survivors` for a removed value that stays, `tolerance` and `spelling` by the values |
-//! | What does the memory have, and what does it get? | `recall`, `learn` |
+//! | Is a difference after a write acceptable? | `rewrites`, from `grades` by the circumstances, and `tolerance` and `spelling` by the values |
+//! | Has a removed value stayed, and may it? | `unapplied`, `survivors` |
+//! | What does the memory have? | `recall` |
+//! | What does a write add to it? | `learn` for rewrites, `defaults` for unconfigured arguments, `origins` for values that may be the server's |
 
 mod carried;
+mod defaults;
+mod grades;
 mod learn;
 mod lists;
 mod maps;
 mod node;
 mod objects;
+mod origins;
 mod predicates;
 mod recall;
 mod rewrites;
 mod spelling;
 mod survivors;
 mod tolerance;
+mod unapplied;
 mod verdict;
 mod walk;
 

@@ -40,11 +40,12 @@ impl Comparison<'_> {
                 child.keys.take_if(|keys| !self.memory.covers(&keys.old));
             }
 
-            // In a collection of collections, Terraform has no computed members, so an unset one must stay null.
-            let cannot_be_computed = node.within.plain_type && attribute.may_be_computed();
+            // A list of lists of objects is a plain type in the schema. Terraform lets no member of that be computed, even
+            // if it is declared so, and an unset one must stay null.
+            let is_computed_in_plain_type = node.within.plain_type && attribute.may_be_computed();
             // A variant that responses cannot show may come back as another one, which is no drift.
             let is_misread_variant = has_unreturned_variant && attribute.is_form();
-            if child.expected.is_null() && (cannot_be_computed || is_misread_variant) {
+            if child.expected.is_null() && (is_computed_in_plain_type || is_misread_variant) {
                 return (attribute.name, Value::Null);
             }
             if has_conflicts && self.is_derived_from_sibling(attributes, node, &child) {
@@ -75,9 +76,11 @@ impl Comparison<'_> {
             if self.filled_value(child).is_some() {
                 return true;
             }
-            // A value that stays as it was is a failed removal, unless the server has derived the sibling before.
+            // Otherwise only a write can show it. A value that stays as it was is a failed removal, unless the
+            // configuration has only switched from `size_mb` to the `size_gb` that the server had derived from it.
             let has_changed = child.prior != child.stored;
-            self.is_learning() && (has_changed || self.filled_value(&source).is_some())
+            let was_source_derived = || self.filled_value(&source).is_some();
+            self.is_learning() && (has_changed || was_source_derived())
         })
     }
 
@@ -87,13 +90,13 @@ impl Comparison<'_> {
         if attribute.write_only {
             return Value::Null;
         }
+        // The object is unknown here if the state lacks it too, as it lacks an element that someone has added.
         let has_no_value = object.expected.is_unknown() || node.expected.is_null();
-        let is_first_read = self.against == Against::State && has_no_value;
-        if is_first_read {
+        if self.against == Against::State && has_no_value {
             if !attribute.returned {
                 return Value::Null;
             }
-            return first_read(attribute, self.value(&node.expecting_anything()));
+            return newly_read(attribute, self.value(&node.expecting_anything()));
         }
         if attribute.returned {
             return self.value(node);
@@ -117,7 +120,7 @@ fn expects_unreturned_variant(attributes: &[Attribute], expected: &Value) -> boo
 }
 
 /// What a read stores for an attribute without a value in the state, as after an import.
-fn first_read(attribute: &Attribute, stored: Value) -> Value {
+fn newly_read(attribute: &Attribute, stored: Value) -> Value {
     match (attribute.presence, &attribute.kind) {
         // A required collection must have been configured as empty.
         (Presence::Required, Kind::Map(_)) if stored.is_null() => Value::Map(BTreeMap::new()),
@@ -131,7 +134,8 @@ fn first_read(attribute: &Attribute, stored: Value) -> Value {
 
 /// An empty optional value counts as omitted, unless it has a default or is the chosen variant.
 fn counts_as_omitted(attribute: &Attribute, stored: &Value) -> bool {
-    // An inline attribute has no property of its own. It is a variant, or the map of additional properties.
+    // An inline attribute has no property of its own. It is a variant, or the map of additional properties. A map is a
+    // variant only if it is its parent's `whole` value, as in a `oneOf` of a string and a map.
     let is_additional_properties = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
     let is_variant = attribute.inline && !is_additional_properties;
     if is_variant || attribute.provider_default().is_some() {

@@ -1,4 +1,4 @@
-//! Recognises and grades *survivors*: values that the configuration lacks, and that the server still has after an update.
+//! Grades *survivors*: values that the configuration lacks, and that the server still has after an update.
 //!
 //! ```text
 //! prior state    labels = { team = "a", zone = "b" }
@@ -6,78 +6,60 @@
 //! stored         {"team": "a", "zone": "b"}             zone is a survivor
 //! ```
 //!
-//! A survivor is usually a failed removal, and so drift. But if it entered the state by an import, or appeared without
-//! being sent, the server may have set it itself, and no update will remove it. [`Leniency::Survivors`] accepts those.
+//! If Terraform has set `zone`, its removal has failed, and the grade is `Different` (drift). But if `zone` came from an
+//! import, the server may have set it itself, and no update will remove it. So after the repairs, a second comparison
+//! with [`Leniency::Survivors`] accepts it.
 //!
-//! A grade of `Equal` accepts the value, `Rearranged` accepts it with one warning, `Extended` takes it for elements
-//! that the server has added, and `Different` is drift. A *missed write* is one whose result the provider has not seen:
-//! the object was imported, or the response to the last update was lost.
+//! A *missed write* is one whose result the provider has not seen: the object was imported, or the response to the last
+//! update was lost. The prior state then comes from a read, and does not show what Terraform has sent.
 
-use super::node::{Keys, Node, Step};
+use super::node::{Keys, Node};
 use super::spelling::includes;
 use super::tolerance::WrittenValue;
-use super::{Comparison, Leniency, stays};
+use super::{Comparison, Leniency};
 use crate::convergence::memory::Fact;
-use crate::declaration::{Clear, Equality, Kind};
-use crate::value::{Resemblance, View, elements, equal, is_zero};
+use crate::declaration::{Clear, Equality};
+use crate::value::{Resemblance, View, elements, equal};
 use tfsdk::Value;
 
 impl Comparison<'_> {
-    /// Grades the stored value as a survivor. Always `Different` unless the comparison accepts survivors.
+    /// Grades a stored value that may be, or contain, a survivor. `Different` unless the comparison accepts survivors.
     pub(super) fn grade_survivor(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         if self.leniency != Some(Leniency::Survivors) {
             return Resemblance::Different;
         }
         let has_missed_write = self.memory.has_missed_write();
-        // The request has certainly asked for the removal, so the value that remains is the server's.
-        if has_missed_write && node.config.is_null() && is_clearable(node) {
+        let is_removed_whole = node.config.is_null();
+        if has_missed_write && is_removed_whole && has_sure_removal(node) {
             return Resemblance::Equal;
         }
-        // An earlier write has noted that the server may have set this value, so the prior state is no evidence.
+        // An earlier write has noted that the server may have set this value, or one around it.
         if self.memory.has_around(&keys.old, Fact::Unexplained) {
             return grade_as_create(node);
         }
-        if has_missed_write && !node.config.is_null() {
-            // The state has the server's value, not the one last sent, so it is no evidence. The write always warns.
+        // Survivors inside a configured value, such as further elements of a list, get at least one warning.
+        if has_missed_write && !is_removed_whole {
             return grade_as_create(node).min(Resemblance::Rearranged);
         }
         Resemblance::Different
     }
 
-    /// Whether the server still has a map entry that the write has removed. An object counts whatever its content. Any
-    /// other value counts if it is unchanged, even if it is empty.
-    pub(super) fn keeps_removed_key(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let is_removed_entry = matches!(node.parent, Some((_, Step::Key(_))))
-            && node.config.is_null()
-            && !node.prior.is_null()
-            && !node.within.omitted;
-        if !is_removed_entry || node.stored.is_null() {
-            return false;
-        }
-        if self.is_known_rewrite(node, keys) || self.is_back_at_default(node, keys) {
-            return false;
-        }
-        matches!(node.kind, Kind::Object(_))
-            || node.stored == node.prior
-            || (self.memory).has_rewrite(&keys.old, node.kind, [node.prior, node.stored])
-    }
-
-    /// Grades the stored objects of a list that pair with no configured one. `node.prior` has those that the write removed.
+    /// Grades the *extra* objects of a list: the stored ones that pair with no configured one. In this `node`, `stored`
+    /// has only those, and `prior` has only the objects that the write removed.
     pub(super) fn grade_extra_elements(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
         if self.is_known_rewrite(node, keys) {
             return Resemblance::Equal;
         }
-        // These are the extra elements that earlier writes have accepted.
-        let recorded = self.memory.value(&keys.old, Fact::Stored, node.kind);
-        let recorded = recorded.unwrap_or_default();
+        let accepted_before = self.memory.value(&keys.old, Fact::Stored, node.kind);
+        let accepted_before = accepted_before.unwrap_or_default();
         let kind = node.element_kind();
         // After an import, nothing shows that Terraform has set these elements.
         let accepts_survivors =
             self.leniency == Some(Leniency::Survivors) && self.memory.has_missed_write();
         let grade = |extra: &Value| {
-            let is_recorded = (elements(&recorded).iter())
+            let was_accepted = (elements(&accepted_before).iter())
                 .any(|known| equal(kind, Equality::Exact, known, extra, View::Returned));
-            if is_recorded {
+            if was_accepted {
                 return Resemblance::Equal;
             }
             // An element that resembles none of the removed ones is the server's addition.
@@ -95,15 +77,14 @@ impl Comparison<'_> {
     }
 }
 
-/// Whether it is clear how to remove the value, so that one that remains is the server's: it is nullable, or a string
-/// inside a collection.
-fn is_clearable(node: &Node<'_>) -> bool {
+/// Whether the request has surely asked for the removal: by null for a nullable property, or by a map or a list element
+/// without the string. Any other value may have stayed only because the provider has guessed the wrong way to clear it.
+fn has_sure_removal(node: &Node<'_>) -> bool {
     let is_string_in_collection = node.within.collection && node.stored.as_str().is_some();
     is_string_in_collection || node.attribute.clear == Clear::Null
 }
 
-/// Grades the write as if there were no prior state, so that a kept value passes for the server's default. Further
-/// elements that the prior state showed are not news, so they need only one warning.
+/// Grades the write as if there were no prior state, so that a kept value passes for the server's default.
 fn grade_as_create(node: &Node<'_>) -> Resemblance {
     let written = WrittenValue {
         sent_before: &Value::Null,
@@ -112,36 +93,10 @@ fn grade_as_create(node: &Node<'_>) -> Resemblance {
     let is_in_terraform =
         |element| elements(node.config).contains(element) || elements(node.prior).contains(element);
     match written.grade(node.attribute, node.kind) {
+        // `Extended` would show the further elements in the next plan, but this write has just failed to remove them.
         Resemblance::Extended if elements(node.stored).iter().all(is_in_terraform) => {
             Resemblance::Rearranged
         }
         grade => grade,
     }
-}
-
-/// Whether the server still has a removed attribute, although the stored value is not exactly the prior one: it may be
-/// masked, or be a subset with further members.
-pub(super) fn keeps_removed_attribute(node: &Node<'_>) -> bool {
-    // The string `{}` is an empty JSON document.
-    let was_set = !node.is_zero(node.prior) && node.prior.as_str() != Some("{}");
-    let is_removed = was_set && node.config.is_null();
-    is_removed
-        && !node.is_zero(node.stored)
-        && node.prior != node.stored
-        && matches!(node.parent, Some((_, Step::Attribute)))
-        && stays(node.attribute, node.prior, node.stored)
-}
-
-/// Whether the server has dropped a variant that has only its *tag* (discriminator), such as `{"type": "cash"}`, or has
-/// kept such a variant after its removal. No attribute in it has a value, so other rules would take it for null.
-pub(super) fn ignores_tag(node: &Node<'_>) -> bool {
-    if !is_zero(node.config) || !is_zero(node.stored) {
-        return false;
-    }
-    // The free function `is_zero` ignores a tag, but `Node::is_zero` counts it as a value.
-    let has_configured_tag = !node.is_zero(node.config);
-    let has_stored_tag = !node.is_zero(node.stored);
-    let is_dropped = has_configured_tag && !has_stored_tag;
-    let is_kept = node.config.is_null() && has_stored_tag && node.prior == node.stored;
-    is_dropped || is_kept
 }

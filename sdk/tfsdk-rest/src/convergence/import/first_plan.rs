@@ -8,6 +8,9 @@
 //! ```
 //!
 //! A *subset* is a JSON document of which only the configured members count (`equal: subset`).
+//!
+//! The plan asks [`is_unchanged_import`] whether it has any real change, and warns of the [`unconfigured_changes`]. The
+//! update calls [`reduce_to_managed_part`], so that it does not remove `b` in the second row.
 
 use crate::convergence::memory::Memory;
 use crate::convergence::visit::{Then, Traversal, descend_if};
@@ -36,6 +39,7 @@ pub(crate) fn is_unchanged_import(
     plan: &Value,
 ) -> bool {
     let mut has_unavoidable_difference = false;
+    // The plan has no real change if it equals the prior state once those differences are reverted.
     let mut reverted = plan.clone();
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.visit(&mut reverted, |place, planned, [prior, config]| {
@@ -62,11 +66,13 @@ pub(crate) fn reduce_to_managed_part(
     traversal.visit(state, |place, value, [planned]| {
         let attribute = place.attribute;
         if memory.is_imported() && differs_only_by_import(attribute, planned, value) {
+            // No request needs to change the value.
             value.clone_from(planned);
         } else if attribute.sameness() == Equality::Subset
             && memory.has_read_subset(attribute, &place.key)
             && let Some(part) = json_text::stated_part(&attribute.kind, planned, value)
         {
+            // The value does change. Its prior state keeps only the members that the plan has too.
             *value = part;
         }
         descend_if(value != planned)
@@ -101,7 +107,8 @@ pub(crate) fn unconfigured_changes(
     let traversal = Traversal::new(attributes, [prior, config]);
     traversal.inspect(plan, |place, planned, [prior, config]| {
         let attribute = place.attribute;
-        if config.is_null() && !attribute.is_form() && resets(attribute, planned, prior) {
+        // A variant is removed by configuring another one, so the configuration does ask for that.
+        if config.is_null() && !attribute.is_form() && loses_value(attribute, planned, prior) {
             addresses.insert(place.address());
         }
         descend_if(attribute.is_argument() && !config.is_null())
@@ -110,7 +117,7 @@ pub(crate) fn unconfigured_changes(
 }
 
 /// Whether the change from `prior` to `planned` makes the server lose a value.
-fn resets(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
+fn loses_value(attribute: &Attribute, planned: &Value, prior: &Value) -> bool {
     if prior.is_null() || !changed(attribute, planned, prior) {
         return false;
     }

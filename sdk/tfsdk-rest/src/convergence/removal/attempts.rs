@@ -1,5 +1,5 @@
-//! Builds the plans that an update sends in turn to clear its removed arguments. Each is the real plan with a value from
-//! `choices` in place of each removed one.
+//! Builds the plans that an update sends in turn to clear its removed arguments. Each is the real plan with a
+//! [`Choice`] in place of each removed one.
 //!
 //! ```text
 //! when                            the removed arguments are sent as
@@ -13,7 +13,7 @@
 //!
 //! For a removed `note` in a PUT, the first choice omits it, and the second sends `""`.
 
-use super::choices::Removed;
+use super::choices::{Choice, Removed};
 use crate::convergence::Memory;
 use crate::convergence::visit::{Then, Traversal, descend_if};
 use crate::declaration::{Attribute, Body, Operation, Sent};
@@ -74,16 +74,16 @@ impl Removal<'_> {
     fn with_empty_strings(self, plan: &Value) -> Vec<Value> {
         let mut required_keys = Vec::new();
         let all_emptied = self.fill(plan, |removed| {
-            if removed.first_choice().is_none() && removed.may_be_required_string() {
+            if removed.first_choice() == Choice::Implicit && removed.may_be_required_string() {
                 required_keys.push(removed.place.key.clone());
-                return Some(Value::string(""));
+                return Choice::Explicit(Value::string(""));
             }
             removed.last_resort()
         });
         let emptied_alone = required_keys.iter().take(MAX_SINGLE_STRINGS).map(|key| {
             self.fill(plan, |removed| {
                 if removed.place.key == *key {
-                    return Some(Value::string(""));
+                    return Choice::Explicit(Value::string(""));
                 }
                 removed.first_choice()
             })
@@ -92,7 +92,7 @@ impl Removal<'_> {
     }
 
     /// Like [`Self::fill_beside`], while the server still has the prior state.
-    fn fill(self, plan: &Value, choose: impl FnMut(&Removed<'_>) -> Option<Value>) -> Value {
+    fn fill(self, plan: &Value, choose: impl FnMut(&Removed<'_>) -> Choice) -> Value {
         self.fill_beside(plan, self.prior, choose)
     }
 
@@ -101,7 +101,7 @@ impl Removal<'_> {
         self,
         plan: &Value,
         stored: &Value,
-        mut choose: impl FnMut(&Removed<'_>) -> Option<Value>,
+        mut choose: impl FnMut(&Removed<'_>) -> Choice,
     ) -> Value {
         let mut plan = plan.clone();
         let traversal = Traversal::new(self.attributes, [self.prior, stored]);
@@ -122,7 +122,7 @@ impl Removal<'_> {
             };
             // An inline attribute, such as a variant, has no property of its own that could be cleared.
             if attribute.is_argument() && !attribute.inline && is_in_body(&removed) {
-                *planned = choose(&removed).unwrap_or_default();
+                *planned = choose(&removed).into_planned();
             }
             Then::Skip
         });

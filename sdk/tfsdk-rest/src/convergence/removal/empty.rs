@@ -16,7 +16,8 @@ use crate::value::{is_zero_for, member};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
-/// The value that empties `stored`, unless the plan leaves the choice of a string to the server.
+/// The empty value that a removal may send in place of `stored`. `None` if there is no valid one, or if the server
+/// should choose the string.
 pub(super) fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     if is_string_chosen_by_server(attribute) {
         return None;
@@ -24,7 +25,7 @@ pub(super) fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     valid_empty(attribute, stored)
 }
 
-/// Whether the argument's type has an empty value that its validators accept.
+/// Whether the argument has a valid empty value, even if the server should choose the string.
 pub(super) fn allows_empty(attribute: &Attribute) -> bool {
     valid_empty(attribute, &Value::Null).is_some()
 }
@@ -36,7 +37,8 @@ pub(super) fn is_string_chosen_by_server(attribute: &Attribute) -> bool {
         && attribute.returned
 }
 
-/// Whether one of the requests of a removal has the empty value.
+/// Whether a removal tries the empty value by itself, so that no warning needs to suggest `clear: send_empty`. It does
+/// so only without a declared way to clear the argument (`ByBody`), or after null.
 pub(in crate::convergence) fn tries_empty(attribute: &Attribute) -> bool {
     attribute.is_reset()
         && matches!(attribute.clear, Clear::ByBody | Clear::Null)
@@ -52,6 +54,7 @@ pub(in crate::convergence) fn is_flag_cleared_only_by_null(attribute: &Attribute
     is_nullable_flag && attribute.is_reset() && may_default_to_true
 }
 
+/// The empty value of the table above, unless a validator such as a minimum length rejects it.
 fn valid_empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
     let value = match attribute.kind {
         Kind::String => Value::string(""),

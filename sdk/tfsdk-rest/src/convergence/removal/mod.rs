@@ -12,14 +12,18 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which requests are tried, in which order? | `attempts` |
-//! | Which value does each have for one removed argument? | `choices` |
+//! | Which value does each have for one removed argument? | `first_choice`, `second_choice`, and the `fallbacks` after a rejection. `choices` has their types |
 //! | What is an argument's empty value? | `empty` |
 //!
-//! The functions here prepare a plan or a state for that.
+//! This file has the steps around those requests: [`mark`] finds the removals before them, [`null_members`] and
+//! [`echoed_zeros`] serve further attempts, and [`without_removed`] keeps removed secrets out of the new state.
 
 mod attempts;
 mod choices;
 mod empty;
+mod fallbacks;
+mod first_choice;
+mod second_choice;
 
 pub(crate) use attempts::Removal;
 pub(super) use empty::{is_flag_cleared_only_by_null, tries_empty};

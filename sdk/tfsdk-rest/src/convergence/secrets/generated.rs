@@ -42,7 +42,7 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
         if !hides(attribute, stored, known) {
             return Then::Descend;
         }
-        if is_generated(place, known) && known.is_wholly_known() {
+        if is_kept_if_hidden(place, known) && known.is_wholly_known() {
             stored.clone_from(known);
         }
         Then::Skip
@@ -88,13 +88,14 @@ pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut
     });
 }
 
-/// Whether a request may give the attribute a new secret. A computed one may be marked as a secret, or be returned only
-/// once and look like one. An argument qualifies only if the server is free to choose it.
+/// Whether the plan must make the value unknown, because a request may renew it. That adds a diff, so it needs more
+/// evidence than [`is_kept_if_hidden`]: a value that merely seems secret counts only if reads do not return it.
 fn may_be_renewed(place: &Place<'_>, value: &Value) -> bool {
     let attribute = place.attribute;
     match attribute.presence {
         Presence::Computed if may_be_secret(attribute) => true,
-        Presence::Computed => !attribute.returned && has_secret(attribute, value),
+        Presence::Computed => !attribute.returned && seems_secret(attribute, value),
+        // The server is free to choose an argument only if it has no default, and an update can change it.
         Presence::OptionalComputed => {
             let is_top_level = !place.address().contains('.');
             is_top_level
@@ -119,14 +120,14 @@ pub(crate) fn renew_secrets(
     traversal.visit(state, |place, known, [returned, config]| {
         let is_id = identity.contains(&place.address().as_str());
         if config.is_null() && !is_id && shows_other_secret(place, returned, known) {
+            let is_mask = mask::is_mask(returned.as_str().unwrap_or_default());
+            // The mask of another value shows that the secret was renewed, but not to what.
+            if is_mask && returned != known && !is_empty(known) {
+                outdated.push(place.address());
+            }
             // The response may have only a part of an object, so a known one is renewed member by member.
             let is_taken_whole = place.attribute.kind.members().is_empty() || is_empty(known);
-            // The mask of another value shows that the secret was renewed, but not to what.
-            if mask::is_mask(returned.as_str().unwrap_or_default()) {
-                if returned != known && !is_empty(known) {
-                    outdated.push(place.address());
-                }
-            } else if is_taken_whole {
+            if !is_mask && is_taken_whole {
                 known.clone_from(returned);
             }
         }
@@ -141,14 +142,15 @@ fn shows_other_secret(place: &Place<'_>, returned: &Value, known: &Value) -> boo
     let attribute = place.attribute;
     let is_hashed_argument =
         attribute.is_argument() && mask::is_hash(returned.as_str().unwrap_or_default());
-    is_generated(place, returned) && !hides(attribute, returned, known) && !is_hashed_argument
+    is_kept_if_hidden(place, returned) && !hides(attribute, returned, known) && !is_hashed_argument
 }
 
-/// Whether `value` is a secret that the server chooses, or another value that only the state has.
-fn is_generated(place: &Place<'_>, value: &Value) -> bool {
+/// Whether the state keeps `value` when a response hides it: it is a secret that the server has generated, or an
+/// unconfigured value that no read returns (`is_kept_unread`). A configured secret comes from the plan instead.
+fn is_kept_if_hidden(place: &Place<'_>, value: &Value) -> bool {
     let attribute = place.attribute;
     match attribute.presence {
-        Presence::Computed => place.is_sensitive || has_secret(attribute, value),
+        Presence::Computed => place.is_sensitive || seems_secret(attribute, value),
         Presence::OptionalComputed => place.is_sensitive || attribute.is_kept_unread(),
         _ => false,
     }
@@ -174,7 +176,7 @@ fn hides(attribute: &Attribute, returned: &Value, known: &Value) -> bool {
 
 /// Whether `value` is or contains a secret, judging also by its name and shape. Documents often fail to mark one, and a
 /// lost secret costs more than an outdated value.
-fn has_secret(attribute: &Attribute, value: &Value) -> bool {
+fn seems_secret(attribute: &Attribute, value: &Value) -> bool {
     if is_empty(value) {
         return false;
     }
@@ -182,7 +184,7 @@ fn has_secret(attribute: &Attribute, value: &Value) -> bool {
         return true;
     }
     if let Kind::Object(members) = attribute.kind {
-        return (members.iter()).any(|inner| has_secret(inner, member(value, inner.name)));
+        return (members.iter()).any(|inner| seems_secret(inner, member(value, inner.name)));
     }
     let is_id = attribute.name.rsplit('_').next() == Some("id");
     !is_id && value.as_str().is_some_and(looks_like_token)

@@ -98,6 +98,7 @@ impl Search {
                     self.record_if_unplanned(chain, kind, sides);
                 }
             }
+            // Even a planned change of a document may drop a member that someone else has added.
             _ if loses_their_part(kind, sides) => self.record(chain, sides),
             _ => self.record_if_unplanned(chain, kind, sides),
         }
@@ -130,27 +131,32 @@ impl Search {
         }
     }
 
+    /// Compares one entry of a map.
     fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, entry: Sides<'_>) {
-        // The plan showed the key as new, but someone else has added it since, and the write may have replaced their
-        // value.
+        // The plan showed the key as new, but someone else has added it since, and the write has replaced their value.
         let is_added_by_both =
             entry.prior.is_null() && !entry.plan.is_null() && !entry.refreshed.is_null();
-        let overwrites_theirs =
-            is_added_by_both && value_changed(kind, Equality::Exact, entry.before, entry.after);
-        if !overwrites_theirs && !kind.members().is_empty() {
+        if is_added_by_both && value_changed(kind, Equality::Exact, entry.before, entry.after) {
+            self.record_entry(chain, key, entry);
+        } else if has_attributes(kind) {
             self.value(chain, kind, entry);
-        } else if overwrites_theirs || self.is_unplanned(last(chain), kind, entry) {
-            // An entry has the address of its map, so a change is shown with its key.
-            let [before, after] =
-                [entry.before, entry.after].map(|value| Value::map([(key, value.clone())]));
-            record(&mut self.found, chain, [&before, &after]);
+        } else if self.is_unplanned(last(chain), kind, entry) {
+            self.record_entry(chain, key, entry);
         }
+    }
+
+    /// An entry has the address of its map, so its change is shown with its key.
+    fn record_entry(&mut self, chain: &[&'static Attribute], key: &str, entry: Sides<'_>) {
+        let [before, after] =
+            [entry.before, entry.after].map(|value| Value::map([(key, value.clone())]));
+        record(&mut self.found, chain, [&before, &after]);
     }
 
     /// Compares the objects that the plan keeps in a list, and looks for elements that only the write has removed or added.
     fn elements(&mut self, chain: &[&'static Attribute], kind: &Kind, list: Sides<'_>) {
         let [plan, prior] = [list.plan, list.prior].map(elements);
         let [refreshed, before, after] = [list.refreshed, list.before, list.after].map(elements);
+        // `plan_to_prior[i]` is the index in `prior` of the element `plan[i]`, or `None`. The other three are alike.
         let [plan_to_prior, plan_to_after] =
             [prior, after].map(|other| counterparts(kind, plan, other));
         let [prior_to_refreshed, prior_to_before] =
@@ -158,12 +164,13 @@ impl Search {
         for (index, planned) in plan.iter().enumerate() {
             let (Some(in_prior), Some(in_after)) = (plan_to_prior[index], plan_to_after[index])
             else {
+                // The plan showed a new element, and one that the server lacks is reported as a difference from it.
                 continue;
             };
             match (prior_to_refreshed[in_prior], prior_to_before[in_prior]) {
                 // Someone else had removed it, and the write has put it back.
                 (None, None) => self.record(chain, list),
-                (Some(in_refreshed), Some(in_before)) if !kind.members().is_empty() => {
+                (Some(in_refreshed), Some(in_before)) if has_attributes(kind) => {
                     let element = Sides {
                         plan: planned,
                         prior: &prior[in_prior],
@@ -173,6 +180,7 @@ impl Search {
                     };
                     self.value(chain, kind, element);
                 }
+                // A scalar that all sides have is unchanged. An element with only one match cannot be compared.
                 _ => {}
             }
         }
@@ -262,6 +270,10 @@ fn differ(kind: &Kind, equality: Equality, left: &Value, right: &Value) -> bool 
         return false;
     }
     value_changed(kind, equality, left, right)
+}
+
+fn has_attributes(kind: &Kind) -> bool {
+    !kind.members().is_empty()
 }
 
 fn last(chain: &[&'static Attribute]) -> &'static Attribute {

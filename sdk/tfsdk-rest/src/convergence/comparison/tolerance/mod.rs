@@ -143,11 +143,12 @@ impl<'a> WrittenValue<'a> {
     /// Descends into maps, lists and JSON strings.
     fn grade_by_type(self) -> Resemblance {
         let (sent, stored) = (self.sent.undynamic(), self.stored.undynamic());
-        let has_documents = matches!(self.scalar_kind, Kind::Json) && !self.in_document;
+        // In a list or map of documents, each string is one. A string inside a parsed document is only a string.
+        let strings_are_documents = matches!(self.scalar_kind, Kind::Json) && !self.in_document;
         let is_proven = || is_proven_equal(self.scalar_kind, sent, stored);
         match (sent, stored) {
             _ if sent == stored => Resemblance::Equal,
-            (Value::String(_), Value::String(_)) if has_documents => self.grade_documents(),
+            (Value::String(_), Value::String(_)) if strings_are_documents => self.grade_documents(),
             (
                 Value::Map(sent) | Value::Object(sent),
                 Value::Map(stored) | Value::Object(stored),
@@ -172,6 +173,7 @@ impl<'a> WrittenValue<'a> {
 
     /// Grades two values that usually mean the same, such as `"a "` and `"a"`, or null and 0. In a document they may not.
     fn grade_equivalent(self) -> Resemblance {
+        // Between null and a zero value, one warning is enough. A changed string warns in every plan.
         if !self.in_document || self.is_secret {
             Resemblance::Equal
         } else if self.sent.undynamic().is_null() || self.stored.undynamic().is_null() {
@@ -215,6 +217,7 @@ impl<'a> WrittenValue<'a> {
         Resemblance::of(sent, stored)
     }
 
+    /// Grades one member of an object or document, or one entry of a map.
     fn grade_member(self, name: &str) -> Resemblance {
         let part = self.member(name);
         // Servers often leave a member such as `password` out of every response.
@@ -222,24 +225,32 @@ impl<'a> WrittenValue<'a> {
         if is_never_returned && secret::mentions_credential(name) {
             return Resemblance::Equal;
         }
-        // A member that appears in a merging update may be someone else's.
-        let is_new =
-            part.sent.is_null() && part.sent_before.is_null() && part.stored_before.is_null();
-        let has_appeared = !self.sent_before.is_null() && is_new && !is_zero(part.stored);
-        if self.may_merge && has_appeared {
+        // A partial update keeps what someone else has added since the plan, so a new member need not be the server's.
+        let is_merging_update = self.may_merge && !self.sent_before.is_null();
+        if is_merging_update && part.has_appeared_unsent() {
             return Resemblance::Different;
         }
-        // A new member of a declared object is normal, but a new key of a map or document is an addition.
+        // A declared object has the same members in any case, but a map or document may have a further key.
         let has_free_keys = self.in_document || matches!(self.sent, Value::Map(_));
-        let is_added = has_free_keys && part.sent.is_null() && !part.stored.is_null();
-        if !is_added {
-            return part.grade_values();
+        if has_free_keys && part.sent.is_null() && !part.stored.is_null() {
+            return part.grade_unsent_key();
         }
-        let is_removal_ignored = !part.sent_before.is_null() && part.stored == part.stored_before;
+        part.grade_values()
+    }
+
+    /// Whether the server has a value that it did not have before, and that neither write has sent.
+    fn has_appeared_unsent(self) -> bool {
+        let is_unsent = self.sent.is_null() && self.sent_before.is_null();
+        is_unsent && self.stored_before.is_null() && !is_zero(self.stored)
+    }
+
+    /// Grades a key that only the server has. It is a failed removal, or an addition that needs at least one warning.
+    fn grade_unsent_key(self) -> Resemblance {
+        let is_removal_ignored = !self.sent_before.is_null() && self.stored == self.stored_before;
         if is_removal_ignored {
             return Resemblance::Different;
         }
-        part.grade_values().min(Resemblance::Rearranged)
+        self.grade_values().min(Resemblance::Rearranged)
     }
 
     /// Whether the server still shows a mask or hash for a removed secret.

@@ -1,0 +1,143 @@
+//! After a write, records what the server does with an argument that is not configured, so that later plans can handle
+//! its removal. This runs for each attribute of an object, before its verdict.
+//!
+//! ```text
+//! configured    stored    fact          later
+//! nothing       3         Default       removing the argument plans and sends 3
+//! 5             5         Configured    a plan notices the removal, although the argument is optional and computed
+//! nothing       false     Lowered       no plan turns the flag on again, although its default is true
+//! ```
+//!
+//! Each write builds a new memory, in which a value is at `keys.new`. Facts that still hold are copied from `keys.old`.
+
+use super::Comparison;
+use super::node::{Keys, Node, Role};
+use crate::convergence::memory::Fact;
+use crate::declaration::{Equality, Kind, Presence};
+use crate::value::is_zero;
+use tfsdk::Value;
+
+impl Comparison<'_> {
+    /// Records the facts about `node`, an attribute of the object `parent`. If the server may choose its value, also
+    /// marks `node` so that the comparison accepts any.
+    pub(super) fn learn_member(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
+        self.learn_configured(node);
+        if !node.attribute.returned || node.attribute.write_only {
+            return;
+        }
+        let Some(keys) = &node.keys else {
+            return;
+        };
+        self.learn_default(parent, node, keys);
+        self.learn_lowered(node, keys);
+        if self.is_left_to_server(parent, node, keys) {
+            self.learn_chosen(node, keys);
+            leave_to_server(node);
+        }
+        // An unconfigured object is compared only to learn the defaults of its members, for when it is configured.
+        if node.expected.is_null() && matches!(node.stored, Value::Object(_)) {
+            self.parts(&node.expecting_anything());
+        }
+    }
+
+    /// Whether the argument is unconfigured, and any value that the server chooses for it is right.
+    fn is_left_to_server(&self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) -> bool {
+        if !node.config.is_null() {
+            return false;
+        }
+        // The server decides on an unconfigured variant, and on all members of an unconfigured object.
+        if node.attribute.is_form() || parent.config.is_null() {
+            return true;
+        }
+        // A value that the server has filled in is null in the state, and must stay so.
+        let is_filled_in =
+            || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
+        node.attribute.presence == Presence::OptionalComputed && !is_filled_in()
+    }
+
+    /// Marks an unconfigured subset or map that the state gets as the server has it. If it is configured later, the
+    /// update must not take the server's own members or entries for ones that the practitioner has removed.
+    fn learn_chosen(&mut self, node: &Node<'_>, keys: &Keys) {
+        let was_read =
+            node.prior.is_null() || self.memory.has_read_subset(node.attribute, &keys.old);
+        if node.equality == Equality::Subset && was_read {
+            self.result.learned.mark(&keys.new, Fact::Read);
+        }
+        // The server may add these entries again once the map is configured.
+        let has_entries = node.stored.as_map().is_some_and(|map| !map.is_empty());
+        if node.attribute.presence == Presence::OptionalComputed && has_entries {
+            self.result.learned.mark(&keys.new, Fact::Unexplained);
+        }
+    }
+
+    /// Records that an optional and computed argument is configured, so that a plan notices its removal.
+    fn learn_configured(&mut self, node: &Node<'_>) {
+        let is_computed = node.attribute.presence == Presence::OptionalComputed;
+        if is_computed && node.attribute.is_reset() && !node.config.is_null() {
+            self.learn(node, Fact::Configured);
+        }
+    }
+
+    /// Records the stored value as the default if this write shows it, or keeps the known default.
+    fn learn_default(&mut self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) {
+        if node.holds_secret() {
+            return;
+        }
+        let attribute = node.attribute;
+        // Only the removal of such an argument can lead back to a default.
+        let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
+        let default = if is_needed && shows_default(parent, node) {
+            Some(node.stored.clone())
+        } else {
+            self.memory.value(&keys.old, Fact::Default, node.kind)
+        };
+        // A default that the declaration has already needs no record.
+        if let Some(default) = default
+            && attribute.server_default().as_ref() != Some(&default)
+        {
+            self.result.learned.set(&keys.new, Fact::Default, &default);
+        }
+    }
+
+    /// Records that the server has turned off an unconfigured flag whose default is true, so that plans do not turn it
+    /// on again. The fact lasts until the flag is configured.
+    fn learn_lowered(&mut self, node: &Node<'_>, keys: &Keys) {
+        if !node.config.is_null() {
+            return;
+        }
+        let raised = Value::Bool(true);
+        let is_lowered = *node.expected == raised
+            && *node.prior == raised
+            && is_zero(node.stored)
+            && self.memory.value(&keys.old, Fact::Default, node.kind) == Some(raised);
+        if is_lowered || self.memory.has(&keys.old, Fact::Lowered) {
+            self.result.learned.mark(&keys.new, Fact::Lowered);
+        }
+    }
+}
+
+/// Makes the state take the value as the server has it. Without memory keys, no rewrite is recorded for it.
+fn leave_to_server(node: &mut Node<'_>) {
+    node.role = Role::LeftToServer;
+    // An object has the defaults of its members below its key, and a link that repeats an id is recorded as filled in.
+    let needs_keys = matches!(node.kind, Kind::Object(_)) || node.is_derived_link();
+    if !needs_keys {
+        node.keys = None;
+    }
+}
+
+/// Whether the write left the argument unset, and the server chose a new value for it.
+fn shows_default(parent: &Node<'_>, node: &Node<'_>) -> bool {
+    if !node.config.is_null() || node.within.omitted || node.prior == node.stored {
+        return false;
+    }
+    // Only a new object or a removal leaves the choice to the server.
+    let is_in_new_object = node.prior.is_null() && parent.prior.is_null();
+    let is_removed = !node.prior.is_null() && node.expected != node.prior;
+    // An empty value is no default, except for `""` in an optional and computed string. A removal avoids `""` for such
+    // a string, unless it is the recorded default.
+    let is_chosen_string =
+        node.attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
+    let has_value = !node.is_empty(node.stored) || is_chosen_string;
+    (is_in_new_object || is_removed) && has_value
+}

@@ -1,0 +1,143 @@
+//! Grades a stored value that differs from the configured one after a write. The circumstances of the write decide
+//! first, and otherwise `tolerance` compares the two values.
+//!
+//! ```text
+//! circumstance                                 grade
+//! the write did not send the value             Equal if the server accounts for it, and else Different
+//! an earlier write has shown this rewrite      Equal
+//! the response lacks a secret                  Equal, unless earlier responses had it
+//! a list is known to be reordered              Rearranged: one warning
+//! the server has kept a removed value          that of a *survivor*: Different, unless the server may have set it
+//! none of these                                that of the values, such as Equal for "Tea " and "Tea"
+//! ```
+//!
+//! Grades are ordered from `Different` (drift) up to `Equal`, so `max` picks the better of two.
+
+use super::Comparison;
+use super::node::{Keys, Node, Role};
+use super::tolerance::WrittenValue;
+use super::unapplied::{ignores_tag, keeps_removed_attribute};
+use crate::convergence::is_unread;
+use crate::convergence::memory::Fact;
+use crate::value::{Resemblance, is_empty};
+
+impl Comparison<'_> {
+    /// The first rule that applies gives the grade.
+    pub(super) fn grade_rewrite(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        if node.within.omitted {
+            return equal_or_different(self.is_unsent_value_explained(node, keys));
+        }
+        if node.role == Role::ExtraElements {
+            return self.grade_extra_elements(node, keys);
+        }
+        if self.keeps_removed_key(node, keys) {
+            return self.grade_survivor(node, keys);
+        }
+        if self.is_back_at_default(node, keys) || self.is_known_rewrite(node, keys) {
+            return Resemblance::Equal;
+        }
+        let as_survivor = self.grade_survivor(node, keys);
+        if as_survivor == Resemblance::Equal || is_imported_create_only_secret(node) {
+            return Resemblance::Equal;
+        }
+        if may_be_withheld(node) {
+            return equal_or_different(self.was_withheld_before(node, keys));
+        }
+        if let Some(grade) = self.grade_reordering(node) {
+            return grade;
+        }
+        // The server has ignored the change, but a comparison of the values alone would accept them.
+        if keeps_removed_attribute(node) || ignores_tag(node) {
+            return as_survivor;
+        }
+        self.grade_values(node, keys).max(as_survivor)
+    }
+
+    /// Whether the server itself accounts for a value that the write did not send. Any other may be someone else's change.
+    fn is_unsent_value_explained(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        // A state from another provider has null for the server's 0.
+        let is_unset = node.config.is_null() && node.prior.is_null() && node.is_zero(node.stored);
+        is_unset
+            || self.is_known_rewrite(node, keys)
+            || self.is_back_at_default(node, keys)
+            || self.was_in_filled_map(node)
+            || self.is_derived_in_update(node, keys)
+    }
+
+    /// Whether no earlier response has shown the value. One that was shown and is now missing has been lost.
+    fn was_withheld_before(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let is_first_write = node.prior.is_null();
+        // The memory has a sent value only if the server then returned the same as now, which is nothing.
+        let sent_before = || {
+            self.memory
+                .sent(&keys.old, node.kind, [node.prior, node.stored])
+        };
+        is_first_write || sent_before().is_some()
+    }
+
+    /// Grades a list that has the configured elements in another order. `None` unless the server is known to reorder
+    /// it, or the result of the last write is unknown, as after an import.
+    fn grade_reordering(&self, node: &Node<'_>) -> Option<Resemblance> {
+        let is_unordered = self.is_unordered(node);
+        let may_be_reordered = is_unordered || self.memory.has_missed_write();
+        if !may_be_reordered || !node.stored_has_elements_of(node.config) {
+            return None;
+        }
+        // The earlier write of the same list has warned.
+        if is_unordered && node.config == node.prior {
+            return Some(Resemblance::Equal);
+        }
+        Some(Resemblance::Rearranged)
+    }
+
+    /// Grades by the values themselves, with those from before the write as evidence.
+    fn grade_values(&self, node: &Node<'_>, keys: &Keys) -> Resemblance {
+        let stored_before = self.stored_before(node, keys);
+        let mut written = WrittenValue::of(node, &stored_before);
+        // A list is always replaced whole, even by a partial update.
+        written.may_merge = self.carried.is_partial() && !node.within.list;
+
+        // Many servers list the unset keys of a document as null, which is no change.
+        let without_nulls = self.without_added_nulls(node);
+        if let Some(stored) = &without_nulls
+            && !node.config.is_null()
+        {
+            written.stored = stored;
+        }
+        // With `Added`, the prior state also has elements that the server added, so the memory has what was sent.
+        let recorded = self.memory.value(&keys.old, Fact::Sent, node.kind);
+        if let Some(sent_before) = &recorded
+            && self.memory.has(&keys.old, Fact::Added)
+        {
+            written.sent_before = sent_before;
+        }
+        written.grade(node.attribute, node.kind)
+    }
+}
+
+/// The plan did not replace the object, so a create-only secret that differs from the state is one that the import could
+/// not read.
+fn is_imported_create_only_secret(node: &Node<'_>) -> bool {
+    node.within.create_only
+        && node.config != node.prior
+        && !node.config.is_null()
+        && is_unread(node.attribute, node.stored, node.config)
+}
+
+/// Whether the response may lack the value although the server has it.
+fn may_be_withheld(node: &Node<'_>) -> bool {
+    // A secret is often not returned.
+    if node.within.secret && is_empty(node.stored) {
+        return true;
+    }
+    // Not even a replacement would make a create-only value appear.
+    node.stored.is_null() && (node.within.create_only || node.within.withheld)
+}
+
+fn equal_or_different(is_accepted: bool) -> Resemblance {
+    if is_accepted {
+        Resemblance::Equal
+    } else {
+        Resemblance::Different
+    }
+}

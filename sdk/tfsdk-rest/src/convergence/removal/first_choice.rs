@@ -1,0 +1,110 @@
+//! Chooses how the first request clears a removed argument.
+//!
+//! ```text
+//! removed argument                               body     choice
+//! one with a declared way to clear it            any      Implicit: the body follows the declaration
+//! a reset one with the default 3                 any      3
+//! a reset string                                 PUT      Implicit: the body omits it
+//! a reset string                                 PATCH    ""
+//! a nested one that reads do not return          PATCH    null
+//! ```
+//!
+//! A *reset* argument returns to its default when it is removed. `may_be_merged` holds for a *plain* PATCH, whose media
+//! type does not say whether the server merges or replaces nested objects, nor what null means.
+
+use super::choices::{Choice, Removed};
+use super::empty::empty;
+use crate::convergence::memory::Fact;
+use crate::declaration::{Body, Equality, Kind, Presence};
+use crate::value::member;
+use crate::wire::request::{View, kind as body_style, may_be_merged};
+use tfsdk::Value;
+
+impl Removed<'_> {
+    /// The way that is most likely to clear the argument.
+    pub(super) fn first_choice(&self) -> Choice {
+        let attribute = self.attribute;
+        if self.has_declared_clear() {
+            return Choice::Implicit;
+        }
+        if attribute.is_reset() {
+            // Of a subset, Terraform manages only some members. Null would remove the server's own too.
+            if attribute.sameness() == Equality::Subset
+                && attribute.presence == Presence::OptionalComputed
+            {
+                return Choice::explicit_if_some(empty(attribute, self.prior));
+            }
+            if let Some(default) = self.default() {
+                return Choice::Explicit(default);
+            }
+            if self.prefers_empty()
+                && let Some(empty) = empty(attribute, &Value::Null)
+            {
+                return Choice::Explicit(empty);
+            }
+        }
+        if self.may_stay_unnoticed() {
+            return Choice::null();
+        }
+        Choice::Implicit
+    }
+
+    /// The default that a write has shown, or else the documented one. An attribute of another variant has none.
+    fn default(&self) -> Option<Value> {
+        if self.place.is_of_other_variant {
+            return None;
+        }
+        let attribute = self.attribute;
+        let Some(mut default) = self
+            .memory
+            .value(&self.place.key, Fact::Default, &attribute.kind)
+        else {
+            return attribute.server_default();
+        };
+        // A server that merges would keep the members that the default of an object lacks.
+        let emptied = empty(attribute, self.prior).unwrap_or_default();
+        for (name, value) in default.as_object_mut().into_iter().flatten() {
+            if value.is_null() {
+                value.clone_from(member(&emptied, name));
+            }
+        }
+        Some(default)
+    }
+
+    /// Whether the empty value is safer than null or omission.
+    fn prefers_empty(&self) -> bool {
+        let kind = self.attribute.kind;
+        if !matches!(
+            kind,
+            Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
+        ) {
+            return false;
+        }
+        // If the server ignored a null or an omission, no read would lead to a second request.
+        if self.is_unverifiable() {
+            return true;
+        }
+        // An omitted map that survives would need two more requests: the empty map, and its keys as null.
+        let is_map_in_full_body =
+            matches!(kind, Kind::Map(_)) && body_style(self.update) == Body::Full;
+        // A plain PATCH has no defined meaning for null.
+        self.is_top_level && (may_be_merged(self.update) || is_map_in_full_body)
+    }
+
+    /// Whether a server that merges nested objects would keep the omitted value, and no read would show that.
+    fn may_stay_unnoticed(&self) -> bool {
+        // This is a PATCH (`View::Top`) whose body the mapping lists or gives as a template.
+        let is_spelled_out_patch =
+            matches!(body_style(self.update), Body::Only(_) | Body::Fixed(_))
+                && View::of(self.update) == View::Top;
+        let may_merge = may_be_merged(self.update) || is_spelled_out_patch;
+        // Lists are replaced whole.
+        let is_in_nested_object = !self.is_top_level && !self.place.in_list;
+        may_merge && is_in_nested_object && self.is_unverifiable()
+    }
+
+    /// Whether no read can show that the value is cleared.
+    fn is_unverifiable(&self) -> bool {
+        !self.attribute.returned || self.prior.is_unknown()
+    }
+}
