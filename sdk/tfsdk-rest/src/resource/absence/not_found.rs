@@ -13,7 +13,8 @@ use super::{Existence, Missing, as_missing, proxy};
 use crate::declaration::{Operation, Resource};
 use crate::exchange::{Exchange, Retries};
 use crate::failure::{Failure, Observation};
-use crate::resource::identity::evidence::{self, WHOLE_BODY};
+use crate::resource::identity::evidence::WHOLE_BODY;
+use crate::resource::identity::place::place;
 use crate::resource::lookup::in_list::{self, Listed, Listing};
 use crate::resource::read::{self, Lookup};
 use crate::resource::waiting::consistency;
@@ -206,7 +207,7 @@ impl Unfound<'_> {
             return None;
         }
         Some(Observation::MarkedInList(
-            evidence::place(declaration, self.read, WHOLE_BODY, path),
+            place(declaration, self.read, WHOLE_BODY, path),
             value,
         ))
     }

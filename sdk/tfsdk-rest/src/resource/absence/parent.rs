@@ -7,7 +7,7 @@
 //! ```
 
 use crate::declaration::{Hooks, Lookup, Method, Operation, Resource, SoftDelete};
-use crate::exchange::{Exchange, Reply};
+use crate::exchange::{Accepted, Exchange, Reply};
 use crate::hooks::Known;
 use crate::resource::RestResource;
 use crate::resource::lookup::in_list::{self, Listed};
@@ -50,6 +50,7 @@ pub(super) async fn gone_parent(
         } else {
             ""
         };
+        // The parent's path is the start of the object's. It needs the same scope, such as `?team=`.
         let probe = Request {
             path: format!("/{}{slash}", filled[..length].join("/")),
             query: item.query.clone(),
@@ -57,25 +58,51 @@ pub(super) async fn gone_parent(
             gone: parent.read.gone,
             ..Request::get(parent.read)
         };
-        let is_gone = match exchange.send(&probe).await.ok()? {
-            Reply::Gone(failure) | Reply::Refused(failure, _) if failure.is_forbidden() => continue,
-            Reply::Refused(..) => false,
-            Reply::Gone(_) => {
-                // The exchange has no such response if the mapping identifies it as the API's own.
-                let is_from_api = exchange
-                    .take_not_found()
-                    .is_none_or(|missing| exchange.is_like_an_api(&missing));
-                is_from_api && !is_parent_listed(resource, exchange, parent, &probe).await
-            }
-            // A readable parent is gone only if it is marked as deleted.
-            Reply::Accepted(accepted) => {
-                let json = parse_quietly(&accepted.response.body)?;
-                is_deleted(parent.soft_delete?, unwrap(&json, parent.read.unwraps)?)
-            }
-        };
-        return is_gone.then(|| exchange.describe(&probe));
+        match status_of(resource, exchange, parent, &probe).await {
+            Status::Denied => {}
+            Status::Gone => return Some(exchange.describe(&probe)),
+            Status::MayExist => return None,
+        }
     }
     None
+}
+
+enum Status {
+    /// The parent returns 403 too, so its own parent may be gone.
+    Denied,
+    Gone,
+    /// The parent exists, or the probe proves nothing.
+    MayExist,
+}
+
+async fn status_of(
+    child: &RestResource,
+    exchange: &Exchange<'_>,
+    parent: Parent,
+    probe: &Request,
+) -> Status {
+    let is_gone = match exchange.send(probe).await {
+        Ok(Reply::Gone(failure) | Reply::Refused(failure, _)) if failure.is_forbidden() => {
+            return Status::Denied;
+        }
+        Ok(Reply::Refused(..)) | Err(_) => false,
+        Ok(Reply::Gone(_)) => {
+            // The exchange keeps a 404 only if it is in doubt, and not if the mapping identifies it as the API's own.
+            let doubtful = exchange.take_not_found();
+            let is_from_api = doubtful.is_none_or(|missing| exchange.is_like_an_api(&missing));
+            is_from_api && !is_parent_listed(child, exchange, parent, probe).await
+        }
+        Ok(Reply::Accepted(accepted)) => is_marked_as_deleted(parent, &accepted),
+    };
+    if is_gone { Status::Gone } else { Status::MayExist }
+}
+
+/// Whether the parent that was read has the mapping's `soft_delete` mark, such as `"status": "deleted"`.
+fn is_marked_as_deleted(parent: Parent, accepted: &Accepted) -> bool {
+    let (Some(json), Some(mark)) = (parse_quietly(&accepted.response.body), parent.soft_delete) else {
+        return false;
+    };
+    unwrap(&json, parent.read.unwraps).is_some_and(|object| is_deleted(mark, object))
 }
 
 /// Whether the parent's own list contradicts the 404 for `probe`.

@@ -52,7 +52,7 @@ pub(super) async fn complete_created(
         return Ok(Vec::new());
     };
     object.read = waited.object.or(object.read);
-    // The id of an asynchronous create can only be checked now.
+    // An asynchronous create has left no object to read until its wait ended, so its id is checked here.
     let is_id_unchecked = object.underway.has_operations() && object.read.is_none();
     if is_id_unchecked && Box::pin(find::confirm_or_find(creation, &mut object)).await {
         response.created(object.state.clone());
@@ -169,11 +169,14 @@ async fn preserve_server_values(creation: &Creation<'_>, object: &NewObject, due
     let is_unconfigured =
         |attribute: &Attribute| attribute.returned && at(creation.config, attribute.name).is_null();
     let overwrites_unconfigured = |operation: &Operation| {
-        View::of(operation) == View::Whole
-            && write::in_body(declaration, operation).any(is_unconfigured)
+        let replaces_all_values = View::of(operation) == View::Whole;
+        replaces_all_values && write::in_body(declaration, operation).any(is_unconfigured)
     };
+    // The resource's own update serves as a follow-up for the arguments that only it takes.
+    let is_the_update = |operation: &Operation| exchange.is_main(operation);
     let may_erase =
-        |operation: &Operation| exchange.is_main(operation) || overwrites_unconfigured(operation);
+        |operation: &Operation| is_the_update(operation) || overwrites_unconfigured(operation);
+    // One read is enough, so it is made as for the first such request.
     let Some(follow_up) = due.iter().find(|follow_up| may_erase(follow_up.operation)) else {
         return;
     };
@@ -229,6 +232,7 @@ async fn save_state(
 ) -> Result<Vec<Enforced>, Failure> {
     let (resource, declaration) = (creation.resource, creation.declaration);
     let (exchange, config) = (creation.exchange, creation.config);
+    // Values that only the create's response had, such as a secret key, are kept although `stored` lacks them.
     let plan = settle::fill_unreturned(declaration, creation.plan, &object.state);
     let written = Written {
         resource,
@@ -241,6 +245,7 @@ async fn save_state(
     let mut settled = settle::settle(written, stored, &mut response.diagnostics).await;
     acceptance::take_renewed_secrets(declaration, exchange, config, &mut settled.state);
     response.created(settled.state);
+    // If sending a value again has left the object failed, that is reported only once the state is saved.
     exchange.ledger().check_waits()?;
     Ok(settled.enforced)
 }

@@ -31,7 +31,7 @@
 //! | Is it the id of something else, such as a first revision? | `other_type` |
 //! | What if the API has not used the configured id? | `changed_id` |
 //! | What is reported if no id leads to the object, and which mapping key would help? | `id_errors`, `observations` |
-//! | Did the API return an existing object? | `origin` |
+//! | Did the API return an existing object? | `origin`, `signs` |
 //! | Which waits and further writes finish the object? | `complete` |
 //! | Must it be read once more? | `read_back` |
 
@@ -52,6 +52,7 @@ mod other_type;
 mod read_back;
 pub(crate) mod response;
 mod send;
+mod signs;
 pub(crate) mod singleton;
 mod unread_secrets;
 

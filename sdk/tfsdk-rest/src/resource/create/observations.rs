@@ -13,6 +13,7 @@ use super::response;
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::failure::{Lookup, Observation, Trait};
 use crate::resource::identity::evidence::{self, Candidate, Evidence, Source, WHOLE_BODY};
+use crate::resource::identity::place;
 use crate::resource::lookup::candidates;
 use crate::value::{at, member, pointer};
 use crate::wire::request::argument;
@@ -87,7 +88,7 @@ pub(super) async fn id_elsewhere(creation: &Creation<'_>, state: &Value) -> Opti
         candidates::first_confirmed(declaration, exchange, &guesses, state, creation.config)
             .await?;
     let path = found.candidate.selector.clone();
-    let place = evidence::place(declaration, creation.operation, WHOLE_BODY, path);
+    let place = place::place(declaration, creation.operation, WHOLE_BODY, path);
     Some(Observation::ReadByOtherId(place))
 }
 
@@ -131,7 +132,7 @@ pub(super) fn proven_id(
             .then(|| Observation::Attribute(evidence.name.to_owned(), Trait::AssignedId));
     }
     let path = creation.exchange.shown_text(&found.selector).to_string();
-    let place = evidence::place(creation.declaration, create, create.unwraps, path);
+    let place = place::place(creation.declaration, create, create.unwraps, path);
     Some(Observation::ReadByOtherId(place))
 }
 

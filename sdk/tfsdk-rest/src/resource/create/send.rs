@@ -8,6 +8,7 @@
 //! | A timeout, or another server fault | Fail, and name the orphans |
 //!
 //! An *orphan* is an object that the request has made despite its error. `before` is what was found before the create.
+//! The exchange's *patience* is the time for which it repeats a write that gets a 404.
 
 use super::conflict::Before;
 use super::{ORPHAN_ADVICE, orphans, singleton};
@@ -24,7 +25,18 @@ use crate::resource::write::Write;
 use crate::resource::write::element::{self, Intent};
 use crate::resource::write::rejection::{self, Fallbacks};
 use crate::wire::request::Decision;
+use tfsdk::Value;
 use tfsdk_conventions::Template;
+
+/// How the last attempt has ended.
+enum Ending {
+    /// Success, or a failure that needs no search for orphans.
+    Plain(Result<Reply, Failure>),
+    /// A timeout or a server fault, after which the object may exist.
+    InDoubt(Failure),
+    /// An error, and the orphans that a search has found after it.
+    Orphaned(Failure, Vec<Value>),
+}
 
 pub(super) async fn request_create(
     resource: &RestResource,
@@ -40,7 +52,7 @@ pub(super) async fn request_create(
         decision.content().plan,
         decision,
     );
-    // If the check before the create has found nothing to overwrite, there are no values to keep.
+    // Any other `before` means that a check has shown the id to be free, so there are no values to preserve.
     if *before == Before::Unknown && adoption::always_exists(resource.declaration) {
         return write_singleton(write, before).await;
     }
@@ -55,6 +67,7 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
         shared_object::take_turn_for_update(write.resource, write.exchange, write.arguments)
             .await?;
     Box::pin(singleton::read_unconfigured_values(write)).await?;
+    // Many APIs fail this read until the first write. The write then has only the configured elements.
     let decision_with_foreign_elements =
         Box::pin(shared_collections::decision_with_foreign_elements(write))
             .await
@@ -74,74 +87,76 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
 async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let lag = consistency::lag(declaration, exchange);
-    // If this run has just created something, that may be the parent in the path, and not be visible yet. The
-    // exchange's *patience* is the time for which it repeats a write that gets a 404.
-    if Template::new(write.operation.path).has_parameters()
-        && exchange.client.recent.has_any_within(lag)
-    {
+    // A parent that this run has just created may not be visible yet.
+    let has_parent = Template::new(write.operation.path).has_parameters();
+    if has_parent && exchange.client.recent.has_any_within(lag) {
         exchange.set_patience(Some(references::patience_for_new(declaration, exchange)));
     }
-    // The client must not repeat a `POST` by itself, because that could make a second object. With this exchange, it
-    // leaves such retries to the loop below. Writing a singleton twice does no harm.
-    let adding = exchange.adding();
+    match send_attempts(write, before).await {
+        Ending::Plain(reply) => {
+            // The writes that complete the new object may not find it at once.
+            exchange.set_patience(Some(lag));
+            reply
+        }
+        Ending::InDoubt(failure) => {
+            Err(Box::pin(orphans::with_orphans(write, before, failure)).await)
+        }
+        Ending::Orphaned(failure, found) => {
+            Err(orphans::with_import_advice(write, failure, &found))
+        }
+    }
+}
+
+async fn send_attempts(write: Write<'_>, before: &Before) -> Ending {
+    let exchange = write.exchange;
+    // The client normally repeats a request after a 503, but a second `POST` could make a second object. With this
+    // exchange, it only notes that a retry is due. Writing a singleton twice does no harm.
+    let without_client_retries = exchange.adding();
     let mut attempt = write;
-    if !adoption::always_exists(declaration) {
-        attempt.exchange = &adding;
+    if !adoption::always_exists(write.resource.declaration) {
+        attempt.exchange = &without_client_retries;
     }
 
-    let mut fallbacks = Fallbacks::default();
-    let mut reference_retries = None;
-    let mut orphan_checks = 0;
-    let failure_after_possible_create = loop {
+    let mut retries = CreateRetries::default();
+    loop {
         let reply = match element::send_or_edit_parent(attempt, Intent::Put).await {
             Ok(reply) => reply,
-            Err(failure) if failure.is_unanswered() => break failure,
-            Err(failure) => {
-                exchange.set_patience(Some(lag));
-                return Err(failure);
-            }
+            Err(failure) if failure.is_unanswered() => return Ending::InDoubt(failure),
+            Err(failure) => return Ending::Plain(Err(failure)),
         };
-        // If the client would have repeated the request, it is sent again only if it has left no object.
+        // `pause_before_check` is true if the client has noted such a retry, and its limit of retries is not reached.
         if let Reply::Refused(failure, _) = &reply
-            && exchange.pause_before_check(&mut orphan_checks).await
+            && exchange.pause_before_check(&mut retries.after_orphan_search).await
         {
-            let orphans_found = Box::pin(orphans::find_orphans(write, before)).await;
-            if orphans_found.is_empty() {
+            let found = Box::pin(orphans::find_orphans(write, before)).await;
+            if found.is_empty() {
                 continue;
             }
-            return Err(orphans::with_import_advice(
-                write,
-                failure.clone(),
-                &orphans_found,
-            ));
+            return Ending::Orphaned(failure.clone(), found);
         }
-        if prepare_retry(write, &reply, &mut reference_retries, &mut fallbacks).await {
+        if prepare_retry(write, &reply, &mut retries).await {
             continue;
         }
-        if let Reply::Refused(failure, Refusal::Fault) = reply {
-            break failure.and(&format!(
+        return match reply {
+            Reply::Refused(failure, Refusal::Fault) => Ending::InDoubt(failure.and(&format!(
                 "The API may have created the object despite the error: {ORPHAN_ADVICE}."
-            ));
-        }
-        // The writes that complete the new object may not find it at once.
-        exchange.set_patience(Some(lag));
-        return Ok(reply);
-    };
-    Err(Box::pin(orphans::with_orphans(
-        write,
-        before,
-        failure_after_possible_create,
-    ))
-    .await)
+            ))),
+            reply => Ending::Plain(Ok(reply)),
+        };
+    }
+}
+
+/// The retries so far, for each of the first three rows of the table above.
+#[derive(Default)]
+struct CreateRetries<'a> {
+    after_orphan_search: u32,
+    /// `None` until the API first fails to see a new object that the request refers to.
+    for_reference: Option<Retries<'a>>,
+    simpler_bodies: Fallbacks,
 }
 
 /// Pauses or simplifies the body if that may overcome the refusal in `reply`. Returns whether to send again.
-async fn prepare_retry<'a>(
-    write: Write<'a>,
-    reply: &Reply,
-    reference_retries: &mut Option<Retries<'a>>,
-    fallbacks: &mut Fallbacks,
-) -> bool {
+async fn prepare_retry<'a>(write: Write<'a>, reply: &Reply, retries: &mut CreateRetries<'a>) -> bool {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let (Reply::Gone(failure) | Reply::Refused(failure, _)) = reply else {
         return false;
@@ -152,7 +167,7 @@ async fn prepare_retry<'a>(
         exchange,
         write.decision,
         (reply, rejection),
-        reference_retries,
+        &mut retries.for_reference,
     )
     .await
     {
@@ -165,5 +180,5 @@ async fn prepare_retry<'a>(
         exchange.adapt(Adaptation::DropNamedProperty);
         return true;
     }
-    rejection::simplify_body(write, (reply, rejection), fallbacks)
+    rejection::simplify_body(write, (reply, rejection), &mut retries.simpler_bodies)
 }

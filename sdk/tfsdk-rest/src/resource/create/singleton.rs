@@ -45,6 +45,7 @@ fn comes_from_read(declaration: &'static Resource, create: &Operation, name: &'s
     let Some(attribute) = declared(declaration.attributes, name) else {
         return false;
     };
+    // A path parameter that the user may omit, such as `id` in `PUT /rule/{id}`, is the server's choice too.
     let is_optional_id =
         attribute.may_be_computed() && in_path(declaration, create).contains(&name);
     let is_assigned = attribute.presence == Presence::Computed || is_optional_id;
@@ -122,15 +123,18 @@ fn may_hide_object(failure: &Failure) -> bool {
     matches!(failure.status(), Some(401 | 403 | 500..)) && !failure.rejection().reports_absence()
 }
 
-/// If the create has the method and path of the update, reads the object as an update does. If that update takes the
-/// object's version in a body property, has the write send it back.
+/// Makes the write send back the object's current version, if the API requires that in the body, as `"version": 3`.
+/// The mapping declares that for the update, so it applies only to a create with the same method and path.
 pub(super) async fn read_version(write: Write<'_>) {
     let Some(update) = write.exchange.update_behind(write.operation) else {
         return;
     };
+    // An update reads the object first even without a version, to notice lost values afterwards.
     read_first::read_baseline(write).await;
     let read = write.exchange.pre_read().latest();
-    if let (Some(IfMatch::Field(address)), Some(read)) = (update.if_match, read) {
+    if let Some(IfMatch::Field(address)) = update.if_match
+        && let Some(read) = read
+    {
         let version = version_in(write.resource.declaration, &read.value, address);
         write.exchange.pre_read().keep(version);
     }

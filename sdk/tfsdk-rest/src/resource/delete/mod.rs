@@ -3,7 +3,7 @@
 //! | `on_destroy` | Effect | Module |
 //! | --- | --- | --- |
 //! | `Delete` | `DELETE /drinks/7`, and a wait until the object is gone | `send` |
-//! | `Reset` | An update to fixed values, such as `PATCH /settings {"theme": "default"}` | `reset` |
+//! | `Reset` | An update to fixed values, such as `PATCH /settings {"theme": "default"}` | `reset`, `reset_check` |
 //! | `Forget` | No request. The object only leaves the state | here |
 //! | `Error` | The plan fails | here |
 //!
@@ -11,6 +11,7 @@
 //! elements of shared collections that it does not want are removed (see `identity::instances`).
 
 mod reset;
+mod reset_check;
 mod send;
 
 pub(super) use reset::with_values;

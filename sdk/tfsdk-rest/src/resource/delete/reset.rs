@@ -7,9 +7,10 @@
 //! GET /settings                                              warns if `theme` is still "dark", or `language` has changed
 //! ```
 
-use crate::declaration::{Attribute, Literal, Resource, Step};
+use super::reset_check::read_back;
+use crate::declaration::{Literal, Resource, Step};
 use crate::exchange::poll::WaitFailure;
-use crate::exchange::{Exchange, Reply};
+use crate::exchange::Reply;
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::concurrency::{etag, shared_object};
@@ -17,8 +18,8 @@ use crate::resource::preserve::unmanaged;
 use crate::resource::side_effects::erased;
 use crate::resource::side_effects::{resent_secrets, unplanned};
 use crate::resource::state::settle;
-use crate::resource::update::{decide, shown};
-use crate::resource::write::{self, Write, acceptance, attempts, follow_ups};
+use crate::resource::update::decide;
+use crate::resource::write::{self, Write, attempts, follow_ups};
 use crate::resource::{RestResource, absence, identity, read, waiting};
 use crate::value::{at, literal_value, put};
 use crate::wire::request::{Content, Decision};
@@ -36,6 +37,7 @@ pub(super) async fn reset(
 ) -> Result<(), Failure> {
     let (declaration, state) = (resource.declaration, request.prior);
     let planned = with_values(declaration, state, values);
+    // Hooks and expressions see the reset as an update from `state` to `planned`.
     let known = Known::nothing()
         .prior(state)
         .config(&planned)
@@ -48,7 +50,7 @@ pub(super) async fn reset(
     // Terraform has planned no update, so one is planned here, from the object as the server has it.
     let before = Box::pin(read::fetch(declaration, exchange, state)).await?;
     let before = before.map_or(Value::Null, |found| found.value);
-    let prior = &current_state(resource, state, before.clone(), values);
+    let prior = &prior_for_reset(resource, state, before.clone(), values);
     let plan = with_values(declaration, prior, values);
     // A destroy has no configuration, so the plan serves as one.
     let content = Content::update(&plan, &plan, prior);
@@ -86,11 +88,11 @@ pub(super) async fn reset(
 
     // Warn of the values that were not reset, and of others that the requests have changed or erased.
     if let Some(after) = Box::pin(read_back(resource, exchange, decision, diagnostics)).await? {
-        let wanted = with_values(declaration, &Value::Object(Default::default()), values);
+        let only_reset_values = with_values(declaration, &Value::Object(Default::default()), values);
         unplanned::warn_of_reset_on_destroy(
             declaration,
             exchange,
-            [&wanted, &before, &after],
+            [&only_reset_values, &before, &after],
             diagnostics,
         );
     }
@@ -118,7 +120,7 @@ pub(crate) fn with_values(
 
 /// The prior state for the reset, from the object as it was `found`, or null if it was not. Terraform's `state` may be
 /// stale, as under `-refresh=false` or in a saved plan.
-fn current_state(
+fn prior_for_reset(
     resource: &RestResource,
     state: &Value,
     mut found: Value,
@@ -130,6 +132,7 @@ fn current_state(
     }
     identity::keep_identity(declaration, &mut found, state);
     let wanted = with_values(declaration, state, values);
+    // A refresh may keep the state's spelling of a value, so the values to reset are also compared as they were read.
     let mut current = settle::refreshed(resource, state, found.clone());
     let stored = settle::managed_part(declaration, state, found);
     for (name, _) in values {
@@ -162,57 +165,4 @@ fn decide_reset(
         content.prior.clone(),
         ignored,
     )
-}
-
-/// Reads the object after a reset, and warns of the values that it has kept. `None` if it is not read.
-async fn read_back(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-    diagnostics: &mut Diagnostics,
-) -> Result<Option<Value>, Failure> {
-    let content = decision.content();
-    if !exchange.ledger().has_written() {
-        return Ok(None);
-    }
-    let Ok(Some(found)) = read::fetch(resource.declaration, exchange, content.prior).await else {
-        return Ok(None);
-    };
-    let unreset = |stored: &Value| unreset_attributes(resource, decision, stored);
-    // Reads may lag behind the write, so they are repeated while they show old values.
-    let once_reset_shows =
-        acceptance::read_until_shown(resource, exchange, content.prior, found, |stored| {
-            !unreset(stored).is_empty()
-        });
-    let after = match once_reset_shows.await {
-        Ok(found) => found.value,
-        Err(WaitFailure::Failed(failure, _)) => return Err(failure),
-        Err(_) => return Ok(None),
-    };
-    for name in unreset(&after).iter().map(|attribute| attribute.name) {
-        diagnostics.warning(
-            format!("The destroy has not reset `{name}`"),
-            format!(
-                "The API accepted the request, but still returns the old value of `{name}`. Reset it outside \
-                 Terraform."
-            ),
-        );
-    }
-    Ok(Some(after))
-}
-
-/// The attributes that the reset should have changed, and that `stored` shows unchanged.
-fn unreset_attributes(
-    resource: &RestResource,
-    decision: &Decision,
-    stored: &Value,
-) -> Vec<&'static Attribute> {
-    let mut unreset = shown::ignored_changes(resource, decision, stored);
-    unreset.retain(|attribute| {
-        // The server may choose the same value again, and a mask is the same for any secret.
-        let is_left_to_server =
-            attribute.may_be_computed() && at(decision.content().plan, attribute.name).is_null();
-        !is_left_to_server && !attribute.sensitive
-    });
-    unreset
 }

@@ -72,7 +72,8 @@ impl Run<'_> {
         }
     }
 
-    /// The requests that add and remove the sample's elements of `attribute`, if it has such operations.
+    /// The requests that add and remove the sample's elements, if `attribute` is a set of scalars with such operations,
+    /// as `PUT` and `DELETE /drinks/7/tags/{tag}` are.
     fn scalar_requests(&mut self, attribute: &'static Attribute, created: Content<'_>) {
         let (declaration, state) = (self.resource.declaration, self.state.clone());
         for element in elements(member(&state, attribute.name)) {
@@ -89,7 +90,8 @@ impl Run<'_> {
         }
     }
 
-    /// The requests for one object of `attribute`, if it has its own.
+    /// The requests that add, change and remove one sample element, if `attribute` is a list of objects with such
+    /// operations. `POST /drinks/7/toppings` and `DELETE /drinks/7/toppings/{name}` are two.
     fn object_requests(&mut self, attribute: &'static Attribute) {
         let Some(list) = members::list::object_list(self.resource.declaration, attribute) else {
             return;
@@ -99,6 +101,7 @@ impl Run<'_> {
         let is_updatable =
             |member: &Attribute| list.can_update(member) && member.name != list.key.name;
         let planned = sample::object(members, Version::Changed, &is_updatable);
+        // The sample serves as both configuration and plan. An add and a removal have all its values, and a change the new ones.
         let whole = list.full_write(&created, &created);
         let change = Decision::of(members, Content::update(&planned, &planned, &created));
         let parent = write::decision(self.resource.declaration, Content::unchanged(&self.state));
@@ -108,6 +111,7 @@ impl Run<'_> {
             (Purpose::Remove(name), Some(&list.remove), whole),
         ] {
             if let Some(request) = request {
+                // The request is built as one of the parent, whose placeholder stands for this element.
                 let element = request.element(decision);
                 let arguments = list.arguments(&self.state, request, &element);
                 let decision = parent.of_object(&self.state, element);

@@ -8,24 +8,19 @@
 //! | `{"drink_id": 9}`, or `Location: /tasks/9` | 9 | `Hint` |
 //! | Nothing, and the configuration has `name = "tea"` | tea | `Name` |
 //!
-//! `unwraps` is the JSON pointer of the object in a body. Names are compared *folded*: without case and separators.
+//! An [`Evidence`] starts empty. Its user adds the links, the body (see `ids_in_body`) and perhaps the names.
 
 use super::likeness::Likeness;
-use crate::declaration::{Attribute, Operation, Presence, Resource};
-use crate::failure::Place;
+use crate::declaration::{Attribute, Presence, Resource};
 use crate::resource::identity;
-use crate::value::{declared, from_text, look_up, pointer, put_into};
+use crate::value::{declared, from_text, look_up, put_into};
+use crate::wire::location;
 use crate::wire::request::{argument, parameter_attribute, path};
-use crate::wire::{location, response};
 use tfsdk::Value;
-use tfsdk::value::json::Json;
-use tfsdk_conventions::{envelope, fold, id};
+use tfsdk_conventions::{fold, id};
 
-/// The `unwraps` of a body that has the object at its root.
+/// The JSON pointer of an object that is the whole body.
 pub(crate) const WHOLE_BODY: &str = "";
-
-/// How many levels of a response are searched.
-const MAX_DEPTH: usize = 4;
 
 /// How directly a value points at the object; the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,10 +40,14 @@ impl Source {
     /// one. A weaker source needs more agreement.
     pub(crate) fn is_confirmed_by(self, likeness: Likeness) -> bool {
         match self {
+            // The API itself has said that this is the object.
             Self::Link => true,
+            // The server may have replaced a few values.
             Self::Id if likeness.different == 0 => true,
             Self::Id => likeness.same > likeness.different && !likeness.is_another(),
+            // This may read any object, so at least one value must be equal, and none may differ.
             Self::Hint => likeness.is_match(),
+            // The name that has found the object is one such value already.
             Self::Name => likeness.different == 0,
         }
     }
@@ -66,19 +65,21 @@ pub(crate) struct Candidate {
 /// The last path parameter of an object, and the candidates for its value, the best first.
 #[derive(Debug)]
 pub(crate) struct Evidence {
-    /// The attribute that fills the parameter; it may be nested.
+    /// The address of the attribute that fills the parameter, such as `id` or `metadata.name`.
     pub name: &'static str,
     pub attribute: &'static Attribute,
+    /// Its name in the path, such as `drink_id`.
     pub parameter: &'static str,
     pub candidates: Vec<Candidate>,
     /// The path of one object, such as `/drinks/{id}`.
     template: &'static str,
-    resource: &'static Resource,
+    pub(super) resource: &'static Resource,
 }
 
 /// An empty [`Evidence`] for the object's id; `None` if no path parameter identifies the object.
 pub(crate) fn evidence(declaration: &'static Resource) -> Option<Evidence> {
     let binding = declaration.binding;
+    // The path of an element of a parent's list has only the parent's id.
     if binding.element.is_some() {
         return None;
     }
@@ -97,29 +98,9 @@ pub(crate) fn evidence(declaration: &'static Resource) -> Option<Evidence> {
     })
 }
 
-/// Describes the source `path` of a value for a suggested mapping line. If it is a property of the response to
-/// `operation` that no attribute declares, the suggestion has to call it undocumented.
-pub(crate) fn place(
-    declaration: &'static Resource,
-    operation: &Operation,
-    unwraps: &str,
-    path: String,
-) -> Place {
-    let attributes = declaration.attributes;
-    let mut returned = attributes.iter().filter(|attribute| attribute.returned);
-    let is_in_body = path.starts_with('/');
-    let is_documented = !is_in_body
-        || returned
-            .any(|attribute| pointer::of(unwraps) + &pointer::of_attribute(attribute) == path);
-    let call = format!("{} {}", operation.method.http(), operation.path);
-    Place {
-        path,
-        undocumented_in: (!is_documented).then_some(call),
-    }
-}
-
 impl Evidence {
-    /// Whether the parameter is named after the attribute, as `{drink_id}` is after `id`.
+    /// Whether the parameter is named after the attribute, as `{drink_id}` is after `id`. Case and separators are
+    /// ignored.
     pub(crate) fn is_named_alike(&self) -> bool {
         let wire = self.attribute.wire.in_response().rsplit('/').next();
         let names = wire.into_iter().chain([self.attribute.name]).map(fold);
@@ -157,7 +138,8 @@ impl Evidence {
 
     /// The id in `url`, if that is the path of an object of this type: `7` for `/drinks/7`.
     pub(crate) fn id_in(&self, url: &str) -> Option<String> {
-        if !url.trim_matches('/').contains('/') {
+        let is_single_segment = !url.trim_matches('/').contains('/');
+        if is_single_segment {
             return None;
         }
         let mut found = location::parameters(self.template, url).into_iter();
@@ -205,105 +187,5 @@ impl Evidence {
                 self.add(text, Source::Name, name.to_owned());
             }
         }
-    }
-
-    /// Adds the candidates in a body, which has the object at `unwraps`. The object's `id` gets the source
-    /// `source_of_id`, which is `Hint` if the body may describe a task.
-    pub(crate) fn add_body(&mut self, json: &Json, unwraps: &str, source_of_id: Source) {
-        // For `/items/0`, the search starts at `/items`, and enters the list only if it has a single element.
-        let unwraps = unwraps.split("/0").next().unwrap_or_default();
-        if !unwraps.is_empty()
-            && let Some(object) = response::unwrap(json, unwraps)
-        {
-            self.search(object, &pointer::of(unwraps), source_of_id);
-        }
-        match json {
-            // A body such as `7` may be the bare id.
-            Json::String(_) | Json::Number(_) => {
-                self.add_property("id", json, "/".to_owned(), Source::Hint)
-            }
-            _ => self.search(json, "", source_of_id),
-        }
-    }
-
-    /// Adds the candidates in `json`, which is at the pointer `at`. Secrets are never candidates. A nested object is
-    /// searched only if it may describe the new object, so `owner` in `{"id": 7, "owner": {"id": 3}}` is not.
-    fn search(&mut self, json: &Json, at: &str, source_of_id: Source) {
-        if at.matches('/').count() > MAX_DEPTH {
-            return;
-        }
-        let members = match json {
-            Json::Array(only) if only.len() == 1 => {
-                return self.search(&only[0], &format!("{at}/0"), source_of_id);
-            }
-            Json::Object(members) => members,
-            _ => return,
-        };
-        let has_id = members
-            .keys()
-            .any(|key| id::OPAQUE.contains(&fold(key).as_str()));
-        for (key, value) in members {
-            let mut attributes = self.resource.attributes.iter();
-            let attribute = attributes
-                .find(|attribute| attribute.name == key || attribute.wire.in_response() == key);
-            if attribute.is_some_and(|attribute| attribute.sensitive || attribute.write_only) {
-                continue;
-            }
-            let (name, pointer) = (fold(key), format!("{at}{}", pointer::of(key)));
-            let is_argument =
-                attribute.is_some_and(|attribute| attribute.presence != Presence::Computed);
-            if matches!(value, Json::String(_) | Json::Number(_)) {
-                // An argument may refer to another object of the same type.
-                let source_of_id = if is_argument {
-                    Source::Hint
-                } else {
-                    source_of_id
-                };
-                self.add_property(&name, value, pointer, source_of_id);
-            } else if is_argument {
-                // Servers that store free-form documents, such as `data`, put the id into the document.
-                if envelope::is_generic(&name) && !has_id {
-                    self.search(value, &pointer, source_of_id);
-                }
-            } else if self.is_noun(&name) || name == "result" {
-                // `{"drink": {"id": 7}}` names the object, even inside a task.
-                self.search(value, &pointer, Source::Id);
-            } else if envelope::may_hold_id(&name) {
-                // These are properties such as `data`, `metadata` and `links`.
-                self.search(value, &pointer, source_of_id);
-            } else if members.len() == 1 {
-                // The only property of an object may be an envelope with an unusual name.
-                self.search(value, &pointer, Source::Hint);
-            }
-        }
-    }
-
-    /// Adds a string or number if it is a link to such an object, or if its property `name` suggests an id.
-    fn add_property(&mut self, name: &str, value: &Json, pointer: String, source_of_id: Source) {
-        let Some(text) = value.scalar_text() else {
-            return;
-        };
-        if let Some(id) = self.id_in(&text) {
-            let is_self = id::is_self_link(name) && source_of_id == Source::Id;
-            let source = if is_self { Source::Link } else { Source::Hint };
-            self.add(id, source, pointer);
-        } else if id::in_responses().any(|id| id == name) {
-            self.add(text, source_of_id, pointer);
-        } else if self.is_qualified_id(name) || name == fold(self.parameter) {
-            self.add(text, Source::Hint, pointer);
-        }
-    }
-
-    /// True for `drinkid` and `resourceid`, and false for `ownerid`.
-    fn is_qualified_id(&self, name: &str) -> bool {
-        let mut prefixes = id::in_responses().filter_map(|id| name.strip_suffix(id));
-        prefixes.any(|prefix| {
-            self.is_noun(prefix) || matches!(prefix, "resource" | "object" | "entity" | "target")
-        })
-    }
-
-    /// Whether `name` names this resource type, as `drink` does `kiosk_drink`.
-    fn is_noun(&self, name: &str) -> bool {
-        name.len() > 2 && fold(self.resource.type_name).ends_with(name)
     }
 }

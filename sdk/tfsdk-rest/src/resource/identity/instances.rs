@@ -1,36 +1,39 @@
-//! Records which objects the resource instances of this run have created, to prevent two wrong deletes.
+//! Records which objects the resource instances of this run have created, so that a destroy can notice a *takeover*.
+//! Under `create_before_destroy`:
 //!
-//! - **Takeover.** Under `create_before_destroy`, the create of the new instance returns or adopts object 7, which the old
-//!   instance has too. The destroy of the old instance must then not delete 7. The new instance is its *successor*.
-//! - **Reused id.** Object 7 was deleted outside Terraform, and the server has given the id 7 to somebody's new object. A
-//!   refresh must not take that one into the state.
+//! ```text
+//! create of the new instance     POST /drinks -> {"id": 7}, which the old instance has too    `note_created`
+//! destroy of the old instance    must not delete 7                                            `taken_over`
+//! ```
 //!
-//! `client.recent` is the provider process's list of the objects that it has created and not read since. A *shared
-//! collection* (`owns_listed`, the mapping's `own: listed`) is one of which an instance manages only its configured
-//! elements.
+//! The new instance is the *successor*. A create is recorded in two places, until a read or an update finds the object:
+//!
+//! | Place | Has | Serves to |
+//! | --- | --- | --- |
+//! | `client.recent`, in this process | The time of each object's create | Notice a takeover |
+//! | `unread_since`, in the instance's private state | The time of its own create | Tell the instances apart, and retry a lagging read |
+//!
+//! A *shared collection* (`owns_listed`, the mapping's `own: listed`) is one of which an instance manages only its
+//! configured elements.
 
-use super::likeness::Likeness;
+use super::object_key::{has_parameter_for, object_key};
 use crate::client::Client;
-use crate::declaration::{Attribute, Body, Method, OnDestroy, Operation, Presence, Resource};
-use crate::exchange::Exchange;
+use crate::declaration::{OnDestroy, Resource};
 use crate::private_state::Private;
+use crate::resource::RestResource;
 use crate::resource::absence::endpoint;
 use crate::resource::ownership::shared_collections;
 use crate::resource::waiting::references;
-use crate::resource::{RestResource, identity, write};
-use crate::value::time::creation_time;
-use crate::value::{at, declared, is_empty, put, untyped};
-use crate::wire;
-use crate::wire::request::Phase;
+use crate::value::{declared, is_empty, put};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
 /// Records that this instance has just created or adopted the object.
 pub(crate) fn note_created(resource: &RestResource, client: &Client, state: &Value) {
     let declaration = resource.declaration;
+    // Writes that refer to these values are repeated if the API does not see the object yet.
     client
         .recent
         .add_keys(references::referable_values(declaration, state));
@@ -59,9 +62,7 @@ pub(crate) fn is_created_in_this_run(
 /// those writes belong to an earlier run.
 pub(crate) fn note_new_plan(resource: &RestResource, state: &Value) {
     if let Some(client) = &resource.client {
-        client
-            .recent
-            .take(|| object_key(resource.declaration, state));
+        forget_create(resource.declaration, client, state);
         client.edits.forget();
     }
 }
@@ -69,12 +70,14 @@ pub(crate) fn note_new_plan(resource: &RestResource, state: &Value) {
 /// Records that a refresh or an update has found the object, which is therefore no longer new.
 pub(crate) fn note_found(resource: &RestResource, client: &Client, state: &Value) {
     endpoint::remember(resource);
-    client
-        .recent
-        .take(|| object_key(resource.declaration, state));
+    forget_create(resource.declaration, client, state);
     if let Some(created) = resource.private.get().unread_since.take() {
         found_since_create().insert(created);
     }
+}
+
+fn forget_create(declaration: &'static Resource, client: &Client, state: &Value) {
+    client.recent.take(|| object_key(declaration, state));
 }
 
 /// The time of the create, unless the object has been found since.
@@ -138,88 +141,4 @@ pub(crate) fn warn_of_takeover(declaration: &'static Resource, diagnostics: &mut
         "A create in this run has returned the same object, which the new instance now manages. To replace \
          the object itself, remove `create_before_destroy` or give the new object another name.",
     );
-}
-
-/// Whether the server has given the id of a deleted object to `found`: the server assigns the ids, and `found` is
-/// younger than `prior` and has other values.
-pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found: &Value) -> bool {
-    let (Some(prior_created), Some(found_created)) = (creation_time(prior), creation_time(found))
-    else {
-        return false;
-    };
-    let Some(id) = identity::own_id(declaration) else {
-        return false;
-    };
-    let is_younger = prior_created.is_before(found_created.time, Duration::from_secs(1));
-    let is_id_assigned =
-        declared(declaration.attributes, id).is_some_and(|id| id.presence == Presence::Computed);
-    is_younger
-        && is_id_assigned
-        && Likeness::of(declaration.attributes, id, prior, found).is_another()
-}
-
-pub(crate) fn warn_of_reused_id(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    prior: &Value,
-    diagnostics: &mut Diagnostics,
-) {
-    diagnostics.warning(
-        format!("{} counts as deleted", declaration.type_name),
-        format!(
-            "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
-             resource was removed from the state. If it is the same object, import it before you apply.",
-            identity::shown_ids(declaration, exchange, prior)
-        ),
-    );
-}
-
-/// The type and the values by which requests address the object, such as `kiosk_drink ["north",7]`.
-fn object_key(declaration: &'static Resource, state: &Value) -> String {
-    let binding = declaration.binding;
-    let mut names = wire::identity(declaration);
-    let get_read = binding
-        .read
-        .as_ref()
-        .filter(|read| read.method == Method::Get);
-    if let Some(read) = get_read {
-        names.extend(write::parameters(declaration, read));
-    }
-    // Without a `GET`, and for shared collections, the arguments by which the read or the delete selects the object
-    // count too.
-    if get_read.is_none() || !binding.owns_listed.is_empty() {
-        let keys = declaration
-            .attributes
-            .iter()
-            .filter(|attribute| chooses_object(declaration, attribute));
-        names.extend(keys.map(|attribute| attribute.name));
-    }
-    let values = names
-        .iter()
-        .map(|name| untyped::json(at(state, name)).unwrap_or_default());
-    format!("{} {}", declaration.type_name, Json::from_iter(values))
-}
-
-/// Whether the read or the delete selects the object by `attribute`. An optional argument, such as `force`, does not.
-fn chooses_object(declaration: &'static Resource, attribute: &Attribute) -> bool {
-    let binding = declaration.binding;
-    let may_be_key = attribute.presence == Presence::Required || attribute.replaces;
-    let mut operations = binding.read.iter().chain(&binding.delete);
-    may_be_key
-        && !binding.owns_listed.contains(&attribute.name)
-        && operations.any(|operation| has_parameter_for(declaration, operation, attribute))
-}
-
-/// Whether `operation` takes the top-level `attribute` as a parameter, or in a body that has only named attributes,
-/// such as `{"id": "{id}"}`. A body with the whole object does not count.
-fn has_parameter_for(
-    declaration: &'static Resource,
-    operation: &Operation,
-    attribute: &Attribute,
-) -> bool {
-    if write::is_parameter(declaration, operation, &[attribute]) {
-        return true;
-    }
-    matches!(operation.body, Body::Only(_) | Body::Fixed(_))
-        && write::takes(declaration, operation, &[attribute], Phase::Update)
 }

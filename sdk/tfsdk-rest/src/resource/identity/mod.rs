@@ -7,13 +7,19 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | What is Terraform's resource identity, and which values does it have? | `schema` |
-//! | Which values of a response may be the id? | `evidence` |
+//! | Which values of a response may be the id? | `evidence`, `ids_in_body` |
+//! | How does a suggested mapping line name such a value? | `place` |
 //! | Is an object that was read the expected one? | `likeness` |
-//! | Has another resource instance taken over this object? | `instances` |
+//! | Has another resource instance taken over this object? | `instances`, `object_key` |
+//! | Has the server given the id to another object? | `reused_id` |
 
 pub(crate) mod evidence;
+mod ids_in_body;
 pub(crate) mod instances;
 pub(crate) mod likeness;
+mod object_key;
+pub(crate) mod place;
+pub(crate) mod reused_id;
 pub(crate) mod schema;
 
 use crate::declaration::{Attribute, Resource};

@@ -33,7 +33,8 @@ pub(crate) fn imported_part(resource: &RestResource, prior: &Value, stored: Valu
     part
 }
 
-/// In the first plan: withdraws the replacement for imported elements that the configuration leaves to others.
+/// In the first plan: withdraws the replacement for imported elements that the configuration leaves to others. Warns
+/// if the configuration lacks the whole collection.
 pub(crate) fn plan_unlisted_imports(
     resource: &RestResource,
     record: &Record,
@@ -44,6 +45,7 @@ pub(crate) fn plan_unlisted_imports(
         return;
     }
     let (config, prior) = (request.config, request.prior);
+    // This is the plan as it would be if the configuration listed all imported elements.
     let mut with_imported_elements = response.plan.clone();
     for address in collections_without_additions(resource, &response.plan, prior) {
         response
@@ -65,7 +67,6 @@ pub(crate) fn plan_unlisted_imports(
             );
         }
     }
-    // If those elements are the only difference, no update is needed either.
     let attributes = resource.declaration.attributes;
     // If the unlisted elements are the only difference between the plan and the state, no update is needed either.
     if with_imported_elements != response.plan

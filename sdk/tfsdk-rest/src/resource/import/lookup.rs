@@ -1,5 +1,5 @@
-//! Imports an object by a *lookup*: an import ID that has `attribute:value` terms in place of the id. This file picks
-//! the list to search, finds the one element with those values, and stores its real ids. `terms` parses the text.
+//! Imports an object by a *lookup*: an import ID that has `attribute:value` terms in place of the id. This file finds the
+//! one listed element with those values, and stores its real ids. `terms` parses the text, and `lists` picks the list.
 //!
 //! ```text
 //! terraform import kiosk_drink.tea north/slug:tea
@@ -7,44 +7,21 @@
 //! GET /stands/north/drinks          -> [{"id": 7, "slug": "tea"}]   the state gets stand = "north", id = 7
 //! ```
 
-use super::terms::{Grammar, Terms};
+use super::lists::{List, any_list, best_list, grammar};
+use super::lookup_advice::lookup_advice;
+use super::terms::Terms;
 use super::{id, put_parts};
 use crate::client::parameters;
-use crate::declaration::{DataSource, Operation, Presence, Resource};
+use crate::declaration::{Presence, Resource};
 use crate::exchange::lookup::{Asker, Query};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::resource::identity::schema::names_in;
-use crate::resource::identity::{self, is_from_provider};
-use crate::resource::lookup::in_list;
-use crate::resource::{RestResource, read};
-use crate::value::{at, declared};
+use crate::resource::{RestResource, identity, read};
+use crate::value::at;
 use crate::wire;
-use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
 use tfsdk::resource::ImportRequest;
-
-/// The most attributes that advice names.
-const MAX_KEYS: usize = 30;
-
-const NEEDS_LIST: &str =
-    "an import by other values than the ID needs the resource's `list` in the mapping.";
-
-/// An operation that lists the resource's objects.
-#[derive(Clone, Copy)]
-struct List {
-    operation: &'static Operation,
-    /// The data source that declares it; `None` if the resource does.
-    data_source: Option<&'static DataSource>,
-}
-
-impl List {
-    /// Whether the list has a query parameter for the attribute `name`.
-    fn filters_by(self, name: &str) -> bool {
-        let mut query = self.operation.query.iter();
-        query.any(|(_, argument)| argument.source() == Some(name))
-    }
-}
 
 /// The state for an ID that is a lookup, built on the empty state `blank`. `None` for any other ID.
 pub(super) async fn import_by_lookup(
@@ -59,126 +36,20 @@ pub(super) async fn import_by_lookup(
     let Some(list) = any_list(resource) else {
         return Ok(None);
     };
-    let Some(terms) = grammar(resource.declaration, list).parse(request.id) else {
+    let Some(parsed) = grammar(resource.declaration, list).parse(request.id) else {
         return Ok(None);
     };
+    // A real id may look like a malformed lookup, so an error in `parsed` is reported only after this check.
     if is_real_id(resource, request, blank.clone()).await? {
         return Ok(None);
     }
-    let terms = terms
+    let terms = parsed
         .and_then(|terms| with_parents(resource, list, terms))
         .map_err(|failure| failure.and(&lookup_advice(resource).unwrap_or_default()))?;
     let list = best_list(resource, &terms.sought).unwrap_or(list);
     find_by(resource, request, list, &terms, blank)
         .await
         .map(Some)
-}
-
-/// Adds to the `failure` for a malformed `id` how to write a lookup, or what the mapping lacks for one.
-pub(super) fn suggest_lookup(resource: &RestResource, id: &str, failure: Failure) -> Failure {
-    match lookup_advice(resource) {
-        Some(advice) => failure.and(&advice),
-        None if id.contains(':') => failure.for_maintainer(NEEDS_LIST),
-        None => failure,
-    }
-}
-
-/// Explains the format of a lookup; `None` if the resource has no list.
-pub(super) fn lookup_advice(resource: &RestResource) -> Option<String> {
-    let grammar = grammar(resource.declaration, any_list(resource)?);
-    let parents = String::from_iter(grammar.parents.iter().map(|name| format!("<{name}>/")));
-    let keys = grammar
-        .keys()
-        .take(MAX_KEYS)
-        .reduce(|all, one| format!("{all}`, `{one}"))?;
-    Some(format!(
-        "To look the object up, write {parents}<attribute>:<value>, with commas between several values. The \
-         attributes include `{keys}`."
-    ))
-}
-
-/// Whether the imported `state` has an id that looks like a misspelled lookup, such as `nmae:tea`.
-pub(crate) fn resembles_lookup(resource: &RestResource, state: &Value) -> bool {
-    let mut texts = wire::identity(resource.declaration)
-        .into_iter()
-        .filter_map(|name| at(state, name).as_str());
-    texts.any(|text| text.contains(':')) && any_list(resource).is_some()
-}
-
-fn any_list(resource: &RestResource) -> Option<List> {
-    best_list(resource, &[])
-}
-
-/// Of the lists of the resource and of its data source, the one with the most filters for the `sought` attributes.
-fn best_list(resource: &RestResource, sought: &[String]) -> Option<List> {
-    let declaration = resource.declaration;
-    let binding = declaration.binding;
-    // A singleton accepts any import ID, and needs no lookup.
-    if binding.import_id.is_empty() {
-        return None;
-    }
-    let read = binding.read.as_ref()?;
-    let searching_read = (!read.among.is_empty()).then_some(read);
-    let of_resource = binding
-        .list
-        .iter()
-        .chain(searching_read)
-        .map(|operation| List {
-            operation,
-            data_source: None,
-        });
-    let provider = resource.client.as_ref().and_then(|client| client.provider);
-    // A data source with the same name and read returns the same objects, and its search may have more filters.
-    let of_data_source = provider
-        .into_iter()
-        .flat_map(|provider| provider.data_sources)
-        .filter(|source| source.type_name == declaration.type_name && source.read.path == read.path)
-        .filter_map(|source| {
-            Some(List {
-                operation: &source.search?.list,
-                data_source: Some(*source),
-            })
-        });
-    let count_unfiltered =
-        |list: &List| sought.iter().filter(|name| !list.filters_by(name)).count();
-    of_resource
-        .chain(of_data_source)
-        .min_by_key(count_unfiltered)
-}
-
-/// Works out which attributes select `list`, and so come before the terms in an import ID.
-fn grammar(declaration: &'static Resource, list: List) -> Grammar {
-    let (attributes, binding) = (declaration.attributes, declaration.binding);
-    let path_parameters = list
-        .data_source
-        .map_or(binding.path_parameters, |source| source.path_parameters);
-    let in_path = Vec::from_iter(
-        path::parameters(list.operation.path)
-            .filter_map(|parameter| parameter_attribute(parameter, attributes, path_parameters)),
-    );
-    // No element of the list shows an unreturned value. If the read needs it, as in `?project=`, it has to come from
-    // the import ID or the provider block.
-    let is_unreturned = |name: &&str| {
-        !in_path.contains(name)
-            && declared(attributes, name).is_some_and(|attribute| !attribute.returned)
-    };
-    let needed_by_read = names_in(binding.import_id)
-        .filter(is_unreturned)
-        .filter(|name| in_list::scope(declaration).any(|locating| locating == *name));
-    let from_provider = binding.from_provider.iter().map(|(name, _)| *name);
-    Grammar {
-        attributes,
-        parents: in_path.iter().copied().chain(needed_by_read).collect(),
-        own_parents: in_path
-            .iter()
-            .copied()
-            .filter(|name| !is_from_provider(declaration, name))
-            .collect(),
-        scope: from_provider
-            .filter(is_unreturned)
-            .filter(|name| list.filters_by(name))
-            .collect(),
-    }
 }
 
 /// Whether the ID, parsed in one of the resource's ordinary formats, finds an object.
@@ -209,9 +80,9 @@ fn rejects_id(declaration: &'static Resource, failure: &Failure) -> bool {
     // Servers also fail in these ways on an id that they cannot have assigned. If users choose the ids, any text may be
     // one, so the failure is reported.
     let is_odd_refusal = failure.is_forbidden() || matches!(failure.status(), Some(405 | 500));
-    is_odd_refusal
-        && identity::own_id_attribute(declaration)
-            .is_some_and(|id| id.presence != Presence::Required)
+    let own_id = identity::own_id_attribute(declaration);
+    let server_assigns_ids = own_id.is_some_and(|id| id.presence != Presence::Required);
+    is_odd_refusal && server_assigns_ids
 }
 
 /// Adds the provider's defaults, and checks that the list can be addressed.
@@ -247,27 +118,19 @@ async fn find_by(
 ) -> Result<Value, Failure> {
     let declaration = resource.declaration;
     let (binding, grammar) = (declaration.binding, grammar(declaration, list));
-    let parents = [grammar.parents, grammar.scope].concat();
+    // These attributes select the list, by its path or its query.
+    let list_keys = [grammar.parents, grammar.scope].concat();
     let known = Known::nothing().config(&terms.values);
     let mut exchange = resource.exchange(resource.client()?, request.context, known);
+    // The list of a data source is requested and decoded as that data source would do it.
     if let Some(source) = list.data_source {
         exchange = exchange.with_hooks(Owner::DataSource(source), known);
         exchange.path_parameters = source.path_parameters;
     }
-    // The parents come from the import ID, and the other ids from the element.
     let state_of = |element: &Value| {
-        let mut parts = id::Parts::new();
-        let ids = names_in(binding.import_id).chain(wire::identity(declaration));
-        for name in ids.chain(parents.iter().copied()) {
-            let source = if parents.contains(&name) {
-                &terms.values
-            } else {
-                element
-            };
-            parts.push((name.to_owned(), at(source, name).clone()));
-        }
         let mut state = blank.clone();
-        put_parts(resource, parts, &mut state).map(|()| state)
+        let ids = ids_of(declaration, element, &list_keys, terms);
+        put_parts(resource, ids, &mut state).map(|()| state)
     };
     // If several elements match, the error names their import IDs.
     let import_id_of = |element: &Value| id::of_object(declaration, &state_of(element).ok()?);
@@ -278,9 +141,9 @@ async fn find_by(
         soft_delete: binding.soft_delete,
         arguments: &terms.values,
         sought: terms.sought.iter().map(String::as_str).collect(),
-        // If elements show such a value, as they may the default project, it must match too.
+        // A list may span several projects. If its elements show theirs, it must be the provider's.
         scope: from_provider
-            .filter(|name| !parents.contains(name))
+            .filter(|name| !list_keys.contains(name))
             .collect(),
         asker: Asker::Import(&import_id_of),
     };
@@ -291,4 +154,25 @@ async fn find_by(
         ))),
         None => Ok(state),
     }
+}
+
+/// The values that address a listed `element`. Those of the `list_keys` come from the import ID, because elements often
+/// omit them.
+fn ids_of(
+    declaration: &'static Resource,
+    element: &Value,
+    list_keys: &[&'static str],
+    terms: &Terms,
+) -> id::Parts {
+    let ids = names_in(declaration.binding.import_id).chain(wire::identity(declaration));
+    let mut parts = id::Parts::new();
+    for name in ids.chain(list_keys.iter().copied()) {
+        let source = if list_keys.contains(&name) {
+            &terms.values
+        } else {
+            element
+        };
+        parts.push((name.to_owned(), at(source, name).clone()));
+    }
+    parts
 }

@@ -11,12 +11,16 @@
 //! | --- | --- |
 //! | Which values does an import ID have, and which import ID does an object have? | `id` |
 //! | Which values does a lookup such as `name:eth0,labels.env:prod` ask for? | `terms` |
+//! | Which list is searched for them? | `lists` |
 //! | Which listed object has them? | `lookup` |
+//! | How does an error explain lookups? | `lookup_advice` |
 //! | Which elements of a create-only shared collection does the import put into the state? | `listed` |
 
 mod id;
 pub(crate) mod listed;
-pub(crate) mod lookup;
+mod lists;
+mod lookup;
+pub(crate) mod lookup_advice;
 mod terms;
 
 pub(crate) use id::parse_template;
@@ -52,7 +56,7 @@ pub(super) async fn import_object(
         return Ok(());
     }
     let parts = id::parse(declaration, request.id)
-        .map_err(|failure| lookup::suggest_lookup(resource, request.id, failure))?;
+        .map_err(|failure| lookup_advice::suggest_lookup(resource, request.id, failure))?;
     if parts.is_empty() {
         return import_singleton(resource, &request, state).await;
     }
@@ -174,7 +178,7 @@ pub(super) fn import_advice(resource: &RestResource) -> Option<String> {
         "Check the import ID: this provider expects the format {}, which may differ from \
          that of other providers.{}",
         id::placeholders(&formats.join(" or ")),
-        lookup::lookup_advice(resource).map_or_else(String::new, |advice| format!(" {advice}"))
+        lookup_advice::lookup_advice(resource).map_or_else(String::new, |advice| format!(" {advice}"))
     ))
 }
 

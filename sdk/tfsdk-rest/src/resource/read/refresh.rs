@@ -17,7 +17,7 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::private_state::Record;
 use crate::resource::absence::{self, Existence};
-use crate::resource::identity::{self, instances};
+use crate::resource::identity::{self, instances, reused_id};
 use crate::resource::state::settle;
 use crate::resource::update::unconfirmed;
 use crate::resource::waiting::saved;
@@ -55,8 +55,8 @@ pub(crate) async fn refresh(
     response.state = match existence {
         Existence::Gone => None,
         Existence::Listed => Some(prior),
-        Existence::Read(found) if instances::has_reused_id(declaration, &prior, &found.value) => {
-            instances::warn_of_reused_id(declaration, &exchange, &prior, diagnostics);
+        Existence::Read(found) if reused_id::has_reused_id(declaration, &prior, &found.value) => {
+            reused_id::warn_of_reused_id(declaration, &exchange, &prior, diagnostics);
             None
         }
         Existence::Read(found) => {
@@ -90,9 +90,10 @@ async fn new_state(
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
     identity::keep_identity(declaration, &mut found, prior);
-    // An earlier write may have left it open whether it changed a value. This read settles that for some addresses.
+    // A value is *unconfirmed* if a write may have changed it, and no response has shown it since. This read may show it.
     let confirmed = unconfirmed::confirmed_by(resource, &found);
     let is_import = private_before.is_being_imported();
+    // `stored` lacks the elements of shared collections that belong to others.
     let stored = if is_import {
         import::listed::imported_part(resource, prior, found)
     } else {
@@ -100,8 +101,10 @@ async fn new_state(
     };
     // `moves` has the list elements that have changed their position.
     let (mut state, mut moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
-    if finds_shuffled(resource, exchange, prior, [prior, &state, &stored]).await {
-        // The memory has just learned to ignore the order of a list.
+    // If a list is only in another order, more reads may show that its order is random. The memory then learns to
+    // ignore it, and the comparison is repeated.
+    let known = prior;
+    if finds_shuffled(resource, exchange, known, [prior, &state, &stored]).await {
         (state, moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
     }
 
@@ -112,6 +115,7 @@ async fn new_state(
     if !is_import && !is_from_other_provider && !has_drifted {
         resource.private.get().revert_to(private_before);
     }
+    // These entries are removed even without drift, because later plans would act on them.
     (resource.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
     forget_outdated(resource, prior, &stored);
     if has_drifted {

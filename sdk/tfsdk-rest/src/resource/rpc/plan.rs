@@ -37,6 +37,7 @@ pub(super) async fn run(
         failure.report(resource.cannot("destroy"), &mut response.diagnostics);
     }
     if is_update {
+        // An earlier release may have saved less about the last applied configuration than the steps below need.
         applied::recall_applied(declaration, &mut record, request.config, request.prior);
     }
 
@@ -106,13 +107,15 @@ fn check_update(
     // An unconfirmed value is one that an earlier request may have changed without a read showing it.
     let has_changes = response.plan != *request.prior;
     if has_changes || !record.unconfirmed.is_empty() {
+        // These checks decide on the apply's requests, which take the private state from `resource`.
         resource.private.get().clone_from(record);
         write::check::check_planned_update(resource, request, response);
         switches::plan::check_planned_switches(resource, request, response);
     }
 }
 
-/// Saves which arguments the configuration of a planned update has. From that, the apply recognises `ignore_changes`.
+/// Saves which arguments the configuration of a planned update has (its *outline*). Terraform applies `ignore_changes`
+/// only to the configuration that the plan gets, so the apply recognises it by comparing with its own.
 fn save_outline(
     declaration: &'static Resource,
     record: &Record,

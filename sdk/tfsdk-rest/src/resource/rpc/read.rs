@@ -73,7 +73,7 @@ fn report_import(
         Err(failure) => failure,
         Ok(()) if response.state.is_some() => return,
         // An ID such as `nmae:tea` was probably meant as the lookup `name:tea`.
-        Ok(()) if import::lookup::resembles_lookup(resource, imported) => {
+        Ok(()) if import::lookup_advice::resembles_lookup(resource, imported) => {
             let text =
                 "The API has no object with this ID, and it names no attribute before its colon.";
             Failure::new(text).and(advice)

@@ -13,22 +13,17 @@
 
 use super::consistency;
 use super::deletion::{INTERRUPTED, STILL_THERE};
+use super::deletion_status::{read_deletion, time_left};
 use crate::client::deletions::Deleted;
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
-use crate::resource::identity::likeness::Likeness;
 use crate::resource::lookup::occupant;
-use crate::resource::{identity, read};
 use crate::schema::timeouts::LIMIT;
-use crate::value::untyped;
-use crate::wire::response::{Deletion, with_own_statuses};
+use crate::wire::response::Deletion;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 use tfsdk::{Diagnostics, Value};
-
-/// The wait ends this long before the timeout, so that it can say what it has seen.
-const MARGIN: Duration = Duration::from_millis(500);
 
 /// Reads the object after its delete, and waits while it is still there.
 pub(crate) async fn await_lingering(
@@ -56,54 +51,6 @@ pub(crate) async fn await_lingering(
     .await
 }
 
-/// Reads how far the deletion has come; `None` if the object is gone, or is a singleton, which stays readable.
-async fn read_deletion(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-) -> Result<Option<Deletion>, Failure> {
-    if !occupant::is_keyed(declaration) {
-        return Ok(None);
-    }
-    // This exchange keeps the raw JSON of the main read, unedited.
-    let (edits, with_further_reads) = (Vec::new(), false);
-    let reader = exchange.capturing(edits, with_further_reads);
-    let limit = consistency::lag(declaration, exchange).min(time_left(exchange));
-    let read = Box::pin(read::fetch_with(
-        declaration,
-        &reader,
-        known,
-        read::NO_ATTRIBUTE,
-    ));
-    let Ok(found) = tokio::time::timeout(limit, read).await else {
-        return Err(Failure::new("The read timed out.").transient());
-    };
-    let Some(found) = found?.filter(|found| !occupant::is_blank(declaration, found)) else {
-        return Ok(None);
-    };
-    // The raw response is preferred, because it may have a status for which there is no attribute.
-    let as_json = |value| untyped::json(value).unwrap_or_default();
-    let mut raw = reader.into_captured().json;
-    if raw.is_null() || !reads_single_object(declaration) {
-        raw = as_json(&found.value);
-    }
-    // The statuses of other things, such as `backup_status`, say nothing about this deletion.
-    let before = with_own_statuses(declaration.type_name, &as_json(known));
-    let after = with_own_statuses(declaration.type_name, &raw);
-    let id = identity::own_id(declaration).unwrap_or_default();
-    let likeness = Likeness::of(declaration.attributes, id, known, &found.value);
-    // A new object has taken the id, or the delete has reset a setting.
-    if Deletion::of(&after) == Deletion::Unmarked && likeness.is_another() {
-        return Ok(None);
-    }
-    Ok(Some(Deletion::since(&before, &after)))
-}
-
-fn reads_single_object(declaration: &'static Resource) -> bool {
-    let read = declaration.binding.read.as_ref();
-    read.is_some_and(|read| read.among.is_empty())
-}
-
 /// Polls as the table above says. `learned` is what earlier deletes of this resource type have found out in this run,
 /// so that only the first one waits in vain.
 async fn poll_until_gone(
@@ -118,8 +65,9 @@ async fn poll_until_gone(
     let limit = time_left(exchange);
     let lag = consistency::lag(declaration, exchange);
     let mut retries = Retries::new(exchange, Some(lag.min(limit)));
+    // If the API returns an object for any id, no read can show the deletion. That does not apply to an element of a
+    // parent's list, which is found only while the list has it.
     if deletion == Deletion::Unmarked && declaration.binding.element.is_none() {
-        // If the API returns an object for any id, no read can show the deletion.
         let probe = || occupant::finds_any_id(declaration, exchange, known);
         if *learned.is_always_there.get_or_init(probe).await {
             return Ok(());
@@ -199,9 +147,4 @@ fn still_deleting(
         ),
     );
     Ok(())
-}
-
-fn time_left(exchange: &Exchange<'_>) -> Duration {
-    let left = exchange.context.time_left();
-    left.map_or(LIMIT, |left| left.saturating_sub(MARGIN))
 }

@@ -11,27 +11,31 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | Which asynchronous operations has a request started, and when have they ended? | `operations` |
+//! | Which asynchronous operations has a request started? | `operations` |
+//! | When have they ended? | `polling` |
 //! | Which ids do their results give the object? | `results` |
 //! | When is the object's own status final? | `status` |
 //! | What does a create or an update leave in the state when its wait fails or is interrupted? | `steps` |
 //! | What does the next run do with a saved wait? | `saved` |
 //! | What does a delete wait for? | `deletion` |
-//! | When is a deleted object gone, if no wait is declared? | `lingering` |
+//! | When is a deleted object gone, if no wait is declared? | `lingering`, `deletion_status` |
 //! | How long are reads retried while replicas lag? | `consistency` |
 //! | Is a write refused only because the API does not see a new object yet? | `references` |
 
 pub(crate) mod consistency;
 pub(crate) mod deletion;
+mod deletion_status;
 pub(crate) mod lingering;
 mod operations;
+mod polling;
 pub(crate) mod references;
 pub(crate) mod results;
 pub(crate) mod saved;
 mod status;
 pub(crate) mod steps;
 
-pub(super) use operations::{is_identified_by_operation, underway, wait_for_operations};
+pub(super) use operations::{is_identified_by_operation, underway};
+pub(super) use polling::wait_for_operations;
 
 use super::{RestResource, identity};
 use crate::declaration::{Resource, Step, Wait};

@@ -1,4 +1,4 @@
-//! Finds the asynchronous operations that an accepted request has started, and polls them. The first of these that gives a
+//! Finds the asynchronous operations that an accepted request has started. The first of these that gives a
 //! URL applies:
 //!
 //! | Wait | Response |
@@ -9,15 +9,12 @@
 //!
 //! The result is an [`Underway`]. It can be saved in the private state, so it names each wait by an index.
 
-use super::{Done, waits};
+use super::waits;
 use crate::declaration::{Operation, Resource, Sign, Step, Wait};
-use crate::exchange::poll::{
-    STANDARD, Task, WaitFailure, at, operation_urls, track, undeclared, waiter,
-};
+use crate::exchange::poll::{STANDARD, operation_urls, undeclared};
 use crate::exchange::{Accepted, Exchange};
 use crate::private_state::Underway;
-use crate::resource::plan::provider_defaults;
-use crate::resource::{RestResource, identity};
+use crate::resource::identity;
 use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -40,12 +37,13 @@ pub(crate) fn underway(
     }
     if operations.is_empty() && accepted.response.status == 202 {
         let first_standard = declaration.binding.waits.len();
+        let index_of_undeclared = first_standard + STANDARD.len();
         if let Some((index, url)) = standard_operation(accepted, known) {
             operations.push((first_standard + index, url));
         } else if let Some(url) =
             undeclared_task(declaration, step, exchange, accepted, json.as_ref())
         {
-            operations.push((first_standard + STANDARD.len(), url));
+            operations.push((index_of_undeclared, url));
         }
     }
     // Remove credentials from the URLs, which may be saved in the state.
@@ -62,7 +60,7 @@ pub(crate) fn underway(
 }
 
 /// The wait with this index: the declared ones come first, then the standard ones, then that for an undeclared task.
-fn wait_of(declaration: &'static Resource, index: usize) -> Option<&'static Wait> {
+pub(super) fn wait_of(declaration: &'static Resource, index: usize) -> Option<&'static Wait> {
     let declared = declaration.binding.waits.iter();
     declared
         .chain(STANDARD)
@@ -130,51 +128,12 @@ pub(crate) fn is_identified_by_operation(
         .operations
         .iter()
         .filter_map(|(index, _)| waits.get(*index));
+    // `result` is the path of the object, or of its URL, in the finished operation. It is empty if none is declared.
     awaited.any(|wait| !wait.result.is_empty())
 }
 
-/// Polls each asynchronous operation of `underway` until it ends, and returns their results.
-pub(crate) async fn wait_for_operations(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    underway: &Underway,
-    known: &Value,
-) -> Result<Done, WaitFailure> {
-    let declaration = resource.declaration;
-    let mut done = Done::default();
-    let mut retry_after = underway.retry_after;
-    let Some(call) = request_of(declaration, underway.step) else {
-        return Ok(done);
-    };
-    for (index, address) in &underway.operations {
-        let Some(wait) = wait_of(declaration, *index) else {
-            continue;
-        };
-        let what = format!("the operation on {} to finish", declaration.type_name);
-        let waiter = waiter(what, wait, exchange, retry_after.take());
-        let task = Task {
-            call,
-            address,
-            scopes: provider_defaults::scopes(resource),
-            arguments: known,
-        };
-        let progress = None;
-        let last_response = track(exchange, waiter, wait, task, progress).await?;
-        // Without a last response, the operation has disappeared before it reported its end.
-        done.presumed |= last_response.is_none();
-        let result = last_response
-            .iter()
-            .flat_map(|last_response| at(last_response, wait.result))
-            .next();
-        let result = result.filter(|result| !result.is_null());
-        done.results.extend(result.cloned());
-        done.finished.extend(last_response);
-    }
-    Ok(done)
-}
-
 /// The request of `step`, whose server and credentials are also used for polling.
-fn request_of(declaration: &'static Resource, step: Step) -> Option<&'static Operation> {
+pub(super) fn request_of(declaration: &'static Resource, step: Step) -> Option<&'static Operation> {
     let binding = declaration.binding;
     match step {
         Step::Create => binding.create.as_ref(),

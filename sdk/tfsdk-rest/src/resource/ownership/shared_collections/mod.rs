@@ -4,26 +4,27 @@
 //! and `eve` is *foreign*. A collection is shared by `own: listed` in the mapping (`owns_listed`), or because it has the
 //! labels or annotations of a Kubernetes-style object.
 //!
-//! This file also decides which shared collections a request overwrites, so that it must send their foreign elements back.
-//!
 //! | Question | Module |
 //! | --- | --- |
 //! | Which elements of one collection are managed? | `elements` |
+//! | Which shared collections does a request overwrite? | `overwritten` |
 //! | How does a write get the foreign elements? | `send_back` |
 //! | Where do they go among the managed ones? | `order` |
 
 mod elements;
 mod order;
+mod overwritten;
 mod send_back;
 
+pub(super) use overwritten::resends_foreign;
+pub(crate) use overwritten::shared_in;
 pub(crate) use send_back::decision_with_foreign_elements;
 
 use super::system_keys;
-use crate::declaration::{Attribute, Operation, Presence, Resource};
+use crate::declaration::{Attribute, Resource};
 use crate::resource::members;
-use crate::value::{at, declared, is_empty, pointer, put, untyped};
+use crate::value::{at, declared, pointer, put, untyped};
 use crate::wire::request::kept::is_subset;
-use crate::wire::request::{Decision, View, is_of_another_variant};
 use elements::{joined, partition, respelled_elements};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -81,7 +82,8 @@ pub(crate) fn split(
     owned: &[&Value],
     stored: &Value,
 ) -> (Value, Value) {
-    if !declaration.binding.owns_listed.contains(&address) {
+    let is_kubernetes_map = !declaration.binding.owns_listed.contains(&address);
+    if is_kubernetes_map {
         return system_keys::split(owned, stored);
     }
     let parts = if members::has_members(declaration, attribute) {
@@ -140,63 +142,4 @@ pub(crate) fn add_missing_elements(
         let missing = partition(attribute, &[at(state, address)], at(other, address)).foreign;
         put(state, address, joined(at(state, address).clone(), &missing));
     }
-}
-
-/// The shared collections that `update` replaces. A nested one is sent whenever its top-level attribute is.
-pub(crate) fn shared_in(
-    declaration: &'static Resource,
-    update: &Operation,
-    decision: &Decision,
-) -> Vec<(&'static str, &'static Attribute)> {
-    let mut collections = Vec::from_iter(shared_collections(declaration));
-    if collections.is_empty() {
-        return collections;
-    }
-    let (replaced, content) = (decision.replaced_by(update), decision.content());
-    collections.retain(|(address, _)| {
-        let top_level = address.split('.').next();
-        let is_replaced = replaced
-            .iter()
-            .any(|attribute| top_level == Some(attribute.name));
-        is_replaced
-            && !is_dropped_with_parent(declaration.attributes, address, content.plan, content.prior)
-    });
-    collections
-}
-
-/// Whether the collection at `address`, such as `acl.users`, goes away with an object around it, foreign elements and all.
-///
-/// If the plan removes `acl`, the request normally keeps that object for the foreign users. It cannot if `acl` is a variant
-/// of a `oneOf`, belongs to another variant than the planned one, or has required members.
-fn is_dropped_with_parent(
-    attributes: &[Attribute],
-    address: &str,
-    plan: &Value,
-    prior: &Value,
-) -> bool {
-    let (name, rest) = address.split_once('.').unwrap_or((address, ""));
-    let (planned, before) = (at(plan, name), at(prior, name));
-    attributes
-        .iter()
-        .filter(|attribute| attribute.name == name)
-        .any(|attribute| {
-            let members = attribute.kind.members();
-            let has_required = !rest.is_empty()
-                && members
-                    .iter()
-                    .any(|member| member.presence == Presence::Required);
-            let is_removed = planned.is_null() && !before.is_null();
-            let is_variant = attribute.is_form();
-            if is_removed && (is_variant || has_required) {
-                return true;
-            }
-            is_of_another_variant(attribute, plan)
-                || is_dropped_with_parent(members, rest, planned, before)
-        })
-}
-
-/// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
-pub(super) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
-    let is_map_in_merge_patch = View::of(operation) == View::Merge && foreign.as_map().is_some();
-    !is_empty(foreign) && !is_map_in_merge_patch
 }

@@ -41,6 +41,7 @@ pub(crate) async fn decision_with_foreign_elements(
     let Some((current, json)) = read_current(write).await? else {
         return Ok(None);
     };
+    // As after any read before a write: keep its secrets out of logs, and note what others have changed since the refresh.
     exchange.mask_secrets_of(&current);
     read_first::note_changes_of_others(write, &current);
     // Terraform sorts a set, but the request sends its elements in the server's order.
@@ -60,17 +61,26 @@ pub(crate) async fn decision_with_foreign_elements(
     }
     // If the plan removes an object that must stay for its foreign elements, its other members are cleared.
     decision.clear_members_of_removed(content);
-    // This records the masked secrets, so that their loss is noticed after the write. Its result is not needed.
-    unmanaged::unmasked(exchange, &masks, &json);
-
-    // The *unmanaged* properties, which have no attribute, are collected again: foreign elements have some too, and shift
-    // the indexes of the managed elements. That is skipped if this operation was accepted before, and its read still holds.
-    let has_unmanaged_already =
-        exchange.pre_read().is_current() && exchange.ledger().has_accepted(update);
-    if content.phase == Phase::Update && is_json_object(update) && !has_unmanaged_already {
-        unmanaged::keep_unmanaged(write.resource, exchange, &decision, &json);
-    }
+    record_masked_secrets(write, &masks, &json);
+    collect_unmanaged_properties(write, &decision, &json);
     Ok(Some(decision))
+}
+
+/// Lets the check after the write notice if a secret that `json` shows as a mask is lost.
+fn record_masked_secrets(write: Write<'_>, masks: &Masks, json: &Json) {
+    let _json_without_masks = unmanaged::unmasked(write.exchange, masks, json);
+}
+
+/// An update with a JSON object as its body also sends back the *unmanaged* properties, which have no attribute. They are
+/// collected for the new `decision`, because foreign elements have some too, and shift the indexes of the managed ones.
+fn collect_unmanaged_properties(write: Write<'_>, decision: &Decision, json: &Json) {
+    let (exchange, operation) = (write.exchange, write.operation);
+    // If this operation was accepted before, and its read still holds, they have been collected already.
+    let is_done = exchange.pre_read().is_current() && exchange.ledger().has_accepted(operation);
+    let is_update = write.decision.content().phase == Phase::Update;
+    if is_update && is_json_object(operation) && !is_done {
+        unmanaged::keep_unmanaged(write.resource, exchange, decision, json);
+    }
 }
 
 /// The object and its JSON, read again while it lags behind earlier writes; `None` if it is gone.
@@ -90,6 +100,7 @@ async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure
         let captured = reader.into_captured();
         if !before::awaits_newer_read(declaration, exchange, &current.value, &mut retries).await {
             exchange.note_read_before_write(&current.value, &captured);
+            // Other resource types may manage single elements of this object, whose masks must not be sent either.
             let json = shared_object::without_secrets_of_elements(write, captured.json);
             return Ok(Some((current.value, json)));
         }

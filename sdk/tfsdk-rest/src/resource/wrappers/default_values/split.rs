@@ -125,7 +125,7 @@ impl Split {
         self.declared_with(plan.clone(), member(plan, &self.all_name).clone())
     }
 
-    /// The presented view of an object. `previous` is its last presented view.
+    /// The presented view of an object. `previous` is its last presented view, or null if it has none.
     pub(crate) fn presented(&self, declared: Value, previous: &Value) -> Value {
         let all = planned_at(&declared, self.address).clone();
         let before = Previous {
@@ -157,6 +157,8 @@ impl Split {
             self.members(parent)
                 .all(|attribute| is_computed(attribute) || is_empty(attribute))
         } else {
+            // No earlier state shows who has created the parent, as in an import. So any other value keeps it, and a
+            // computed parent may have a value without being configured.
             !self.is_computed(parent) && self.members(parent).all(is_empty)
         }
     }
@@ -165,6 +167,7 @@ impl Split {
     pub(crate) fn as_planned(&self, declared: Value, plan: &Value) -> Value {
         let own = planned_at(plan, self.address);
         let all = at(&declared, self.address).clone();
+        // Entries that the plan has left to the server are separated from the defaults as in a read.
         let mut object = match own.is_wholly_known() {
             true => self.with_entries(declared, own.clone(), all),
             false => self.presented(declared, plan),

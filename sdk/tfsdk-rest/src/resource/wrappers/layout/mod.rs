@@ -17,10 +17,11 @@
 //! | Which schema does Terraform see? | `schema` |
 //! | How do values and paths change between nested attributes and blocks? | `blocks` |
 //! | Which strings are joined from other attributes? | `derived` |
-//! | Which differences has only the conversion caused? | `zeros` |
+//! | Which differences has only the conversion caused? | `zeros`, `copy_back` |
 
 mod blocks;
 mod computed_blocks;
+mod copy_back;
 mod derived;
 mod resource;
 mod resource_type;

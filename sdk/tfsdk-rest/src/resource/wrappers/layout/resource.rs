@@ -7,16 +7,14 @@
 //! Terraform's state   cup = [{size = 1}], and that warning at `cup[0].size`
 //! ```
 //!
-//! The round trip may turn `[]` into null. `restore` then copies the value back from Terraform's plan or state (see `zeros`).
+//! The round trip may turn `[]` into null. `zeros` then copies the value back from Terraform's plan or state.
 //! The *predecessor* is a provider that this one replaces. If it used SDKv2, its states have `""` and 0 for unset arguments.
 
-use super::Translator;
-use super::zeros::{Reference, restore};
+use super::{Translator, zeros};
 use crate::convergence::takeover;
 use crate::hooks;
 use crate::resource::wrappers::forward;
 use crate::resource::{RestResource, move_state};
-use crate::value::is_zero;
 use async_trait::async_trait;
 use std::mem::take;
 use std::sync::Arc;
@@ -44,7 +42,7 @@ impl Translator {
     /// The presented form of a result that must match `plan`.
     fn as_planned(&self, declared: Value, plan: &Value) -> Value {
         let mut presented = self.presented(declared, plan);
-        restore(&self.blocks, Reference::Plan, plan, &mut presented);
+        zeros::match_plan(&self.blocks, plan, &mut presented);
         presented
     }
 
@@ -69,8 +67,7 @@ impl Translator {
 }
 
 fn is_empty_at(object: &Value, path: &AttributePath) -> bool {
-    let value = object.get(path).unwrap_or(&Value::Null);
-    value.as_object().is_none() && is_zero(value)
+    zeros::is_empty(object.get(path).unwrap_or(&Value::Null))
 }
 
 #[async_trait]
@@ -106,9 +103,7 @@ impl Resource for LaidOut {
         );
 
         let mut plan = translator.presented(take(&mut response.plan), request.prior);
-        restore(
-            &translator.blocks,
-            Reference::Proposal,
+        zeros::match_proposal(&translator.blocks,
             &proposed,
             &mut plan,
         );
@@ -150,9 +145,7 @@ impl Resource for LaidOut {
             let mut state = translator.presented(state, request.prior);
             // A refresh from `""` to null would be reported as a change outside Terraform.
             if translator.stores_zeros() {
-                restore(
-                    &translator.blocks,
-                    Reference::StateInRead,
+                zeros::keep_empty_values(&translator.blocks,
                     request.prior,
                     &mut state,
                 );
@@ -166,9 +159,7 @@ impl Resource for LaidOut {
         let translator = &self.translator;
         // A computed block is planned with null for the members that it omits, which the update must not clear.
         let mut plan = request.plan.clone();
-        restore(
-            &translator.blocks,
-            Reference::StateInUpdate,
+        zeros::fill_omitted_members(&translator.blocks,
             request.prior,
             &mut plan,
         );

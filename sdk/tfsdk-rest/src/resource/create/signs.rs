@@ -1,0 +1,153 @@
+//! Looks for signs that the object which a create has returned is not new. `origin` reports them. For the request
+//! `{"name": "a", "size": 1}`:
+//!
+//! | Creation time of the object | Signs |
+//! | --- | --- |
+//! | Before the request | Its age, and any other value, such as `size` 5. Together they may be proof |
+//! | Recent | None |
+//! | Not returned, and `name` is `"a"` | Any other value, such as `size` 5 |
+//! | Not returned, and no value is as configured | None |
+
+use super::creation::Creation;
+use crate::convergence::settles_after_create;
+use crate::declaration::{Attribute, Form, Kind, Resource, When};
+use crate::resource::identity::likeness::Likeness;
+use crate::value::time::{creation_time, may_name_creation};
+use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
+use crate::wire::request::{Phase, carries};
+use crate::wire::response::{parse_quietly, unwrap};
+use std::borrow::Cow;
+use tfsdk::Value;
+
+/// How many of the three hints in `has_certainly_existed` prove that an object is not new. One alone may come from a wrong
+/// clock, from an API that returns 200 for everything, or from a value that the server has replaced.
+const HINTS_FOR_PROOF: usize = 2;
+
+/// The signs that a created object is not new.
+pub(super) struct Signs {
+    /// Whether its creation time is before the request.
+    pub is_older: bool,
+    /// The arguments with another value than the configured one.
+    pub differing: Vec<&'static Attribute>,
+    /// Whether the object certainly existed before.
+    pub is_proven: bool,
+}
+
+impl Signs {
+    /// Completes the sentence "… returned an object that …". `None` if there is no sign.
+    pub(super) fn describe(&self) -> Option<String> {
+        let names = Vec::from_iter(self.differing.iter().map(|attribute| attribute.name));
+        let values = format!("has other values in `{}`", names.join("`, `"));
+        match (self.is_older, names.is_empty()) {
+            (false, true) => None,
+            (false, false) => Some(values),
+            (true, true) => Some("is older than the request".to_owned()),
+            (true, false) => Some(format!("is older than the request and {values}")),
+        }
+    }
+}
+
+pub(super) fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs {
+    let (declaration, config) = (creation.declaration, creation.config);
+    let attributes = declaration.attributes.iter();
+    let differing = attributes.filter(|attribute| has_other_value(attribute, config, found));
+    let mut signs = Signs {
+        is_older: false,
+        differing: Vec::new(),
+        is_proven: false,
+    };
+    match with_creation_time(creation, found) {
+        Some(dated) if creation.is_older(&dated) => {
+            signs.is_older = true;
+            signs.differing.extend(differing);
+            signs.is_proven = has_certainly_existed(creation, &dated, &signs.differing);
+        }
+        // A recent creation time proves that the object is new.
+        Some(_) => {}
+        // A get-or-create finds its object by one configured value. If none matches, the create just ignored them.
+        None if Likeness::of_all(declaration.attributes, config, found).same == 0 => {}
+        // A difference is no sign if the value is only sent after the create, or if the comparison with the plan
+        // accepts it.
+        None => signs.differing.extend(differing.filter(|attribute| {
+            !is_sent_after_create(declaration, attribute)
+                && !settles_after_create(attribute, config, found)
+        })),
+    }
+    signs
+}
+
+/// Whether an object that seems older than the request is certainly not new. It must have a differing value, an age
+/// that no time zone explains, and two of the three hints below.
+fn has_certainly_existed(
+    creation: &Creation<'_>,
+    object: &Value,
+    differing: &[&Attribute],
+) -> bool {
+    let Some(created) = creation_time(object) else {
+        return false;
+    };
+    let may_be_local_time = created.is_local(creation.server_time(), creation.greatest_age());
+    if differing.is_empty() || may_be_local_time {
+        return false;
+    }
+    // Numbers may just be rounded.
+    let has_other_string = differing
+        .iter()
+        .any(|attribute| matches!(attribute.kind, Kind::String));
+    let is_older_than_a_day = created.is_old();
+    let is_not_201_created = creation.accepted.response.status != 201;
+    let hints = [is_older_than_a_day, is_not_201_created, has_other_string];
+    hints.into_iter().filter(|hint| *hint).count() >= HINTS_FOR_PROOF
+}
+
+/// A value from which the creation time can be read. That is `object` if one of its attributes has the time. Otherwise
+/// it is the raw object in the response, where a property such as `created_at` may have no attribute.
+fn with_creation_time<'v>(creation: &Creation<'_>, object: &'v Value) -> Option<Cow<'v, Value>> {
+    if creation_time(object).is_some() {
+        return Some(Cow::Borrowed(object));
+    }
+    let body = &creation.accepted.response.body;
+    if !std::str::from_utf8(body).is_ok_and(may_name_creation) {
+        return None;
+    }
+    let json = parse_quietly(body)?;
+    let whole = decode_quietly(&Kind::Dynamic, unwrap(&json, creation.operation.unwraps)?);
+    creation_time(&whole).is_some().then_some(Cow::Owned(whole))
+}
+
+/// Whether a follow-up request sends `attribute`, so that the create may ignore it.
+fn is_sent_after_create(declaration: &'static Resource, attribute: &Attribute) -> bool {
+    let follow_ups = declaration.binding.then.iter();
+    let mut after_create =
+        follow_ups.filter(|follow_up| matches!(follow_up.when, When::Create | When::Either));
+    after_create.any(|follow_up| carries(&follow_up.operation, attribute, Phase::Update))
+}
+
+/// Whether `found` has another string or number than `config`, which someone must have chosen.
+fn has_other_value(attribute: &'static Attribute, config: &Value, found: &Value) -> bool {
+    let [configured, stored] = [config, found].map(|object| member(object, attribute.name));
+    let is_comparable =
+        attribute.returned && matches!(attribute.kind, Kind::String | Kind::Integer | Kind::Number);
+    if !is_comparable || configured == stored {
+        return false;
+    }
+    // A create that ignores an argument leaves a zero value or a member of an enum.
+    if is_zero(stored) || !enum_members(attribute).is_empty() {
+        return false;
+    }
+    let rounded = |value| format::canonical(Form::Float32, value);
+    let is_rounded =
+        matches!(attribute.kind, Kind::Number) && rounded(configured) == rounded(stored);
+    // A respelled or truncated string, such as `"green"` for `"Green Tea"`, is not unrelated.
+    let is_unrelated =
+        Likeness::of_all(std::slice::from_ref(attribute), config, found).unrelated > 0;
+    !is_rounded
+        && is_unrelated
+        && !equal(
+            &attribute.kind,
+            attribute.sameness(),
+            configured,
+            stored,
+            View::Whole,
+        )
+}

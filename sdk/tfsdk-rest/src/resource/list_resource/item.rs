@@ -1,0 +1,156 @@
+//! Converts one element of a list to a result of `terraform query`. For `list` with `stand = "north"`:
+//!
+//! | Element | Identity | Further request |
+//! | --- | --- | --- |
+//! | `{"id": 7, "name": "Tea"}` | `stand = "north"`, `id = 7` | With `include_resource`, a read if attributes are missing |
+//! | `{"self": "/stands/north/drinks/7"}` | The same | A read that confirms the id |
+//! | One that is marked as deleted, or is of another variant | No result | None |
+
+use super::{RestListResource, named};
+use crate::convergence::{Against, compare};
+use crate::declaration::{self, Attribute};
+use crate::exchange::elements::Element;
+use crate::exchange::{Exchange, check_types};
+use crate::failure::Failure;
+use crate::resource::identity::evidence::{self, Evidence, Source, WHOLE_BODY};
+use crate::resource::lookup::candidates;
+use crate::resource::{identity, read};
+use crate::schema::timeouts;
+use crate::value::{fill, nothing};
+use crate::wire;
+use crate::wire::request::path;
+use crate::wire::response::{decode, is_excluded};
+use tfsdk::Value;
+use tfsdk::list_resource::{ListItem, ListRequest};
+use tfsdk_conventions::id;
+
+impl RestListResource {
+    /// Converts an element to a result; `None` if the object is excluded or has been deleted meanwhile.
+    pub(super) async fn item(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &ListRequest<'_>,
+        element: &Element,
+    ) -> Result<Option<ListItem>, Failure> {
+        let declaration = self.resource.declaration;
+        let attributes = declaration.attributes;
+        if is_excluded(attributes, declaration.binding.soft_delete, &element.json) {
+            return Ok(None);
+        }
+        let locators = locating_attributes(declaration);
+        let mut listed = decode(attributes, &element.json, &element.at);
+        check_types(exchange, &listed)?;
+        // Elements may omit the parent ids that the request contained.
+        fill(&mut listed.value, &locators, request.config);
+        complete_id(declaration, exchange, element, &mut listed.value).await;
+        let mut state = state_from(attributes, &locators, &listed.value);
+
+        if request.include_resource && !listed.lacks.is_empty() {
+            let Some(mut whole) = read::fetch(declaration, exchange, &state).await? else {
+                return Ok(None);
+            };
+            check_types(exchange, &whole)?;
+            fill(&mut whole.value, &locators, &state);
+            state = state_from(attributes, &locators, &whole.value);
+        }
+        // If the schema has `timeouts`, the state needs that attribute, although no response has it.
+        if let Some(unset) = timeouts::given(declaration, &Value::Null) {
+            timeouts::keep(&mut state, unset);
+        }
+
+        let identity = identity::schema::of_state(declaration, &state);
+        if identity.is_null() {
+            return Err(Failure::new(format!(
+                "A listed object lacks part of its identity ({}). Report this to the provider's \
+                 maintainer.",
+                locators.join(", ")
+            )));
+        }
+        let name = display_name(attributes, &state).unwrap_or_default();
+        Ok(Some(ListItem {
+            display_name: exchange.shown_text(name).to_string(),
+            identity,
+            resource: Some(self.in_terraform_schema(state)),
+            ..ListItem::default()
+        }))
+    }
+
+    fn in_terraform_schema(&self, mut state: Value) -> Value {
+        let no_previous_state = &Value::Null;
+        if let Some(translator) = &self.translator {
+            state = translator.presented(state, no_previous_state);
+        }
+        for split in &self.splits {
+            state = split.presented(state, no_previous_state);
+        }
+        state
+    }
+}
+
+/// The identity attributes, and those that default to a provider argument.
+fn locating_attributes(declaration: &'static declaration::Resource) -> Vec<&'static str> {
+    let identity = wire::identity(declaration);
+    let from_provider = declaration
+        .binding
+        .from_provider
+        .iter()
+        .map(|(name, _)| *name);
+    let others = from_provider.filter(|name| !identity.contains(name));
+    identity.iter().copied().chain(others).collect()
+}
+
+/// Finds the id of an element that has it only in a link or an undocumented property, as in `{"self": "/drinks/7"}`.
+/// Each value that may be the id is tried by a read.
+async fn complete_id(
+    declaration: &'static declaration::Resource,
+    exchange: &Exchange<'_>,
+    element: &Element,
+    object: &mut Value,
+) {
+    let Some(mut evidence) = evidence::evidence(declaration) else {
+        return;
+    };
+    let is_configured = evidence.attribute.presence == declaration::Presence::Required;
+    if is_configured || has_usable_id(&evidence, object) {
+        return;
+    }
+    evidence.add_body(&element.json, WHOLE_BODY, Source::Id);
+    // An API that returns no id at all may expect the name in its place.
+    if !evidence.attribute.returned {
+        evidence.add_names(object);
+    }
+    if let Some(found) =
+        candidates::first_confirmed(declaration, exchange, &evidence, object, object).await
+    {
+        *object = found.state;
+    }
+}
+
+/// Whether the object has an id that requests can use. They accept an absolute link, but not a short relative one such
+/// as `drinks/7`.
+fn has_usable_id(evidence: &Evidence, object: &Value) -> bool {
+    let Some(id) = evidence.current_id(object) else {
+        return false;
+    };
+    let is_short_relative_link =
+        !path::is_link(&id) && id.matches('/').count() <= 1 && evidence.id_in(&id).is_some();
+    !is_short_relative_link
+}
+
+/// The state that a read would store for `object` if only its `locators` were known.
+fn state_from(
+    attributes: &'static [Attribute],
+    locators: &[&'static str],
+    object: &Value,
+) -> Value {
+    let mut known = nothing(attributes);
+    fill(&mut known, locators, object);
+    compare(attributes, &known, object, Against::State).value
+}
+
+fn display_name<'s>(attributes: &'static [Attribute], state: &'s Value) -> Option<&'s str> {
+    id::DISPLAYED.iter().find_map(|name| {
+        let attribute = named(attributes, name).filter(|attribute| !attribute.sensitive)?;
+        state.attribute(attribute.name)?.as_str()
+    })
+}

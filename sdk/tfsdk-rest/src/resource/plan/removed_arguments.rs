@@ -1,0 +1,31 @@
+//! Plans the arguments that an earlier apply has set, and that the configuration no longer has. If such an argument is
+//! also computed, the framework keeps its prior value, and the plan would show nothing.
+
+use crate::convergence::plan;
+use crate::private_state::Record;
+use crate::resource::{RestResource, switches};
+use crate::value::put;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Value};
+
+/// A removed argument is reset by an update, or by a replacement if only a create can set it.
+pub(super) fn plan_resets(
+    resource: &RestResource,
+    record: &Record,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let (attributes, memory) = (resource.declaration.attributes, &record.memory);
+    let config_and_prior = [request.config, request.prior];
+    // A switched value is set by a request of its own, such as `POST /drinks/7/enable`. If such a request clears
+    // it, it is planned as null, and not as the unknown value that the reset gives it.
+    let before_resets = switches::switched_values(&resource.options, &response.plan);
+    plan::reset_removed(attributes, memory, config_and_prior, &mut response.plan);
+    switches::plan::plan_switched_removals(resource, &before_resets, &mut response.plan);
+    for name in plan::removed_create_only(attributes, memory, config_and_prior) {
+        put(&mut response.plan, name, Value::unknown());
+        response
+            .requires_replace
+            .push(AttributePath::root().attribute(name));
+    }
+}
