@@ -45,7 +45,6 @@ fn key(template: &str, object: &Value) -> String {
     let mut rest = template;
     while let Some((before, name, after)) = Template::new(rest).split_first() {
         key.push_str(before);
-        // Escaping keeps a value from looking like a part of the template.
         let value = look_up(object, name).and_then(argument).unwrap_or_default();
         // Without escaping, `{a}/{b}` would give the same key for `x/y` and `z` as for `x` and `y/z`.
         key.push_str(&value.replace('%', "%25").replace('/', "%2F"));

@@ -23,6 +23,7 @@ use crate::exchange::{Exchange, PreRead, Refusal, Reply, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::waiting::consistency;
+use crate::resource::write::attempts::Attempted;
 use crate::resource::write::{Write, current, reported_error};
 use crate::value::{elements, member};
 use std::sync::Arc;
@@ -155,11 +156,11 @@ impl<'a> MemberWrite<'a> {
     }
 }
 
-/// Sends `write` once, and returns the reply, or `None` if it is to be sent again. `write.arguments` is the parent.
+/// Sends `write` once, as in the table above. `write.arguments` is the parent.
 pub(crate) async fn attempt_member(
     write: Write<'_>,
     target: &mut MemberWrite<'_>,
-) -> Result<Option<Reply>, Failure> {
+) -> Result<Attempted, Failure> {
     let (exchange, change) = (write.exchange, target.change);
     let mut reply = send_member(write, target).await;
     let follows_lost_attempt = exchange.is_doubtful();
@@ -182,25 +183,26 @@ pub(crate) async fn attempt_member(
     let reply = reply?;
 
     // The client does not retry an addition, which might add the element twice. It is repeated here, after a read.
+    // `pause_before_check` is true if the client has left such a retry to this function, and retries remain.
     let is_retry_due = exchange.pause_before_check(&mut target.checks).await;
     if is_retry_due {
         if !read_shows(write, change).await? {
-            return Ok(None);
+            return Ok(Attempted::Again);
         }
         target.record(exchange, Outcome::Doubtful);
         target.added_by = Some(AddedBy::EarlierAttempt);
-        return Ok(Some(reply));
+        return Ok(Attempted::Final(reply));
     }
 
     // A 412 and a fault of the server are left to the caller.
     let Reply::Refused(failure, refusal @ (Refusal::Other | Refusal::Conflict)) = &reply else {
-        return Ok(Some(reply));
+        return Ok(Attempted::Final(reply));
     };
     target.added_by = who_has_added(write, change, *refusal, follows_lost_attempt).await?;
     if target.prepare_retry(exchange, failure).await {
-        return Ok(None);
+        return Ok(Attempted::Again);
     }
-    Ok(Some(reply))
+    Ok(Attempted::Final(reply))
 }
 
 /// Reads the parent, and returns whether it has the effect of `change`.
@@ -234,26 +236,26 @@ async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply
     current::send_with_current(request, echoed_object).await
 }
 
-/// Who has added the element, if its addition was refused because it exists. With `follows_lost_attempt`, an
-/// earlier attempt may have been applied.
+/// Who has added the element; `None` unless the request is an addition, and the element exists. With
+/// `follows_lost_attempt`, an earlier attempt has got no response, and may have been applied.
 async fn who_has_added(
     write: Write<'_>,
     change: Change<'_>,
     refusal: Refusal,
     follows_lost_attempt: bool,
 ) -> Result<Option<AddedBy>, Failure> {
+    if !change.is_addition() {
+        return Ok(None);
+    }
     let is_conflict = refusal == Refusal::Conflict;
     let exists = match change {
         // A scalar needs no read here, because the read after the whole write checks the set.
-        Change::Scalar {
-            edit: Edit::Add, ..
-        } => is_conflict && follows_lost_attempt,
-        Change::Object { edit, .. }
-            if edit.is_addition() && (is_conflict || follows_lost_attempt) =>
-        {
-            read_shows(write, change).await?
+        Change::Scalar { .. } => is_conflict && follows_lost_attempt,
+        Change::Object { .. } => {
+            // After a lost attempt, any refusal may be about the element that this attempt has added.
+            let may_exist = is_conflict || follows_lost_attempt;
+            may_exist && read_shows(write, change).await?
         }
-        _ => false,
     };
     let author = if follows_lost_attempt {
         AddedBy::EarlierAttempt

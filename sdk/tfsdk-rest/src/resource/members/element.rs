@@ -28,7 +28,6 @@ use crate::failure::Failure;
 use crate::resource::state::settle;
 use crate::value::{collection, member, pointer, put};
 use crate::wire::request::Content;
-use crate::wire::request::kept::Kept;
 use crate::wire::response;
 use tfsdk::Value;
 
@@ -162,27 +161,6 @@ impl Session<'_> {
         self.note_erased(slot, &bodies.unmanaged.take_withheld())
             .await?;
         Ok(Need::Nothing)
-    }
-
-    /// Records, for a warning, the properties that the update has erased. The `withheld` ones have no attribute and could
-    /// not be sent back, for example because the read had `****` for them.
-    async fn note_erased(&mut self, slot: usize, withheld: &[Kept]) -> Result<(), Failure> {
-        if withheld.is_empty() {
-            return Ok(());
-        }
-        self.await_sent_edits().await?;
-        let after = self.locate(slot).await?.unwrap_or_default().json;
-        let erased = withheld.iter().filter(|property| {
-            let is_gone = after
-                .pointer(&property.pointer)
-                .is_none_or(|value| value.is_null());
-            is_gone && !property.value.is_null()
-        });
-        // A path such as `pools/*/token`, without the pointer's leading slash.
-        let list_pointer = pointer::of_attribute(self.list.attribute);
-        let paths = erased.map(|property| format!("{}/*{}", &list_pointer[1..], property.pointer));
-        self.parent.exchange.omitted_secrets().add_paths(paths);
-        Ok(())
     }
 
     /// The values of the element that someone else has changed since the plan, and that the update must keep: those that

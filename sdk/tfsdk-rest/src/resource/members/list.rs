@@ -1,5 +1,5 @@
 //! Describes a list of objects that have requests of their own: its operations, its key, and which changes need a new
-//! element. It is derived from the declaration alone. No IO.
+//! element. It is derived from the declaration alone, and its methods pair and compare elements by that key. No IO.
 //!
 //! In `pools = [{name = "web", size = 2, zone = "x"}]`, `name` is the key. If the update of a pool takes `size`, and only
 //! its addition takes `zone`, then `zone` is *fixed*: to change it, the pool is removed and added again.
@@ -7,6 +7,7 @@
 use super::operations;
 use crate::convergence::{is_respelled, is_unread};
 use crate::declaration::{Attribute, Equality, Kind, Operation, Resource, Sent, Validator};
+use crate::resource::write::{DESCEND, SKIP_MEMBERS};
 use crate::value::pairing::Pairing;
 use crate::value::{collection, declared, elements, identifying, member, put};
 use crate::wire::request::{Content, Decision, address};
@@ -227,17 +228,20 @@ impl List {
                         || is_unread(attribute, step.prior, step.wanted)
                         || is_respelled(step.prior, step.wanted)
                 };
-                // The result tells `walk` whether to visit the members of this attribute.
                 if !step.effect(attribute).is_change() {
-                    return false;
+                    return SKIP_MEMBERS;
                 }
                 if is_imported && may_be_equal() {
-                    return false;
+                    return SKIP_MEMBERS;
                 }
                 if self.is_fixed(attribute) {
                     first_fixed.get_or_insert_with(|| address(chain));
                 }
-                first_fixed.is_none()
+                if first_fixed.is_none() {
+                    DESCEND
+                } else {
+                    SKIP_MEMBERS
+                }
             });
         first_fixed
     }

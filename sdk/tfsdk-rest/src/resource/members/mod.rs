@@ -34,18 +34,23 @@
 //! | Which operations and key does a list have, and what can they change? | `list` |
 //! | Which elements does the plan show as replaced? | `plan` |
 //! | Which planned, prior and stored elements belong together, and what does each need? | `slots` |
+//! | What does the state say of an element that the server has already? | `first_state` |
 //! | Has someone else added an element since the plan? | `races` |
 //! | How does the write of a list begin and end? | `session` |
-//! | In which order are the elements written, and what if the list is full? | `order`, `full_list` |
+//! | In which order are the elements written, and what if the list is full? | `schedule`, `order`, `full_list` |
 //! | Which steps add, update or remove one element? | `element` |
 //! | What is the request for one element, and how is it sent? | `requests`, `send` |
+//! | What has the update of an element erased? | `erased` |
 //! | Which elements does the server have, and does it show a request yet? | `snapshot`, `sent_edit`, `reads` |
 //! | Which elements go into the state afterwards? | `new_state` |
-//! | How does the list go into a full update of its parent? | `in_parent` |
+//! | How does the list go into a full update of its parent? | `in_parent`, `sent_back` |
+//! | Which secrets of elements may an update erase? | `secrets` |
 
 pub(crate) mod adoption;
 pub(crate) mod attempt;
 mod element;
+mod erased;
+mod first_state;
 mod full_list;
 pub(crate) mod in_parent;
 pub(crate) mod list;
@@ -60,7 +65,10 @@ mod reads;
 mod requests;
 mod scalar_edits;
 mod scalars;
+mod schedule;
+mod secrets;
 mod send;
+mod sent_back;
 mod sent_edit;
 mod session;
 mod slots;
@@ -69,6 +77,7 @@ mod snapshot;
 pub(crate) use attempt::MemberWrite;
 pub(crate) use operations::{Edit, edits_members, has_members, is_object_list, scalar_operation};
 pub(crate) use pending::{PendingMembers, changed_collections, members_after_create};
+pub(crate) use secrets::secrets_left_out_of_elements;
 
 use super::RestResource;
 use crate::exchange::Exchange;

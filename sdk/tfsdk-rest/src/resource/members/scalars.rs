@@ -17,7 +17,7 @@ use crate::declaration::Attribute;
 use crate::exchange::Reply;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
-use crate::resource::preserve::read_first;
+use crate::resource::preserve::contested;
 use crate::resource::write::Write;
 use crate::resource::write::attempts::{self, Target};
 use crate::resource::write::ways::Way;
@@ -42,7 +42,7 @@ pub(super) async fn write_sets(
     // What someone else has changed since the plan must not be mistaken for an effect of this write.
     if has_existed(parent) {
         let attributes = sets.iter().map(|set| set.attribute);
-        read_first::mark_contested(
+        contested::note_read_of_members(
             resource,
             exchange,
             attributes,

@@ -22,9 +22,7 @@ use crate::failure::Failure;
 use crate::resource::write::Write;
 use crate::resource::write::attempts::{self, Target};
 use crate::resource::write::ways::Way;
-use crate::value::{at, is_empty, member};
 use crate::wire::request::Element;
-use tfsdk::Value;
 
 impl Session<'_> {
     /// Sends `request` with the first of `bodies` that the server accepts. If it may have been applied, `edit` is recorded
@@ -98,39 +96,6 @@ impl Session<'_> {
             later.adaptations.push(Adaptation::ClearRejected);
         }
         ways
-    }
-
-    /// Records, for a warning, the secrets that a partial update has probably erased. No read shows a secret, so the evidence
-    /// is another omitted member that had a value `before` and is empty now.
-    pub(crate) async fn note_reset_secrets(
-        &mut self,
-        slot: usize,
-        element: &Element,
-        before: &Value,
-    ) -> Result<(), Failure> {
-        let (decision, list) = (&element.decision, self.list);
-        let omitted_secrets =
-            &decision.unchanged_secrets() - &decision.secrets_sent_by(&element.style);
-        if omitted_secrets.is_empty() {
-            return Ok(());
-        }
-        let Some(after) = self.locate(slot).await?.map(|stored| stored.value) else {
-            return Ok(());
-        };
-        let sent = decision.sent_by(&element.style);
-        let resets_omitted = list.members().iter().any(|attribute| {
-            let is_omitted = attribute.is_argument() && !sent.contains(&attribute.name);
-            is_omitted
-                && !is_empty(member(before, attribute.name))
-                && is_empty(member(&after, attribute.name))
-        });
-        for (address, _) in omitted_secrets {
-            if resets_omitted && is_empty(at(&after, &address)) {
-                let address = format!("{}.{address}", list.attribute.name);
-                self.parent.exchange.omitted_secrets().add_reset(address);
-            }
-        }
-        Ok(())
     }
 
     /// Waits for the `accepted` request for `slot`, which is then no longer doubtful.

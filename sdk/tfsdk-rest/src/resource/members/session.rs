@@ -13,12 +13,12 @@ use super::adoption;
 use super::list::List;
 use super::parent::ParentWrite;
 use super::sent_edit::SentEdit;
-use super::slots::{Lists, Situation, Slot};
+use super::slots::{Lists, Origin, Situation, Slot};
 use super::snapshot::Snapshot;
 use crate::convergence::keep_secrets;
 use crate::declaration::{Attribute, Presence};
 use crate::failure::Failure;
-use crate::resource::preserve::read_first;
+use crate::resource::preserve::contested;
 use crate::value::{collection, elements, member, put};
 use crate::wire::request::Phase;
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,10 +73,13 @@ pub(super) async fn write_list(
     if config.is_null() && !plan.is_null() {
         return Ok(());
     }
+    let origin = match content.phase {
+        Phase::Update => Origin::InState,
+        Phase::Create if adoption::always_exists(resource.declaration) => Origin::AlwaysExists,
+        Phase::Create => Origin::Created,
+    };
     let situation = Situation {
-        is_new: content.phase == Phase::Create,
-        has_existed: content.phase == Phase::Create
-            && adoption::always_exists(resource.declaration),
+        origin,
         is_shared: resource.declaration.binding.owns_listed.contains(&name),
         is_imported: resource.memory().is_imported(),
     };
@@ -130,10 +133,9 @@ impl<'a> Session<'a> {
         let has_all = |read: &Snapshot| expected.iter().all(|element| read.has(list, element));
         let snapshot = self.read_until(has_all).await?;
         // What someone else has changed since the plan must not be mistaken for an effect of this write.
-        let is_older_than_apply = !situation.is_new || situation.has_existed;
-        if is_older_than_apply {
+        if situation.origin != Origin::Created {
             let current = snapshot.object.clone();
-            read_first::mark_contested(
+            contested::note_read_of_members(
                 resource,
                 exchange,
                 [list.attribute],
@@ -148,7 +150,7 @@ impl<'a> Session<'a> {
             stored: &snapshot.elements,
         };
         self.slots = list.slots(lists, situation);
-        if !situation.is_new {
+        if situation.origin == Origin::InState {
             self.mark_races();
         } else if was_in_create {
             self.keep_secrets_from_create();

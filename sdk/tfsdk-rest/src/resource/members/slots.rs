@@ -11,9 +11,6 @@
 //! A [`Slot`] holds the result for one element. A *stored* element is one that the read has. `schedule` orders the slots.
 
 use super::list::List;
-use crate::convergence::{is_respelled, is_unread};
-use crate::declaration::{Attribute, Kind, Sent};
-use crate::value::{member, put};
 use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,13 +39,22 @@ pub(crate) struct Slot {
     pub need: Need,
 }
 
+/// Where the parent comes from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The write is an update, and its plan has shown the elements of the prior state.
+    #[default]
+    InState,
+    /// This apply has created it.
+    Created,
+    /// The create has only written an object that always exists. No plan has shown its elements.
+    AlwaysExists,
+}
+
 /// The circumstances of the write.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Situation {
-    /// Whether this apply has created the parent.
-    pub is_new: bool,
-    /// Whether that create has only written an object that always exists, whose elements no plan has shown.
-    pub has_existed: bool,
+    pub origin: Origin,
     /// Whether others have elements in the list too.
     pub is_shared: bool,
     /// Whether the prior state comes from an import.
@@ -61,14 +67,6 @@ pub(crate) struct Lists<'a> {
     pub planned: &'a [Value],
     pub prior: &'a [Value],
     pub stored: &'a [Value],
-}
-
-/// The positions of the slots that need requests, in their order.
-pub(crate) struct Schedule {
-    /// All that are not in `last_removals`.
-    pub first: Vec<usize>,
-    /// The removals that can wait until the end.
-    pub last_removals: Vec<usize>,
 }
 
 impl Slot {
@@ -99,7 +97,7 @@ impl List {
             }
         }
         let unpaired = self.pair_stored(&mut slots, lists, situation);
-        let owns_all_elements = situation.is_new && !situation.has_existed && !situation.is_shared;
+        let owns_all_elements = situation.origin == Origin::Created && !situation.is_shared;
         if owns_all_elements {
             slots.extend(unpaired.into_iter().map(|stored| Slot {
                 stored: stored.clone(),
@@ -107,6 +105,7 @@ impl List {
             }));
         }
         for slot in &mut slots {
+            // The state has only elements that exist.
             if slot.stored.is_null() {
                 slot.state = Value::Null;
             }
@@ -122,7 +121,7 @@ impl List {
 
     /// Whether this apply has sent the planned elements already, in the body of the parent's create.
     pub(crate) fn was_in_create(&self, situation: Situation) -> bool {
-        situation.is_new && self.is_in_create()
+        situation.origin != Origin::InState && self.is_in_create()
     }
 
     /// Gives each slot its stored element, and returns the stored elements that are left.
@@ -164,24 +163,19 @@ impl List {
         // The parent's create, the server or someone else has added the element.
         let is_taken_over = slot.state.is_null();
         if is_taken_over {
-            slot.state = as_configured(self.members(), planned, &slot.stored, was_in_create);
-            put(
-                &mut slot.state,
-                self.key.name,
-                member(planned, self.key.name).clone(),
-            );
+            slot.state = self.first_state(planned, &slot.stored, was_in_create);
         }
         // No request can change a fixed member, so only a new element could have the planned value.
         let fixed_change = self.fixed_change(planned, &slot.state, situation.is_imported);
         if fixed_change.is_some() {
-            // The plan of this update showed an addition, and no replacement.
-            if is_taken_over && !situation.is_new {
-                return Need::Conflict;
-            }
-            // If the create has just sent the element, the server would store it in the same way again. If the parent
-            // always exists, no plan has shown the element. In both cases it stays, and the write warns of the value.
-            if !was_in_create && !situation.has_existed {
-                return Need::Replace;
+            match situation.origin {
+                // The plan showed an addition, and no replacement.
+                Origin::InState if is_taken_over => return Need::Conflict,
+                Origin::InState => return Need::Replace,
+                Origin::Created if !was_in_create => return Need::Replace,
+                // The create has just sent the element, so the server would store it in the same way again. Or no plan
+                // has shown the element. In both cases it stays, and the write warns of the value.
+                Origin::Created | Origin::AlwaysExists => {}
             }
         }
         if self.updated_members(planned, &slot.state).is_empty() {
@@ -190,67 +184,18 @@ impl List {
             Need::Update
         }
     }
-
-    /// Orders the slots. Those that will fail come first, before anything is changed.
-    ///
-    /// Removals come last, because APIs refuse to be left without elements, and so that a refused addition loses nothing.
-    /// But `Web` is removed before `web` is added, or a server that ignores case would lose both.
-    pub(crate) fn schedule(&self, slots: &[Slot], planned: &[Value]) -> Schedule {
-        let needing = |need| (0..slots.len()).filter(move |at| slots[*at].need == need);
-        let added = Vec::from_iter(needing(Need::Add).filter_map(|at| slots[at].planned));
-        let is_readded = |at: &usize| {
-            let mut added = added.iter();
-            added.any(|new| self.have_similar_keys(&slots[*at].stored, &planned[*new]))
-        };
-        let (early, late): (Vec<_>, Vec<_>) = needing(Need::Remove).partition(is_readded);
-        let mut first = Vec::from_iter(needing(Need::Conflict).chain(needing(Need::Raced)));
-        first.extend(early);
-        for need in [Need::Update, Need::Add, Need::Replace] {
-            first.extend(needing(need));
-        }
-        Schedule {
-            first,
-            last_removals: late,
-        }
-    }
-}
-
-/// The first state of an element that the server already has: `stored` without the unconfigured values, and in the planned
-/// spelling. A value that no read shows is as planned if the parent's create has sent it, and otherwise null.
-fn as_configured(
-    members: &[Attribute],
-    planned: &Value,
-    stored: &Value,
-    was_in_create: bool,
-) -> Value {
-    let in_schema = members.iter().filter(|attribute| attribute.is_shown());
-    Value::object(in_schema.map(|attribute| {
-        let [planned, stored] = [planned, stored].map(|object| member(object, attribute.name));
-        let is_hidden = !attribute.returned || is_unread(attribute, stored, planned);
-        let was_sent = was_in_create && attribute.sent != Sent::OnUpdate;
-        let value = match (attribute.kind, planned, stored) {
-            (_, Value::Unknown(_), _) => stored.clone(),
-            (_, Value::Null, _) => Value::Null,
-            _ if is_hidden && was_sent => planned.clone(),
-            // Null differs from the plan, so the value is still to be sent.
-            _ if is_hidden => Value::Null,
-            (Kind::Object(inner), _, Value::Object(_)) => {
-                as_configured(inner, planned, stored, was_in_create)
-            }
-            _ if is_respelled(planned, stored) && !attribute.is_strict() => planned.clone(),
-            _ => stored.clone(),
-        };
-        (attribute.name, value)
-    }))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::declaration::{
-        Binding, Body, Equality, Resource, after_either, delete, list, patch, post, string,
+        Attribute, Binding, Body, Equality, Kind, Resource, after_either, delete, list, patch,
+        post, string,
     };
     use crate::resource::members::list::object_lists;
+    use crate::resource::members::schedule::Schedule;
+    use crate::value::member;
     use proptest::collection::btree_map;
     use proptest::prelude::*;
     use std::collections::BTreeMap;

@@ -16,7 +16,9 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Must the object be read before the write, and what have others changed in it? | `read_first` |
+//! | Which of their changes must not be taken for the server's? | `contested` |
 //! | How is it read with its JSON, and until it is fresh? | `reads` |
+//! | Must that read include the further reads? | `further` |
 //! | What is known of the object just before the writes? | `before` |
 //! | Which unmanaged properties must a `PUT` send back? | `unmanaged` |
 //! | Which other settings must a request send that replaces a sub-object? | `sub_objects` |
@@ -24,6 +26,8 @@
 //! | Which unchanged values can the request leave out? | `unchanged` |
 
 pub(crate) mod before;
+pub(crate) mod contested;
+mod further;
 pub(crate) mod read_first;
 pub(crate) mod reads;
 pub(crate) mod repeat;

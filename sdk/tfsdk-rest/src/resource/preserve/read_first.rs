@@ -8,17 +8,17 @@
 //!
 //! A partial update with `If-Match` is *guarded*: it fails after any such change, and so needs no read.
 
+use super::contested::{is_left_to_server, record_contested};
 use super::reads::{self, Awaited};
 use super::{before, unmanaged};
 use crate::convergence::Theirs;
-use crate::declaration::{Attribute, Body, IfMatch, Kind};
-use crate::exchange::{Exchange, further_reads};
+use crate::declaration::{Body, IfMatch};
+use crate::exchange::further_reads;
 use crate::failure::Failure;
-use crate::resource::RestResource;
 use crate::resource::ownership::shared_collections;
 use crate::resource::state::settle;
 use crate::resource::write::Write;
-use crate::value::{at, changed, is_empty_for, member, put};
+use crate::value::{at, member, put};
 use crate::wire::request::{Decision, View, kind};
 use tfsdk::Value;
 
@@ -31,6 +31,7 @@ pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
     }
     // This reads only if the body must send unmanaged properties back. `read_baseline` reads otherwise.
     unmanaged::read_before_write(write).await?;
+    // A guarded update needs no read to notice the changes of others, but its body may still be built from one.
     if !needs_hidden_parts(write) && is_guarded(write) {
         return Ok(());
     }
@@ -145,69 +146,4 @@ pub(crate) fn keeping_changes_of_others(write: Write<'_>) -> Decision {
         decision.keep_theirs(changes);
     }
     decision
-}
-
-/// Records which of `attributes`, the collections under `members`, someone else has changed since the plan. `stored`
-/// was read just before their requests, and so counts as their baseline.
-pub(crate) fn mark_contested(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    attributes: impl IntoIterator<Item = &'static Attribute>,
-    prior: &Value,
-    stored: Value,
-) {
-    let attributes = Vec::from_iter(attributes);
-    for attribute in &attributes {
-        let value = member(&stored, attribute.name).clone();
-        exchange
-            .concurrent_changes()
-            .record_late_read(attribute.name, value);
-    }
-    let refreshed = settle::refreshed(resource, prior, stored);
-    record_contested(exchange, attributes, prior, refreshed);
-}
-
-/// Records the `attributes` that have another value, and no empty one, in `refreshed`: the state that a refresh would
-/// give now.
-fn record_contested(
-    exchange: &Exchange<'_>,
-    attributes: impl IntoIterator<Item = &'static Attribute>,
-    prior: &Value,
-    refreshed: Value,
-) {
-    let contested = attributes.into_iter().filter(|attribute| {
-        let current = member(&refreshed, attribute.name);
-        !is_empty_for(attribute, current)
-            && changed(attribute, current, member(prior, attribute.name))
-    });
-    let names = contested.map(|attribute| attribute.name).collect();
-    exchange
-        .concurrent_changes()
-        .record_contested(names, refreshed);
-}
-
-/// Whether the server will choose the value of `attribute` or of a member: the plan removes it, or lacks it in a new
-/// object. `plan` and `prior` are the object around the attribute, and `prior` is `None` if that is new.
-fn is_left_to_server(attribute: &Attribute, plan: &Value, prior: Option<&Value>) -> bool {
-    if !attribute.is_argument() || !attribute.returned {
-        return false;
-    }
-    let planned = member(plan, attribute.name);
-    let old = prior.map(|prior| member(prior, attribute.name));
-    if let (Kind::Object(members), Value::Object(_)) = (attribute.kind, planned) {
-        let old = old.filter(|old| !old.is_null());
-        return members
-            .iter()
-            .any(|member| is_left_to_server(member, planned, old));
-    }
-    // A variant that is not chosen has no value.
-    if attribute.is_form() {
-        return false;
-    }
-    match old {
-        // The plan removes the value.
-        Some(old) => planned.is_null() && !old.is_null(),
-        // The object around it is new, and the plan gives it no value.
-        None => planned.is_null() || planned.is_unknown(),
-    }
 }

@@ -11,7 +11,7 @@ use super::reads::unread;
 use crate::declaration::{Method, Operation, Resource};
 use crate::exchange::{Exchange, PreRead, further_reads};
 use crate::failure::Failure;
-use crate::resource::side_effects::erased::is_erased;
+use crate::resource::side_effects::reset::is_erased;
 use crate::resource::switches;
 use crate::resource::write::{self, Write};
 use crate::value::{member, pointer};

@@ -8,29 +8,28 @@
 //!
 //! A partial body needs this too if it replaces a nested object.
 
-use super::before::is_from_further_read;
+use super::further::needs_further_reads;
 use super::read_first;
 use super::reads::{self, Awaited};
 use crate::declaration::{Attribute, Body, Resource, Sent};
-use crate::exchange::{Exchange, further_reads};
+use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::{self, in_parent};
 use crate::resource::ownership::shared_collections;
 use crate::resource::write::{self, Write};
-use crate::resource::{RestResource, read, switches};
+use crate::resource::{RestResource, switches};
 use crate::value::{at, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{
-    Decision, Effect, Masks, Phase, View, carries, is_form, is_json_object, kind,
-};
+use crate::wire::request::{Decision, Masks, Phase, View, carries, is_form, is_json_object, kind};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// Reads the object if `write` could erase unmanaged properties and can send them back, and records them in the
-/// exchange's `PreRead`. Returns the object if it was read.
+/// exchange's `PreRead`. Returns the object, or `None` if no read was needed or the object is gone.
 pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>, Failure> {
     let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
+    // These two hold for any read before this write, also for one that another module sends.
     if resets_omitted(write) {
         exchange.pre_read().mark_blanks_omitted();
     }
@@ -79,7 +78,7 @@ fn may_erase_unmanaged(write: Write<'_>) -> bool {
 }
 
 /// Whether the JSON that a body replaces with `attribute` may hold more than Terraform's value.
-fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> bool {
+pub(super) fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> bool {
     let has_nested_objects = !attribute.kind.members().is_empty();
     if has_nested_objects || shares_property_with_computed(write.resource.declaration, attribute) {
         return true;
@@ -108,57 +107,12 @@ fn shares_property_with_computed(declaration: &'static Resource, attribute: &Att
     attributes.any(|other| other.is_sent_back() && property(other) == property(attribute))
 }
 
-/// Whether the main read is not enough, because the body replaces an attribute that only a further read returns.
-fn needs_further_reads(write: Write<'_>) -> bool {
-    let (exchange, operation, decision) = (write.exchange, write.operation, write.decision);
-    let declaration = write.resource.declaration;
-    let is_further = |attribute: &Attribute| is_from_further_read(declaration, attribute);
-    let is_unchanged = |attribute: &Attribute| decision.effect(attribute) == Effect::Keep;
-    // A collection under `members` is changed by requests of its own, and not by this body.
-    let is_sent_whole = |attribute: &Attribute| !members::has_members(declaration, attribute);
-    let mut further_in_body =
-        write::in_body(declaration, operation).filter(|attribute| is_further(attribute));
-
-    // The server resets what a body omits, so the body repeats such an attribute.
-    if resets_omitted(write) && further_in_body.next().is_some() {
-        return true;
-    }
-    let may_erase_nested = read::has_further_reads(declaration)
-        && is_json_object(operation)
-        && decision.changes().any(|attribute| {
-            is_further(attribute)
-                && is_sent_whole(attribute)
-                && may_contain_unmanaged(write, attribute)
-        });
-    if may_erase_nested {
-        return true;
-    }
-    // The body repeats a value that an expression converts. Converting it back may round it, as from 1 GB to 1000 MB
-    // where the server has 1500, so it must go back as it was read.
-    for attribute in decision.replaced_by(operation) {
-        let is_converted = exchange
-            .transforms
-            .is_some_and(|transforms| transforms.converts(attribute.name));
-        let may_repeat_elements = attribute.kind.element().is_some() && is_sent_whole(attribute);
-        let is_repeated = may_repeat_elements || is_unchanged(attribute);
-        if is_further(attribute) && is_converted && is_repeated {
-            return true;
-        }
-    }
-    // A full body repeats an unchanged value that someone may have changed since the plan. Noticing that is worth one
-    // further read, but not several.
-    has_full_body(write)
-        && is_json_object(operation)
-        && further_reads::of(declaration).count() == 1
-        && further_in_body.any(|attribute| is_sent_whole(attribute) && is_unchanged(attribute))
-}
-
 /// Whether an earlier update has shown that the server resets what this request omits.
-fn resets_omitted(write: Write<'_>) -> bool {
+pub(super) fn resets_omitted(write: Write<'_>) -> bool {
     write.resource.memory().blanks_omitted() && write.is_main()
 }
 
-fn has_full_body(write: Write<'_>) -> bool {
+pub(super) fn has_full_body(write: Write<'_>) -> bool {
     kind(write.operation) == Body::Full || is_echo_in_create(write)
 }
 

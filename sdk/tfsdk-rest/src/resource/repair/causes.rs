@@ -1,13 +1,15 @@
 //! Decides why an attribute is not as planned after a write, and so whether a repair may send it. A repair must not undo
 //! a change that someone else has made.
 //!
-//! | `note` is planned as `"a"`. The request | Read before | Read after | Cause |
-//! | --- | --- | --- | --- |
-//! | Had it | | `""` | `NotStored` |
-//! | Omitted it | `"a"` | `""` | `Reset` |
-//! | Omitted it | `"a"` | `"b"` | `Replaced` |
-//! | Omitted it | Failed | `""` | `Empty` |
-//! | Omitted it | `"b"` | `"b"` | `Others` |
+//! `note` is `"a"` in the plan. A repair sends it for every cause but `Others`.
+//!
+//! | The request | Read before | Read after | Cause | The apply warns that it may undo someone's change |
+//! | --- | --- | --- | --- | --- |
+//! | Had it | | `""` | `NotStored` | No |
+//! | Omitted it | `"a"` | `""` | `Reset` | No |
+//! | Omitted it | `"a"` | `"b"` | `Replaced` | Yes, unless another attribute is `Reset` |
+//! | Omitted it | Failed, or `"b"` | `""` | `Empty` | Yes |
+//! | Omitted it | Failed, or `"b"` | `"b"` | `Others` | |
 
 use super::goal::Goal;
 use crate::convergence::Theirs;
@@ -21,6 +23,7 @@ use crate::resource::write;
 use crate::value::{changed, elements, member};
 use crate::wire::request::{Phase, View, is_json_patch, is_merge_patch};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cause {
@@ -126,9 +129,9 @@ impl Case<'_> {
         })
     }
 
-    /// The cause for a value that no request had, by the last four rows of the table above.
+    /// The cause for a value that no request had.
     fn cause_for_omitted(&self, attribute: &Attribute) -> Cause {
-        let (name, memory) = (attribute.name, self.written.resource.memory());
+        let name = attribute.name;
         let (old, new) = (
             member(&self.before.stored, name),
             member(&self.after.stored, name),
@@ -136,22 +139,17 @@ impl Case<'_> {
         let is_untouched_by_write =
             self.before.read.contains(name) && !changed(attribute, new, old);
         if is_untouched_by_write {
-            return Cause::Others;
+            Cause::Others
+        } else if self.was_intact(name) {
+            self.cause_if_intact(attribute, old, new)
+        } else {
+            self.cause_if_not_intact(attribute)
         }
-        let is_empty = self.goal.has_lost_filled(name)
-            || is_default(attribute, &memory, member(&self.goal.refreshed, name));
-        // Someone else had changed the value before the write, or no read shows what it was.
-        if !self.was_intact(name) {
-            // The server is known to reset omitted values, and the update has omitted this one to keep someone else's
-            // change. Its new value is then the server's, even if it is not empty.
-            let was_spared = memory.blanks_omitted() && self.before.has_drifted(name);
-            return if is_empty || was_spared {
-                Cause::Empty
-            } else {
-                Cause::Others
-            };
-        }
-        if is_empty {
+    }
+
+    /// The value was as planned until the write, so it has changed from `old` to `new` at about that time.
+    fn cause_if_intact(&self, attribute: &Attribute, old: &Value, new: &Value) -> Cause {
+        if self.is_empty_or_default(attribute) {
             return Cause::Reset;
         }
         if self.is_standard_patch() {
@@ -167,8 +165,27 @@ impl Case<'_> {
         }
     }
 
-    /// Whether the attribute was as in the prior state when an update omitted it. A request for one of the `members`
-    /// shows nothing about what an update omits.
+    /// Someone else had changed the value before the write, or no read shows what it was.
+    fn cause_if_not_intact(&self, attribute: &Attribute) -> Cause {
+        // The server is known to reset omitted values, and the update has omitted this one to keep someone else's
+        // change. Its new value is then the server's, even if it is not empty.
+        let resets_omitted = self.written.resource.memory().blanks_omitted();
+        let is_expected_reset = resets_omitted && self.before.has_drifted(attribute.name);
+        if self.is_empty_or_default(attribute) || is_expected_reset {
+            Cause::Empty
+        } else {
+            Cause::Others
+        }
+    }
+
+    fn is_empty_or_default(&self, attribute: &Attribute) -> bool {
+        let (name, memory) = (attribute.name, self.written.resource.memory());
+        self.goal.has_lost_filled(name)
+            || is_default(attribute, &memory, member(&self.goal.refreshed, name))
+    }
+
+    /// Whether the attribute was as in the prior state when an update omitted it. The ledger has no `entries` if only
+    /// requests for `members` were sent, and those show nothing about what an update omits.
     fn was_intact(&self, name: &str) -> bool {
         let has_updated = !self.written.exchange.ledger().entries().is_empty();
         has_updated && self.before.intact.contains(name)

@@ -1,6 +1,9 @@
 //! Works out what the object should have after a write, from the plan and from the object itself. A repair is sent only
 //! if the object misses that [`Goal`]. The goal is not quite the plan, because the server chooses some values.
 //!
+//! The `target` is what the state should show. The repair's body is built from `restored`, which also has the values that
+//! the state does not show.
+//!
 //! | Attribute | Plan | Object | `target` | `restored` |
 //! | --- | --- | --- | --- | --- |
 //! | `note`, configured | `"shy"` | `""` | `"shy"` | `"shy"` |
@@ -46,18 +49,23 @@ impl Goal {
         // The plan may have an unknown value for a removed argument. The comparison needs null there.
         let with_removals = written.decision.with_removals(content.plan);
         let compared = compare(attributes, &with_removals, &refreshed, Against::Plan);
+        let is_refresh_as_planned = compared.differences.is_empty();
 
+        // This is the plan, with the refreshed values in place of its unknown ones.
         let mut target = compared.value;
         accept_added_elements(written, observed, &refreshed, &mut target);
         take_server_choices(attributes, [content.config, &refreshed], &mut target);
         // A repair must not set a lowered flag to true again: that could undo a check of the server.
-        let write_and_result = (content, &observed.stored);
-        let mut lowered = replace_lowered(
-            attributes,
-            write_and_result,
-            &Value::Bool(false),
-            &mut target,
-        );
+        let replace_lowered_by = |replacement: Value, object: &mut Value| {
+            let addresses = replace_lowered(
+                attributes,
+                (content, &observed.stored),
+                &replacement,
+                object,
+            );
+            !addresses.is_empty()
+        };
+        let mut has_lowered_flag = replace_lowered_by(Value::Bool(false), &mut target);
 
         let mut restored = target.clone();
         restore_blanked(
@@ -66,21 +74,19 @@ impl Goal {
             [content.prior, &observed.stored],
             &mut restored,
         );
-        // That may have restored a lowered flag as true, so it is taken out again.
-        lowered.extend(replace_lowered(
-            attributes,
-            write_and_result,
-            &Value::Null,
-            &mut restored,
-        ));
+        // That may have restored a flag that the server once filled in as true, and has now lowered. It becomes null,
+        // so that the repair does not send that true.
+        has_lowered_flag |= replace_lowered_by(Value::Null, &mut restored);
+        // A derived value that the server has emptied gets its old value.
         derived.restore_blanked(&mut restored);
 
-        if is_as_planned && compared.differences.is_empty() && restored == target {
+        let has_lost_servers_value = restored != target;
+        if is_as_planned && is_refresh_as_planned && !has_lost_servers_value {
             return None;
         }
         Some(Self {
             differences: compare(attributes, &target, &refreshed, Against::Plan).differences,
-            has_lowered_flag: !lowered.is_empty(),
+            has_lowered_flag,
             refreshed,
             target,
             restored,

@@ -12,6 +12,7 @@
 //! | What should the object have, and where does it differ? | `goal` |
 //! | Is the server or someone else to blame for a difference? | `causes` |
 //! | How else can a kept value be cleared? | `clear` |
+//! | Which lost values are worth another request? | `lost` |
 //! | Which values does the repair send? | `plan` |
 //!
 //! This file sends the repair, and has its warnings.
@@ -19,6 +20,7 @@
 mod causes;
 mod clear;
 mod goal;
+mod lost;
 pub(crate) mod plan;
 
 use super::preserve::unmanaged;

@@ -11,21 +11,24 @@
 //! | `repeat_unchanged` | The other configured arguments, which this request could reset in turn |
 //! | `repeat_changed` | `name`, for the same reason |
 //! | `resend_changes_of_others` | An unconfigured `owner` that someone has set since the plan |
+//!
+//! The first two steps decide whether there is a repair. The others protect the remaining values. How far they go depends
+//! on the evidence that the server resets what a body omits: it is *proven* if a value was intact before the write, and
+//! merely *expected* if the value is empty and no read shows it intact.
 
 use super::causes::{self, Cause, Causes};
 use super::clear::clear_kept;
 use super::goal::Goal;
+use super::lost::restore_lost;
 use super::{Repair, Round};
 use crate::client::observe::Adaptation;
-use crate::convergence::findings::Mismatch;
-use crate::declaration::{Body, Kind, Operation, Presence, Resource};
+use crate::declaration::{Kind, Operation, Presence, Resource};
 use crate::resource::preserve::repeat::{self, Unreturned};
 use crate::resource::side_effects::resent_secrets;
 use crate::resource::state::settle::{Observed, Written};
-use crate::resource::update::{decide, verify};
-use crate::resource::write;
+use crate::resource::update::verify;
 use crate::value::{is_zero, member};
-use crate::wire::request::{Decision, Phase, View, kind, may_be_merged};
+use crate::wire::request::{Decision, Phase, may_be_merged};
 
 /// The repair by `operation`; `None` if the object is as planned, or if the repair would only repeat a request.
 pub(crate) fn plan_repair(
@@ -39,9 +42,11 @@ pub(crate) fn plan_repair(
         return None;
     }
     let goal = Goal::if_missed(written, observed)?;
+    // Sending a secret that the server has lost overwrites nothing, so it needs no warning.
     resent_secrets::note_lost(resource.declaration, exchange, &goal.differences);
     let causes = causes::causes(written, observed, &goal, operation);
     let mut repair = clear_kept(written, observed, &goal, operation, round);
+    // The second round only clears the removed keys that have survived the first.
     if round == Round::First {
         restore_lost(written, &goal, &causes, &mut repair);
     }
@@ -64,81 +69,6 @@ fn can_repair_by(declaration: &'static Resource, operation: &Operation) -> bool 
     !may_change_id && declaration.binding.element.is_none() && declaration.binding.read.is_some()
 }
 
-/// Adds the values that the server has not stored or has reset, each with the adaptation under which it is logged.
-fn restore_lost(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut Repair) {
-    let (declaration, memory) = (written.resource.declaration, written.resource.memory());
-    let operation = repair.operation;
-    let derived =
-        Vec::from_iter(decide::derived_attributes(declaration, &memory, written.content).names());
-    // Sending the same request again would have the same result.
-    let is_new_request = differs_from_sent_requests(written, operation);
-    let has_certain_reset = causes.values().any(|cause| *cause == Cause::Reset);
-    for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
-    {
-        let name = attribute.name;
-        let Some(&cause) = causes.get(name) else {
-            continue;
-        };
-        let is_blank = goal.has_mismatch(name, Mismatch::Missing) || goal.has_lost_filled(name);
-        let is_lost = is_blank || goal.has_mismatch(name, Mismatch::Changed);
-        // The exception is a derived value such as a slug. Even a full body omits it, so that the server derives it
-        // again. If the server has emptied it instead, a body with the old slug is a new request.
-        let is_blank_slug = is_blank && derived.contains(&name);
-        let can_help = is_new_request || is_blank_slug;
-        if !is_lost || !can_help {
-            continue;
-        }
-        let adaptation = match cause {
-            Cause::Others => continue,
-            _ if written.content.phase == Phase::Create => Adaptation::CompleteCreate,
-            _ if !written.exchange.is_main(operation) => Adaptation::RepeatFollowUp,
-            _ if !is_new_request => Adaptation::ResendDerived,
-            Cause::NotStored => Adaptation::ResendIgnored,
-            Cause::Reset | Cause::Replaced => Adaptation::RestoreReset,
-            Cause::Empty => Adaptation::RestoreEmpty,
-        };
-        repair.adaptations.insert(adaptation);
-        repair.lost.push(name);
-        // If the server has certainly reset one value, it has probably replaced the others too.
-        let may_be_change_of_others = match cause {
-            Cause::Empty => true,
-            Cause::Replaced => !has_certain_reset,
-            _ => false,
-        };
-        if may_be_change_of_others {
-            repair.doubtful.push(name);
-        }
-    }
-}
-
-/// Whether `operation` with all values would be another request than those that were sent.
-fn differs_from_sent_requests(written: Written<'_>, operation: &Operation) -> bool {
-    let ledger = written.exchange.ledger();
-    let first_sent = ledger
-        .accepted()
-        .next()
-        .map_or(operation, |entry| entry.operation);
-    let is_main = written.exchange.is_main(operation);
-    match written.content.phase {
-        // Only the update repairs a create, and not if one `PUT` both creates and updates.
-        Phase::Create => {
-            is_main && (first_sent.method, first_sent.path) != (operation.method, operation.path)
-        }
-        // A partial body had only the changes, while a full one had all values already.
-        Phase::Update if is_main => kind(operation) == Body::Changed,
-        // A follow-up may be an action, so one that was sent is not repeated. One that was not sent can put back what
-        // the main request has erased.
-        Phase::Update => {
-            // Even a partial body erases the follow-up's `layout.stalls` if it replaces `layout`.
-            let shares_object = written.resource.options.has_exact_writes
-                && write::in_body(written.resource.declaration, operation)
-                    .any(|attribute| ledger.accepted().any(|entry| entry.has(attribute)));
-            let was_replaced = View::of(first_sent) == View::Whole || shares_object;
-            was_replaced && !ledger.has_accepted(operation)
-        }
-    }
-}
-
 /// Gives the repair the unconfigured values that the server has chosen. The repair must not erase them, and restores
 /// those that the update has reset.
 fn keep_servers_values(
@@ -148,11 +78,13 @@ fn keep_servers_values(
     repair: &mut Repair,
 ) {
     if repair.expects_resets() {
-        undo_resets(written, &mut repair.decision);
+        resend_chosen_values(written, &mut repair.decision);
     }
+    // The body also has the values that the server once filled in, and that the state does not show.
     repair
         .decision
         .keep_filled(&observed.compared.learned, &goal.target);
+    // The goal already has such a flag as false. This only logs that.
     if goal.has_lowered_flag {
         repair.adaptations.insert(Adaptation::KeepLowered);
     }
@@ -160,7 +92,7 @@ fn keep_servers_values(
 
 /// Adds the values that the server had chosen, that the plan keeps, and that the update has omitted. Booleans are left
 /// out, so that a flag such as `verified` is never set to true again.
-fn undo_resets(written: Written<'_>, decision: &mut Decision) {
+fn resend_chosen_values(written: Written<'_>, decision: &mut Decision) {
     let (carried, content) = (verify::carried_by(written), written.content);
     for attribute in written.resource.declaration.attributes {
         let (name, planned) = (attribute.name, member(content.plan, attribute.name));
@@ -198,6 +130,7 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
     for name in names.iter().chain(&repair.lost) {
         // A kept attribute already has the value that clears it, and someone else's change is left alone.
         if !repair.kept.contains(name) && causes.get(name) != Some(&Cause::Others) {
+            // The body has the planned value, as a change from the one that the server has now.
             repair
                 .decision
                 .resend_over(name, member(&goal.refreshed, name).clone());

@@ -14,19 +14,27 @@
 //! | What can still be said if the update has ended without that comparison? | `after_failure` |
 //! | Was the read before the write missing or outdated? | `unchecked` |
 //! | Which values are lost that a request could not send back? | `erased` |
-//! | Which of those are secrets that reads mask? | `masked` |
+//! | Has the object lost a withheld property? | `withheld` |
+//! | Does the new value of a property look like a reset? | `reset` |
+//! | Which of the lost values are secrets that reads mask? | `masked` |
+//! | Which does the plan remove on purpose? | `intended` |
 //! | Which other unmanaged properties, or elements of others, are lost? | `losses` |
 //! | What has changed in the parts of the object that a conversion hides? | `hidden_losses` |
+//! | Which of those changes have the writes caused? | `blame` |
 //! | Which secrets were sent again, although the plan did not change them? | `resent_secrets` |
 
 pub(crate) mod after_failure;
+mod blame;
 pub(crate) mod erased;
 mod hidden_losses;
+mod intended;
 pub(crate) mod losses;
 mod masked;
 pub(crate) mod resent_secrets;
+pub(crate) mod reset;
 pub(crate) mod unchecked;
 pub(crate) mod unplanned;
+mod withheld;
 
 use super::RestResource;
 use crate::exchange::Exchange;

@@ -7,6 +7,9 @@
 //! | An expression has added it to the body | It was sent again |
 //! | An expression has left it out of a `PUT` | It may be erased |
 //! | The update of an element has omitted it, and has reset other values | It may be erased |
+//!
+//! `repair::plan` calls two functions to avoid the first warning: `can_omit_from_repair` keeps the secret out of a repair,
+//! and `note_lost` records that the server had erased it, so that sending it again overwrites nothing.
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::{Difference, observations};

@@ -173,9 +173,9 @@ async fn send_and_verify(
     members: &mut PendingMembers,
     response: &mut UpdateResponse,
 ) -> Result<(), Failure> {
-    let Some(finished) = send::send_requests(update, members, response).await? else {
-        // Ctrl-C has ended the wait. The state has the planned values, and the next run resumes it.
-        return Ok(());
+    let finished = match send::send_requests(update, members, response).await? {
+        send::Ending::Finished(finished) => *finished,
+        send::Ending::Interrupted => return Ok(()),
     };
     let written = Written {
         resource: update.resource,

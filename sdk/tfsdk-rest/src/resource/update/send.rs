@@ -7,6 +7,9 @@
 //! PUT   /pets/1/owner    the follow-ups
 //! POST  /pets/1/toys     the requests for single members
 //! ```
+//!
+//! The steps keep two things current. `response.state` is what Terraform saves if the next step fails. [`Progress`] has
+//! the latest id, and the `returned` object, which spares `verify` a read unless a later request has outdated it.
 
 use super::progress::{self, Progress, Waited};
 use super::{Update, decide, rename};
@@ -20,9 +23,15 @@ use crate::resource::state::interrupted;
 use crate::resource::state::settle::plan_or_prior;
 use crate::resource::write::{self, FollowUp, Write, attempts, check, follow_ups, refusals};
 use crate::resource::{read, waiting};
-use crate::wire::request::Content;
 use tfsdk::resource::UpdateResponse;
 use tfsdk::{Diagnostics, Value};
+
+pub(super) enum Ending {
+    Finished(Box<Finished>),
+    /// Ctrl-C has ended the wait for the main request, and no other request was due. The state has the planned values,
+    /// and the next run resumes the wait.
+    Interrupted,
+}
 
 /// An update whose requests have all been accepted.
 pub(super) struct Finished {
@@ -31,18 +40,17 @@ pub(super) struct Finished {
     pub progress: Progress,
 }
 
-/// Sends all requests of the update. Returns `None` if Ctrl-C has ended the wait for the main request. That is an error
-/// instead if follow-ups or requests for members are still due.
+/// Sends all requests of the update.
 pub(super) async fn send_requests(
     update: Update<'_>,
     members: &mut PendingMembers,
     response: &mut UpdateResponse,
-) -> Result<Option<Finished>, Failure> {
+) -> Result<Ending, Failure> {
     let (resource, exchange) = (update.resource, update.exchange);
     let (request, decision) = (update.request, update.decision);
     let declaration = resource.declaration;
     check::check_updatable_at_all(resource, decision)?;
-    let omitted_secrets = omitted_secrets(update, &mut response.diagnostics);
+    let omitted_secrets = find_and_warn_of_omitted_secrets(update, &mut response.diagnostics);
     let requests = decide::update_requests(resource, decision);
     let due = &requests.follow_ups;
     let mut progress = Progress {
@@ -58,7 +66,7 @@ pub(super) async fn send_requests(
         let waited = send_and_await_main(update, main, due, &mut progress, response).await?;
         if waited == Waited::Interrupted {
             interrupted::fail_if_update_incomplete(due, members)?;
-            return Ok(None);
+            return Ok(Ending::Interrupted);
         }
     } else if let Some(first) = due.first() {
         // Without a main request, the read before the update precedes the first follow-up.
@@ -74,20 +82,25 @@ pub(super) async fn send_requests(
     if progress.has_follow_ups {
         send_follow_ups(update, due, &mut progress, &mut response.state).await?;
     }
+    // The requests were accepted without these secrets, so later plans need not warn of them again.
     check::note_left_out(&resource.private, request.config, omitted_secrets);
     rename::confirm_rename(update, &mut response.state).await?;
 
     let mut known = progress::known_after(update, &progress, &response.state);
-    let has_member_requests = send_members(update, members, &mut known).await?;
+    let has_changed_members = send_members(update, members, &mut known).await?;
     // The response to the main request is outdated, or lacks the attributes of further reads, so `verify` must read.
-    if has_member_requests || read::has_further_reads(declaration) {
+    if has_changed_members || read::has_further_reads(declaration) {
         progress.returned = None;
     }
-    Ok(Some(Finished { known, progress }))
+    Ok(Ending::Finished(Box::new(Finished { known, progress })))
 }
 
-/// The secrets that the requests may erase. Warns of those that the plan could not see.
-fn omitted_secrets(update: Update<'_>, diagnostics: &mut Diagnostics) -> Vec<String> {
+/// The secrets that the requests may erase by omitting them. The plan has warned of these, except for those under
+/// `ignore_changes`, which it cannot see. Those get their warning here.
+fn find_and_warn_of_omitted_secrets(
+    update: Update<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Vec<String> {
     let announced = check::secrets_at_risk(update.resource, update.decision);
     let ignored =
         check::warn_of_ignored_secrets(update.resource, update.decision, &announced, diagnostics);
@@ -183,32 +196,36 @@ async fn send_follow_ups(
         decision.content().plan,
         state,
     );
-    let values = (decision, &progress.arguments);
     Box::pin(follow_ups::send_follow_ups(
-        resource, exchange, values, due, state,
+        resource,
+        exchange,
+        (decision, &progress.arguments),
+        due,
+        state,
     ))
     .await?;
+    // The response to the main request lacks what the follow-ups have changed.
     progress.returned = None;
     Ok(())
 }
 
-/// Adds and removes single elements of the collections under `members`. Returns whether that took any request.
+/// Adds and removes single elements of the collections under `members`. Returns whether the plan changes any
+/// such collection. If so, `known` gets its new elements.
 async fn send_members(
     update: Update<'_>,
     members: &mut PendingMembers,
     known: &mut Value,
 ) -> Result<bool, Failure> {
     let (resource, exchange) = (update.resource, update.exchange);
-    let (request, decision) = (update.request, update.decision);
-    let planned = Content::update(request.config, request.plan, request.prior);
-    let has_requests = Box::pin(members::write_members(
-        resource, exchange, planned, decision, known, members,
+    let (content, decision) = (update.content, update.decision);
+    let has_changed_members = Box::pin(members::write_members(
+        resource, exchange, content, decision, known, members,
     ))
     .await?;
-    if has_requests {
+    if has_changed_members {
         members.keep_in(known);
         // The read before the update has the former members. A repair must read again, or it would send them back.
         exchange.pre_read().expire();
     }
-    Ok(has_requests)
+    Ok(has_changed_members)
 }

@@ -5,6 +5,9 @@
 //! | --- | --- | --- |
 //! | `name`, which reads return | The object has the value, if need be after a `repair` | `state::settle` |
 //! | `password`, which they do not | The ledger has an accepted request with it | `write::check` |
+//!
+//! `state::settle` and `repair` also ask [`carried_by`] which attributes the requests have sent, since the comparison
+//! learns the server's normalisations only from those.
 
 use super::progress::Progress;
 use super::{aliases, decide, read_back, unsent};

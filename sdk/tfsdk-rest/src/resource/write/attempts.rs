@@ -1,5 +1,5 @@
 //! The loop that sends every update-like request (the main one, a follow-up, a repair, or the request for a member) until
-//! the server accepts it, or no other body is left. Each accepted or doubtful request goes into the ledger.
+//! the server accepts it, or no other body is left. `object_attempt` and `members::attempt` send the single requests.
 //!
 //! A *way* is one body that expresses the decision. The *plainest* body has all arguments and no unmanaged property.
 //!
@@ -10,21 +10,21 @@
 //! {"note": null, "name": "a"}   200
 //! ```
 
+use super::Write;
+use super::object_attempt::{Attempt, attempt_object, is_invalid_request};
 use super::rejection::{self, Fallbacks};
 use super::ways::{self, Way};
-use super::{Write, acceptance, batches, follow_ups, reported_error};
 use crate::client::observe::Adaptation;
-use crate::declaration::{Attribute, Body, Step};
+use crate::declaration::Body;
 use crate::exchange::ledger::Outcome;
-use crate::exchange::{PreRead, Refusal, Reply, Retries};
-use crate::failure::{Failure, Rejection};
-use crate::resource::concurrency::{etag, shared_object};
-use crate::resource::members::{MemberWrite, attempt};
+use crate::exchange::{Refusal, Reply};
+use crate::failure::Failure;
+use crate::resource::members::MemberWrite;
+use crate::resource::members::attempt::attempt_member;
 use crate::resource::preserve::repeat::{self, Unreturned};
-use crate::resource::preserve::{sub_objects, unmanaged};
-use crate::resource::update::patch_parents::{self, Parents};
-use crate::resource::waiting::references;
-use crate::wire::request::{Decision, kind};
+use crate::resource::preserve::sub_objects;
+use crate::resource::update::patch_parents;
+use crate::wire::request::kind;
 use std::sync::Arc;
 
 /// What a write is for. That decides how one attempt is sent, and what happens when the server has rejected every way.
@@ -32,34 +32,18 @@ pub(crate) enum Target<'t, 'm> {
     /// A planned request. As a last resort, all ways are tried again with the plainest body, which may erase unmanaged
     /// properties.
     Planned,
-    /// A repair, or the reset of values by a destroy. Neither is worth erasing unmanaged properties.
+    /// A repair, or the reset of values by a destroy. Neither is worth erasing the object's unmanaged properties.
     Correction,
     /// The request for one element of a collection under `members`, which builds and sends its own attempts.
     Member(&'t mut MemberWrite<'m>),
 }
 
-/// What the next request of a write takes over from the earlier ones.
-#[derive(Default)]
-struct Attempt<'a> {
-    way_index: usize,
-    /// The rejection of the first way, which is reported if all fail.
-    first_rejection: Option<Reply>,
-    fallbacks: Fallbacks,
-    /// The changes that earlier `batches` have made.
-    sent: Vec<&'static Attribute>,
-    /// The objects that a JSON Patch must add around its values.
-    parents: Parents,
-    /// The unmanaged properties of the sub-object that a follow-up replaces, as `PUT /repos/1/protection` does.
-    other_settings: PreRead,
-    /// The pauses while the server does not know a new object that the request refers to.
-    reference_pauses: Option<Retries<'a>>,
-}
-
-impl Attempt<'_> {
-    fn switch_to_way(&mut self, index: usize) {
-        self.way_index = index;
-        self.reference_pauses = None;
-    }
+/// The result of one request.
+pub(crate) enum Attempted {
+    /// The server's last word on this way.
+    Final(Reply),
+    /// The same way needs another request: a retry, or the next batch.
+    Again,
 }
 
 /// Sends the main request or a follow-up, in any way that the server accepts.
@@ -101,49 +85,59 @@ pub(crate) async fn send_attempts<'a>(
 ) -> Result<Reply, Failure> {
     let in_first_way = write.with(&ways[0].decision);
     let mut attempt = Attempt::default();
+    // The request for a member keeps its own state in `MemberWrite`.
     if !matches!(target, Target::Member(_)) {
         attempt.fallbacks = Fallbacks::as_accepted(write);
         attempt.other_settings = Box::pin(sub_objects::read_other_settings(write)).await?;
         attempt.parents = Box::pin(patch_parents::find_parents(in_first_way)).await?;
     }
+    let (mut way_index, mut first_rejection) = (0, None);
     loop {
-        let way = &ways[attempt.way_index];
-        for adaptation in &way.adaptations {
-            write.exchange.adapt(*adaptation);
-        }
-        let in_this_way = write.with(&way.decision);
-        let last_reply_to_way = match &mut target {
-            Target::Member(member) => {
-                Box::pin(attempt::attempt_member(in_this_way, member)).await?
-            }
-            _ => attempt_object(in_this_way, &mut attempt).await?,
-        };
-        // Without a reply, the same way needs another request: a retry, or the next batch.
-        let Some(mut reply) = last_reply_to_way else {
-            continue;
-        };
-
-        let is_last_way = attempt.way_index + 1 == ways.len();
+        let mut reply = send_way(write, &ways[way_index], &mut target, &mut attempt).await?;
+        let is_last_way = way_index + 1 == ways.len();
         // A JSON Patch may have failed in every way because an object around its value does not exist.
         if is_last_way && attempt.parents.assume_missing(&reply) {
             write.exchange.adapt(Adaptation::AddParent);
-            attempt.switch_to_way(0);
+            way_index = 0;
             continue;
         }
         // Another way cannot mend a conflict or a 5xx, so only other rejections move on to it.
         if matches!(reply, Reply::Refused(_, Refusal::Other)) {
             if !is_last_way {
-                attempt.first_rejection.get_or_insert(reply);
-                attempt.switch_to_way(attempt.way_index + 1);
+                first_rejection.get_or_insert(reply);
+                way_index += 1;
                 continue;
             }
-            reply = attempt.first_rejection.take().unwrap_or(reply);
+            reply = first_rejection.take().unwrap_or(reply);
         }
-        if !simplify_body(in_first_way, &reply, &mut target, &mut attempt) {
+        let has_plainer_body = simplify_body(in_first_way, &reply, &mut target, &mut attempt);
+        if !has_plainer_body {
             return Ok(reply);
         }
-        attempt.first_rejection = None;
-        attempt.switch_to_way(0);
+        (way_index, first_rejection) = (0, None);
+    }
+}
+
+/// Sends requests in one `way`, until one gets a final reply.
+async fn send_way<'a>(
+    write: Write<'a>,
+    way: &'a Way,
+    target: &mut Target<'_, '_>,
+    attempt: &mut Attempt<'a>,
+) -> Result<Reply, Failure> {
+    let write = write.with(&way.decision);
+    attempt.reference_pauses = None;
+    loop {
+        for adaptation in &way.adaptations {
+            write.exchange.adapt(*adaptation);
+        }
+        let attempted = match target {
+            Target::Member(member) => Box::pin(attempt_member(write, member)).await?,
+            Target::Planned | Target::Correction => attempt_object(write, attempt).await?,
+        };
+        if let Attempted::Final(reply) = attempted {
+            return Ok(reply);
+        }
     }
 }
 
@@ -155,6 +149,7 @@ fn simplify_body(
     attempt: &mut Attempt<'_>,
 ) -> bool {
     let rejection = write.exchange.last_rejection();
+    // The unmanaged properties of a sub-object that a follow-up replaces are given up first, whatever the target.
     if is_invalid_request(reply) && attempt.other_settings.withhold_all() {
         write.exchange.adapt(Adaptation::DropUnmanaged);
         return true;
@@ -166,105 +161,4 @@ fn simplify_body(
         Target::Correction => false,
         Target::Member(member) => member.simplify_body(write.exchange, reply),
     }
-}
-
-/// Sends one request for the object itself, and returns the final reply to this `way`. Returns `None` if the way needs
-/// another request, and changes `attempt` to describe that.
-async fn attempt_object<'a>(
-    way: Write<'a>,
-    attempt: &mut Attempt<'a>,
-) -> Result<Option<Reply>, Failure> {
-    let (resource, exchange, arguments) = (way.resource, way.exchange, way.arguments);
-    let batch = batches::next(way, &attempt.sent);
-    let has_more = !batch.later.is_empty();
-    let decision = decision_for_request(way, attempt, &batch.later);
-    let write = way.with(&decision);
-    let reply = send_and_record(write, attempt.fallbacks, has_more).await?;
-
-    let rejection = exchange.last_rejection();
-    // The server may not know yet of an object that this run has just created, and that the body refers to.
-    let (rejected, pauses) = ((&reply, &*rejection), &mut attempt.reference_pauses);
-    if references::pause_for_reference(resource.declaration, exchange, &decision, rejected, pauses)
-        .await
-    {
-        return Ok(None);
-    }
-    if let Some(adaptation) = adapt_to_named_properties(write, &reply, &rejection, attempt).await {
-        exchange.adapt(adaptation);
-        return Ok(None);
-    }
-    let Reply::Accepted(accepted) = &reply else {
-        return Ok(Some(reply));
-    };
-    Box::pin(sub_objects::note_lost_settings(
-        write,
-        &mut attempt.other_settings,
-    ))
-    .await;
-    if !has_more {
-        return Ok(Some(reply));
-    }
-    // This batch is accepted. The next one is sent once the server has finished it.
-    let waited = follow_ups::await_follow_up(resource, exchange, Step::Update, accepted, arguments);
-    waited.await.map_err(|error| error.failure())?;
-    attempt.sent.extend(batch.now);
-    attempt.parents = Parents::default();
-    attempt.reference_pauses = None;
-    Ok(None)
-}
-
-/// `None` unless `reply` is a rejection that names a property to drop or to add.
-async fn adapt_to_named_properties(
-    write: Write<'_>,
-    reply: &Reply,
-    rejection: &Rejection,
-    attempt: &mut Attempt<'_>,
-) -> Option<Adaptation> {
-    if is_invalid_request(reply) && attempt.other_settings.withhold_mentioned(rejection) {
-        return Some(Adaptation::DropNamedProperty);
-    }
-    rejection::follow_rejection(write, reply, rejection, &mut attempt.fallbacks).await
-}
-
-/// The decision of `way` with the additions of `attempt`, without masks, and without the changes of other batches.
-fn decision_for_request(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribute]) -> Decision {
-    let mut decision = way.decision.only(&attempt.sent, later);
-    decision.omit_masks(way.decision.content().config);
-    decision.add_parents(&attempt.parents.missing);
-    decision.beside = attempt.other_settings.kept().to_vec();
-    if attempt.fallbacks.sends_all_arguments {
-        for attribute in rejection::omitted_arguments(way.with(&decision)) {
-            decision.resend(attribute.name);
-        }
-    }
-    decision
-}
-
-/// Sends the request with its ETag, treats an error in a 200 as a refusal, and records the result.
-async fn send_and_record(
-    write: Write<'_>,
-    fallbacks: Fallbacks,
-    has_more: bool,
-) -> Result<Reply, Failure> {
-    let exchange = write.exchange;
-    // The read before the update was made for its first body. A further request, or one with all arguments, may replace
-    // other unmanaged properties.
-    let may_need_new_read =
-        exchange.ledger().has_accepted(write.operation) || fallbacks.sends_all_arguments;
-    if may_need_new_read && !exchange.pre_read().is_current() {
-        Box::pin(unmanaged::read_before_write(write)).await?;
-    }
-    let reply = match etag::send_write(write).await {
-        Ok(reply) => Ok(Box::pin(reported_error::unless_refused(write, reply)).await),
-        failure => failure,
-    };
-    if matches!(reply, Ok(Reply::Accepted(_))) {
-        shared_object::record_update(write);
-    }
-    acceptance::record_write(write, &reply, has_more);
-    reply
-}
-
-fn is_invalid_request(reply: &Reply) -> bool {
-    matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request())
 }

@@ -8,24 +8,22 @@
 //! PUT /pets/1  {"name": "b", "owner": "ann"}                    a mask is never sent back
 //! ```
 
+use super::echo_decision::decision_for_echo;
 use super::element::{self, Intent};
-use super::{DESCEND, SKIP_MEMBERS, Write, current};
-use crate::declaration::{Attribute, Body, Kind, Operation};
+use super::{Write, current};
+use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::etag::explain_version_conflict;
 use crate::resource::concurrency::shared_object;
-use crate::resource::members::{self, in_parent};
+use crate::resource::members::in_parent;
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::reads::unread;
 use crate::resource::preserve::{before, read_first, unchanged, unmanaged};
-use crate::resource::state::settle;
 use crate::resource::waiting::consistency;
-use crate::value::{at, changed, pointer};
-use crate::wire;
-use crate::wire::request::{Decision, Effect, Masks, address, kind};
+use crate::value::pointer;
+use crate::wire::request::{Decision, Masks, kind};
 use crate::wire::response;
-use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// Sends the update, after reading the values that it must send back unchanged.
@@ -126,51 +124,4 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     }
     let reply = current::send_with_current(write.with(&decision), Some(&body)).await?;
     Ok(explain_version_conflict(reply, write.operation))
-}
-
-/// The decision for a body that starts from the last read. That read may lag: if it has `size = 1`, while the prior state
-/// and the configuration have 2, the decision sets `size` although the plan does not change it.
-pub(super) fn decision_for_echo(write: Write<'_>) -> Decision {
-    let mut decision = read_first::keeping_changes_of_others(write);
-    // This is the RPC's prior state, which is null in a create.
-    let prior = write.exchange.concurrent_changes().prior().clone();
-    let Some(read) = write.exchange.pre_read().latest() else {
-        return decision;
-    };
-    if prior.is_null() {
-        return decision;
-    }
-    let refreshed = settle::refreshed(write.resource, &prior, read.value.clone());
-    let mut outdated = Vec::new();
-    decision.walk(&mut |attribute, chain, step| {
-        if matches!(attribute.kind, Kind::Object(_)) {
-            return DESCEND;
-        }
-        let address = address(chain);
-        let read_differs_from = |value| changed(attribute, value, at(&refreshed, &address));
-        let is_read_outdated = is_set_by_configuration_alone(write.with(&decision), chain)
-            && step.effect(attribute) == Effect::Keep
-            && read_differs_from(step.wanted)
-            && read_differs_from(at(&prior, &address));
-        if is_read_outdated {
-            outdated.push(address);
-        }
-        SKIP_MEMBERS
-    });
-    for address in &outdated {
-        // Taking the object to have null makes the configured value a change, so the body gets it.
-        decision.assume(address, Value::Null);
-    }
-    decision
-}
-
-/// Whether the configured value may overwrite the read one. That is not so under `ignore_changes`, for a key, for a
-/// collection that is shared with others, or for one that has requests of its own.
-fn is_set_by_configuration_alone(write: Write<'_>, chain: &[&'static Attribute]) -> bool {
-    let (declaration, address) = (write.resource.declaration, address(chain));
-    !at(write.decision.content().config, &address).is_null()
-        && !write.decision.is_ignored(&address)
-        && !wire::identity(declaration).contains(&address.as_str())
-        && !shared_collections::is_shared(declaration, chain[0])
-        && !members::has_members(declaration, chain[0])
 }

@@ -25,9 +25,11 @@
 //! | Does some request carry each planned change, and may one erase a secret? | `check` |
 //! | Which bodies can express a decision? | `ways` |
 //! | In which order are they tried? | `attempts` |
+//! | How is one request sent, and when is it sent again? | `object_attempt` |
 //! | Which changes fit into one request? | `batches` |
 //! | What does the next attempt drop or add? | `rejection` |
 //! | How is a body built on top of the object that a read returns? | `echo` |
+//! | Which values of that read are outdated? | `echo_decision` |
 //! | Which object does an expression see as `$current`? | `current` |
 //! | How is a resource written that is one element of its parent? | `element` |
 //! | Which follow-ups are due, and how are they sent? | `follow_ups` |
@@ -42,8 +44,10 @@ mod carriers;
 pub(crate) mod check;
 pub(crate) mod current;
 pub(crate) mod echo;
+mod echo_decision;
 pub(crate) mod element;
 pub(crate) mod follow_ups;
+mod object_attempt;
 pub(crate) mod refusals;
 pub(crate) mod rejection;
 pub(crate) mod reported_error;

@@ -54,7 +54,8 @@ pub(super) async fn follow_rejection(
         return None;
     };
     let is_conflict = *refusal == Refusal::Conflict;
-    // For a follow-up, only a conflict drops a property. For the main request, any rejection does.
+    // For the main request, any rejection drops a property. For a follow-up only a conflict does, as in the released
+    // versions. The unmanaged properties of its own sub-object are dropped by `object_attempt`.
     let may_drop = is_conflict || write.is_main();
     if may_drop && write.exchange.pre_read().withhold_mentioned(rejection) {
         return Some(Adaptation::DropNamedProperty);

@@ -4,8 +4,10 @@
 //! | Question | Module | Example |
 //! | --- | --- | --- |
 //! | Does some request carry each change? | `uncarried` | `region` changes, and no update has it |
+//! | Which changes need no request? | `exempt` | `force` is only a parameter of the delete |
 //! | May a request erase a secret? | `omitted_secrets` | A `PUT` lacks the `password` that an import could not read |
 
+mod exempt;
 mod omitted_secrets;
 mod uncarried;
 

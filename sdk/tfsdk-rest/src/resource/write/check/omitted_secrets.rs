@@ -13,7 +13,7 @@
 use crate::declaration::Operation;
 use crate::private_state::Private;
 use crate::resource::RestResource;
-use crate::resource::members::in_parent;
+use crate::resource::members::secrets_left_out_of_elements;
 use crate::resource::update::decide;
 use crate::resource::write::{DESCEND, SKIP_MEMBERS};
 use crate::value::secrets::{mask, may_be_secret};
@@ -94,7 +94,7 @@ fn omitted_secrets(resource: &RestResource, decision: &Decision) -> Vec<String> 
                 .omitted_secrets(operation, view, replaces_all),
         );
     }
-    secrets.extend(in_parent::secrets_left_out_of_elements(
+    secrets.extend(secrets_left_out_of_elements(
         resource.declaration,
         decision,
         requests.main,

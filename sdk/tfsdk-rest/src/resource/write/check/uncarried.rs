@@ -7,20 +7,19 @@
 //! | After a write | The ledger | An expression has dropped `password` | A warning |
 //!
 //! After a write, `state::settle` checks the values that reads show. So only the unreadable ones are checked here.
+//! `exempt` has the changes that need no request at all.
 
-use crate::convergence;
-use crate::declaration::{Attribute, Kind, Method, Operation, Sent, When};
+use super::exempt::{changes_only_state, is_for_the_api};
+use crate::declaration::{Attribute, Kind, Method, Operation, When};
 use crate::exchange::Exchange;
 use crate::exchange::ledger::Ledger;
 use crate::failure::Failure;
 use crate::resource::write::follow_ups::follow_ups;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, is_unreadable};
-use crate::resource::{RestResource, members, switches};
-use crate::value::is_zero;
+use crate::resource::{RestResource, switches};
 use crate::value::secrets::may_be_secret;
-use crate::wire;
 use crate::wire::request::{Decision, Phase, address, misses_change};
-use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk::{AttributePath, Diagnostics};
 
 /// An attribute after those that contain it, such as `[login, password]`.
 type Chain = Vec<&'static Attribute>;
@@ -44,9 +43,9 @@ pub(crate) fn check_updatable_at_all(
     if resource.declaration.binding.update.is_some() {
         return Ok(());
     }
-    let fixed = uncarried_changes(resource, decision, |chain| {
-        is_unreadable(chain) || can_update(resource, chain)
-    });
+    // An unreadable value gets only the warning in the plan.
+    let is_tolerated = |chain: &[&Attribute]| is_unreadable(chain) || can_update(resource, chain);
+    let fixed = uncarried_changes(resource, decision, is_tolerated);
     if fixed.is_empty() {
         return Ok(());
     }
@@ -136,28 +135,28 @@ fn carriers(
     main.chain(further).collect()
 }
 
-/// The outermost changes for which `is_carried` fails, except those that need no request.
+/// The outermost changes that the caller cannot account for, except those that need no request.
 fn uncarried_changes(
     resource: &RestResource,
     decision: &Decision,
-    is_carried: impl Fn(&[&Attribute]) -> bool,
+    is_accounted_for: impl Fn(&[&Attribute]) -> bool,
 ) -> Vec<Chain> {
     let mut uncarried: Vec<Chain> = Vec::new();
     decision.walk(&mut |attribute, chain, step| {
         if !step.effect(attribute).is_change() {
             return SKIP_MEMBERS;
         }
-        // A body template may have only the first element of a list, while the second changes. If reads return the list,
-        // the comparison after the write reports that.
-        let is_carried_in_part = || {
+        // A body template may have only the first element of a list, while the second changes. That counts only for
+        // an unreadable list, since the comparison after the write reports it for any other.
+        let is_missed_by_templates = || {
             let carriers = carriers(resource, chain, step.phase);
             !carriers.is_empty()
                 && carriers
                     .iter()
                     .all(|carrier| misses_change(carrier, &address(chain), step))
         };
-        let is_missed_unnoticed = || is_unreadable(chain) && is_carried_in_part();
-        if is_carried(chain) && !is_missed_unnoticed() {
+        let is_missed_unnoticed = || is_unreadable(chain) && is_missed_by_templates();
+        if is_accounted_for(chain) && !is_missed_unnoticed() {
             return DESCEND;
         }
         let needs_no_request = step.phase == Phase::Update
@@ -174,82 +173,7 @@ fn uncarried_changes(
     uncarried
 }
 
-/// Whether an update from `prior` to `wanted` may leave the object as it is.
-fn changes_only_state(
-    resource: &RestResource,
-    chain: &[&Attribute],
-    prior: &Value,
-    wanted: &Value,
-) -> bool {
-    // A real change of a create-only value would have replaced the object, so this one is only another spelling.
-    // A write-only value is not in the state, so it may well be the same as before.
-    if chain
-        .iter()
-        .any(|attribute| attribute.replaces || attribute.write_only)
-    {
-        return true;
-    }
-    // Removing `""`, 0 or `false` leaves the same empty value on the server.
-    let is_zero_removed = wanted.is_null() && is_zero(prior);
-    if is_zero_removed || is_option_of_create(resource, chain) {
-        return true;
-    }
-    // An imported object may already have the configured value, which the import could not read, or read only as a
-    // mask.
-    let record = resource.private.get();
-    let was_never_known = !record.created && prior.is_null() && is_unreadable(chain);
-    let attribute = chain[chain.len() - 1];
-    let was_imported_as_mask =
-        record.was_imported() && convergence::is_unread(attribute, prior, wanted);
-    was_never_known || was_imported_as_mask
-}
-
-/// Whether the argument only says how to create the object, as `auto_init` does for a repository, so that a later
-/// change means nothing. A secret does not count, since users expect a new one to take effect.
-fn is_option_of_create(resource: &RestResource, chain: &[&Attribute]) -> bool {
-    let declaration = resource.declaration;
-    let mut query = declaration
-        .binding
-        .create
-        .iter()
-        .flat_map(|create| create.query);
-    let is_sent_by_create = chain
-        .iter()
-        .any(|attribute| attribute.sent == Sent::OnCreate)
-        || query.any(|(_, argument)| argument.source() == Some(chain[0].name))
-        || follow_ups(resource, When::Create)
-            .any(|follow_up| write::takes(declaration, follow_up, chain, Phase::Update));
-    let has_secret = chain.iter().any(|attribute| may_be_secret(attribute))
-        || chain[chain.len() - 1].kind.has(may_be_secret);
-    is_sent_by_create && is_unreadable(chain) && !can_update(resource, chain) && !has_secret
-}
-
-/// Whether the API is meant to store the value from a create or an update.
-fn is_for_the_api(resource: &RestResource, chain: &[&Attribute]) -> bool {
-    let declaration = resource.declaration;
-    let binding = declaration.binding;
-    let mut writes = binding
-        .create
-        .iter()
-        .chain(follow_ups(resource, When::Create))
-        .chain(follow_ups(resource, When::Update));
-    // No request has it and no response returns it, so only hooks and expressions can use it.
-    let is_only_for_hooks = chain.iter().any(|attribute| attribute.sent == Sent::Never)
-        && is_unreadable(chain)
-        && !writes.any(|operation| write::takes(declaration, operation, chain, Phase::Update));
-    // As `force` in `DELETE /pets/1?force=true`.
-    let is_for_read_or_delete = binding
-        .read
-        .iter()
-        .chain(&binding.delete)
-        .any(|operation| write::is_parameter(declaration, operation, chain));
-    // `update::rename` checks a changed key, and the requests for `members` confirm their own results.
-    !is_only_for_hooks
-        && !is_for_read_or_delete
-        && !wire::identity(declaration).contains(&address(chain).as_str())
-        && !members::has_members(declaration, chain[0])
-}
-
+/// Warns of the generated secrets that a follow-up may have renewed without returning their new values.
 fn warn_of_outdated_secrets(exchange: &Exchange<'_>, diagnostics: &mut Diagnostics) {
     let outdated = exchange.ledger().take_outdated_secrets();
     for secret in outdated {

@@ -16,7 +16,7 @@ use crate::failure::Failure;
 use crate::resource::identity;
 use crate::resource::lookup::find;
 use crate::resource::state::settle;
-use crate::resource::write::{self, Write, echo};
+use crate::resource::write::{self, Write, echo_decision};
 use crate::value::changes::value_changed;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::request::{Content, Phase, argument, is_merge_patch};
@@ -69,7 +69,8 @@ pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result
         key,
     };
 
-    // `entries` is unset for a list of objects. `among` has the parts of the key, each as (property, attribute).
+    // The arms are the rows of the table above. `entries` names the property under which a bare key or a map's value is
+    // seen as an object, so a list of objects has none. `among` has the parts of the key, each as (property, attribute).
     let outcome = match (edited.pointer_mut(&place), read.entries, read.among) {
         (Some(Json::Array(elements)), None, _) => editor.edit_objects(elements)?,
         (Some(Json::Array(keys)), Some(property), _) if collection.is_list_of_keys() => {
@@ -81,15 +82,16 @@ pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result
                 key_property,
                 value_property,
             };
-            match editor.new_entry(map.iter(), layout)? {
-                Some(Entry { key, value }) => {
-                    match value {
-                        Some(value) => map.insert(key, value),
-                        None => map.shift_remove(&key),
-                    };
+            match editor.edit_of_entry(map.iter(), layout)? {
+                EntryEdit::Set { key, value } => {
+                    map.insert(key, value);
                     Outcome::Done
                 }
-                None => Outcome::Missing,
+                EntryEdit::Remove { key } => {
+                    map.shift_remove(&key);
+                    Outcome::Done
+                }
+                EntryEdit::Missing => Outcome::Missing,
             }
         }
         _ => {
@@ -117,10 +119,17 @@ struct MapLayout {
     value_property: &'static str,
 }
 
-struct Entry {
-    key: String,
-    /// `None` for a removal.
-    value: Option<Json>,
+/// What happens to the resource's entry in a map.
+enum EntryEdit {
+    Set {
+        key: String,
+        value: Json,
+    },
+    Remove {
+        key: String,
+    },
+    /// An update or a removal has found no entry with the key.
+    Missing,
 }
 
 impl Editor<'_> {
@@ -161,12 +170,11 @@ impl Editor<'_> {
         Ok(Outcome::Done)
     }
 
-    /// The resource's entry among those of a `map`, after the write. `None` if it is missing.
-    fn new_entry<'m>(
+    fn edit_of_entry<'m>(
         &self,
         mut map: impl Iterator<Item = (&'m String, &'m Json)>,
         layout: MapLayout,
-    ) -> Result<Option<Entry>, Failure> {
+    ) -> Result<EntryEdit, Failure> {
         let existing = map.find(|(key, value)| {
             !value.is_null()
                 && (self.has_key)(&entries::element(key.as_str().into(), layout.key_property))
@@ -175,7 +183,7 @@ impl Editor<'_> {
         let key = match (existing, configured_key) {
             (Some((key, _)), _) => key.clone(),
             (None, Some(key)) if self.is_create() => key,
-            (None, _) => return Ok(None),
+            (None, _) => return Ok(EntryEdit::Missing),
         };
         let current =
             existing.map(|(_, value)| entries::element(value.clone(), layout.value_property));
@@ -187,7 +195,10 @@ impl Editor<'_> {
         }
         let value_pointer = pointer::of(layout.value_property);
         let value = element.and_then(|element| element.pointer(&value_pointer).cloned());
-        Ok(Some(Entry { key, value }))
+        Ok(match value {
+            Some(value) => EntryEdit::Set { key, value },
+            None => EntryEdit::Remove { key },
+        })
     }
 
     /// Adds null to `element` for each value that the plan removes, since a merge patch keeps what it omits. They are
@@ -231,7 +242,7 @@ impl Editor<'_> {
                 .exchange
                 .note_json_before_write(self.managed_object_with_masks().unwrap_or(current))?;
         }
-        let decision = echo::decision_for_echo(write);
+        let decision = echo_decision::decision_for_echo(write);
         write
             .exchange
             .element_to_send(write.operation, &decision, current)
