@@ -212,10 +212,10 @@ impl LockedInvocation<'_> {
         call: &Operation,
         moved_properties: BTreeSet<String>,
     ) -> MappingControl<'_> {
-        let mut decided = BTreeSet::new();
+        let mut affected = BTreeSet::new();
         // A path parameter may have moved to the provider block, or back.
         if self.changed.has("provider.parameters") {
-            decided.extend(call.path_parameters.values().cloned());
+            affected.extend(call.path_parameters.values().cloned());
         }
         MappingControl {
             of_type: TypeMapping {
@@ -224,7 +224,7 @@ impl LockedInvocation<'_> {
                 name: self.name,
             },
             changed: &self.changed,
-            decided,
+            affected,
             moved_properties,
             deferred: BTreeSet::new(),
         }

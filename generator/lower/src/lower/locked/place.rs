@@ -7,6 +7,14 @@
 //!                             read       integer
 //!                             created    integer
 //! ```
+//!
+//! Three methods step from an object to a member. They agree for a named property, and differ in what they assume:
+//!
+//! | Method | For | A variant of a `oneOf` is the schema with | A member of a free-form object |
+//! | --- | --- | --- | --- |
+//! | [`Place::of`] | An attribute that inference has too | Most of its members | Is absent |
+//! | [`Place::of_unmatched`] | An attribute that may be gone | All its members | Is absent |
+//! | [`Place::of_retained`] | A member of an object that only the lock has | All its members | Exists |
 
 use super::body::{Body, is_sent, request_location};
 use super::index::Index;
@@ -69,15 +77,15 @@ impl<'a> Place<'a> {
             |call: &Operation| Body::request(api, index.operation(api, call), &call.wraps);
         let response =
             |call: &Operation| Body::response(api, index.operation(api, call), &call.unwraps);
-        // A follow-up request that supplies attributes is a further read, whose response adds to that of the read.
-        let further_reads = operations
+        // Some attributes come from the response of a follow-up request, such as `GET /teams/{id}/quota`.
+        let supplying_follow_ups = operations
             .then
             .iter()
             .filter(|follow_up| !follow_up.supplied().is_empty());
         let reads = operations
             .read
             .iter()
-            .chain(further_reads.map(|follow_up| &follow_up.call));
+            .chain(supplying_follow_ups.map(|follow_up| &follow_up.call));
         Self {
             api,
             create: request(&operations.create),
@@ -119,7 +127,7 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// The place of a member of this object. A variant is known to exist, so its schema may lack some of its members.
+    /// A variant is known to exist, so its schema may lack some of its members.
     pub fn of(&self, attribute: &Attribute) -> Self {
         self.map(|body, direction| {
             self.member(body, direction, attribute, VariantMatch::BestOverlap)
@@ -214,15 +222,17 @@ impl<'a> Place<'a> {
         schemas.any(|schema| schema.format == "password")
     }
 
+    /// Whether the request takes values of this type.
     pub fn accepts(&self, kind: &Kind) -> bool {
         request_accepts(self.api, self.request(), kind)
     }
 
+    /// Whether the read's response has values of this type.
     pub fn returns(&self, kind: &Kind) -> bool {
         response_returns(self.api, &self.read, kind)
     }
 
-    /// Whether the document still accepts or returns the attribute's type here.
+    /// Whether the attribute still works here: a request accepts one that is sent, and a response returns any other.
     pub fn allows(&self, attribute: &Attribute) -> bool {
         let kind = &attribute.kind;
         if !is_sent(attribute) {

@@ -6,10 +6,12 @@
 //! colour: optional                                        optional
 //! region: required, although the create does not need it  optional
 //! owner_id, sent at `owner.id` like the locked `owner`    not added
+//! kind: a constant that the create does not need          not added
+//! card, a new variant of a `oneOf`                        without the members that other attributes send
 //! ```
 
 use super::object::Scope;
-use super::pair::presence::leave_to_server;
+use super::omission::leave_to_server;
 use super::{Merge, Usage, validators};
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
@@ -33,19 +35,19 @@ pub fn adapted(
     scope: &Scope<'_>,
 ) -> Option<Attribute> {
     let inferred_address = scope.inferred_address(name);
-    // The results of a data source cannot break a configuration. In the other cases, the mapping or an earlier merge
-    // that did not fit the document has overruled the lock.
-    let is_taken_as_inferred = merge.usage == Usage::Read
-        || merge.mapping.decides(&inferred_address)
-        || merge.misfits.contains(&scope.address(name))
-        || inferred.is_mapped();
-    if is_taken_as_inferred {
+    let is_decided_by_mapping =
+        inferred.is_mapped() || merge.mapping.is_affected(&inferred_address);
+    // An earlier merge that adapted it did not fit the document.
+    let is_conceded = merge.misfits.contains(&scope.address(name));
+    // The results of a data source cannot break a configuration.
+    if merge.usage == Usage::Read || is_decided_by_mapping || is_conceded {
         return Some(inferred.clone());
     }
     // It would only fill a parameter or a request that the lock has discarded.
     if merge.requests.unused.contains(&inferred_address) {
         return None;
     }
+    // It is a variant of a `oneOf`, which no existing configuration selects.
     if inferred.is_form() {
         return Some(without_duplicates(inferred, scope));
     }
@@ -104,14 +106,17 @@ fn could_never_be_sent(attribute: &Attribute, scope: &Scope<'_>) -> bool {
         && attribute.sent == Sent::OnCreate
 }
 
-/// The attribute with a presence that asks nothing of existing configurations, as far as the API allows that.
+/// The attribute with a presence that asks nothing of existing configurations, as far as the API allows that. `None`
+/// if it must not be added.
 fn with_harmless_presence(
     inferred: &Attribute,
     locked_siblings: &AttributeMap,
     scope: &Scope<'_>,
 ) -> Option<Attribute> {
     let place = scope.place.of(inferred);
-    let may_be_omitted = place.is_writable() && !place.is_required() && !scope.mapped.presence;
+    let is_optional_in_api = place.is_writable() && !place.is_required();
+    // The mapping may decide the presence of the enclosing object's members as a whole.
+    let may_be_omitted = is_optional_in_api && !scope.mapped.presence;
     let mut added = inferred.clone();
     match inferred.presence {
         // A new constant would change the requests of existing configurations.
@@ -121,8 +126,8 @@ fn with_harmless_presence(
         Presence::Required if is_implied_tag(inferred, locked_siblings, &scope.place) => {
             return None;
         }
-        // Without a reset, an existing object keeps a secret that its configuration does not have, and no default
-        // overwrites it.
+        // The provider plans the default of an enforced argument while it is not configured. That would overwrite the
+        // secret of an existing object.
         _ if added.sensitive && added.is_enforced() => added.reset = None,
         _ => {}
     }
@@ -136,6 +141,6 @@ fn is_implied_tag(attribute: &Attribute, locked: &AttributeMap, place: &Place<'_
     let property = attribute.request_property();
     let is_tag = variants.len() > 1 && variants.iter().all(|variant| variant.has_tag(&property));
     let sent = Vec::from_iter(locked.values().filter(|member| is_sent(member)));
-    // `sort` returns whether one variant fits these attributes better than all others.
+    // `sort` returns whether one variant fits the sent attributes better than all others.
     is_tag && requirements::sort(&mut variants, sent.into_iter())
 }

@@ -14,15 +14,19 @@
 //! | What becomes of an attribute that both have? | `pair`, `validators` |
 //! | Of one that only the lock has? | `retained` |
 //! | Of one that only inference has? | `addition` |
+//! | How does an attribute become safe to omit? | `omission` |
+//! | Can a constant become an argument? | `constants` |
 //! | Where does the mapping overrule the lock? | `mapping` |
 //! | What is special about a `oneOf`? | `variants` |
 //! | How is the outcome recorded? | `reasons`, `renames` |
 
 mod addition;
+mod constants;
 mod kinds;
 mod mapping;
 mod matching;
 mod object;
+mod omission;
 mod pair;
 mod reasons;
 mod renames;

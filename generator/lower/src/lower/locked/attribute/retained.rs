@@ -9,7 +9,7 @@
 //! retained    address {street}
 //! ```
 
-use super::mapping::{Hidden, MappedDecisions};
+use super::mapping::Hidden;
 use super::object::Scope;
 use super::reasons::marked_as_kept;
 use super::{Merge, Usage, validators};
@@ -103,46 +103,4 @@ fn working_members(
     validators::drop_dangling(&mut working);
     let has_lost_all = working.is_empty() && !members.is_empty();
     (!has_lost_all).then_some(working)
-}
-
-/// Copies the mapping's settings from the `inferred` attribute to the locked one that is `retained` in its place.
-/// `None` if a setting cannot be copied, because it depends on the type.
-pub fn with_mapped_settings(
-    mut retained: Attribute,
-    inferred: &Attribute,
-    mapped: MappedDecisions,
-) -> Option<Attribute> {
-    if depends_on_type(&retained, inferred, mapped) {
-        return None;
-    }
-    if mapped.presence {
-        (retained.presence, retained.plan, retained.clear) =
-            (inferred.presence, inferred.plan, inferred.clear);
-    }
-    if mapped.replacement {
-        retained.replaces = inferred.replaces;
-    }
-    let stays_sensitive = retained.sensitive && !mapped.sensitivity;
-    retained.sensitive = inferred.sensitive || stays_sensitive;
-    if retained.is_mapped() || inferred.is_mapped() {
-        retained.description.clone_from(&inferred.description);
-        let of_mapping = inferred.reasons.iter().filter(|reason| reason.is_mapped());
-        retained.reasons.retain(|reason| !reason.is_mapped());
-        retained.reasons.extend(of_mapping.cloned());
-    }
-    retained.deprecated.clone_from(&inferred.deprecated);
-    Some(retained)
-}
-
-/// Whether the mapping has a setting that `retained` lacks, and that was only applied to the type of `inferred`. A new
-/// `validate` for a string cannot be copied to a locked object.
-fn depends_on_type(retained: &Attribute, inferred: &Attribute, mapped: MappedDecisions) -> bool {
-    // Comparing the attribute with itself gives the decisions of the keys that it had in the lock.
-    let in_lock = MappedDecisions::of(retained, retained);
-    let has_new_validators = mapped.validators && !in_lock.validators;
-    let has_new_equality = mapped.equality && !in_lock.equality;
-    let is_set_alike = retained.presence.is_argument() == inferred.presence.is_argument()
-        && retained.default == inferred.default;
-    let has_new_presence = mapped.presence && !is_set_alike;
-    has_new_validators || has_new_equality || has_new_presence
 }

@@ -1,10 +1,15 @@
-//! Decides whether a data source with the inferred requests serves every configuration of the locked one.
+//! Decides whether a data source with the inferred requests serves every configuration of the locked one. If
+//! not, the caller keeps the locked requests while they work.
 //!
 //! | It does not if | Example |
 //! | --- | --- |
 //! | It reads other objects | `GET /teams` has become `GET /orgs/{org}/teams` |
+//! | It reads another part of the response | `meta` in place of `data`, which still has the attributes |
+//! | It searches another list for a name | `GET /teams/search` in place of `GET /teams` |
 //! | Its result has another shape | One object has become a list |
 //! | It lacks an argument, or requires a new one | The optional filter `region` is now required |
+//!
+//! A data source with a `search` finds its object by name in a list, and `lookup` says whether it returns one or many.
 
 use super::LockedSource;
 use crate::compare::equivalence;
@@ -18,7 +23,9 @@ use crate::model::{Attribute, AttributeMap, DataSource, Presence};
 /// `merged` has the inferred requests and arguments, and the merged attributes.
 pub(super) fn serves(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
     let source = &locked.source;
-    let finds_same_objects = has_same_read(locked, merged) || searches_locked_list(source, merged);
+    let has_same_read =
+        is_same_call(&source.read, &merged.read) && !needs_locked_envelope(locked, merged);
+    let finds_same_objects = has_same_read || searches_locked_list(source, merged);
     finds_same_objects
         && !has_other_search(source, merged)
         && merged.lookup == source.lookup
@@ -26,9 +33,8 @@ pub(super) fn serves(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
         && !requires_more(source, merged)
 }
 
-/// Whether `merged` has the locked operation, and reads the object from a property of the response that the lock
-/// accepts. It does not if the locked envelope, such as `data`, still fits better than the inferred one.
-fn has_same_read(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
+/// Whether `merged` unwraps another envelope than the lock, although the locked one has the attributes at least as well.
+fn needs_locked_envelope(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
     let DataSource {
         read, attributes, ..
     } = &locked.source;
@@ -39,8 +45,8 @@ fn has_same_read(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
         read,
         attributes,
     );
-    is_same_call(read, &merged.read)
-        && request.is_none_or(|request| !request.keeps_response_envelope(&merged.read))
+    // There is no request if the document lacks the operation, and so nothing shows that the locked envelope works.
+    request.is_some_and(|request| request.keeps_response_envelope(&merged.read))
 }
 
 /// Whether the locked read has become the list in which `merged` searches its object, and no attribute is lost. For
@@ -61,7 +67,8 @@ fn has_other_search(locked: &DataSource, merged: &DataSource) -> bool {
     }
 }
 
-/// Whether each locked argument is there with its type, unless the API has changed that type.
+/// Whether each locked argument is there with its type, unless the API has changed that type: the locked request
+/// would then fail too.
 fn has_locked_arguments(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
     let api = locked.context.api;
     let operation = locked.lock.index.operation(api, &locked.source.read);

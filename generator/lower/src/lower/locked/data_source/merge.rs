@@ -118,7 +118,7 @@ impl LockedSource<'_> {
                     name: self.name,
                 },
                 changed: &self.changed,
-                decided: BTreeSet::new(),
+                affected: BTreeSet::new(),
                 moved_properties: moved_properties(locked, inferred),
                 deferred: BTreeSet::new(),
             },

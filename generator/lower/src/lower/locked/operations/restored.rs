@@ -7,6 +7,9 @@
 //! update    (none)             PATCH /teams/{id}     PATCH
 //! delete    (none)             DELETE /teams/{id}    (none): a destroy must not start to delete objects
 //! ```
+//!
+//! A proposal refers to each operation by its index in the document. An operation that the mapping had chosen is not
+//! restored here: the mapping's entry is applied later, and removing its line must undo the choice.
 
 use super::{LockedResource, have_same_operations, reasons};
 use crate::infer::{self, Proposal, safety};
@@ -15,8 +18,10 @@ use crate::mapping::ResourceMapping;
 use crate::model::{Fact, Operation, Topic};
 use crate::openapi::Api;
 
-/// The proposal with the locked operations. `None` if `inferred` has them already, if no create remains, or if the
-/// resource would do harm and the mapping does not confirm it.
+/// The proposal with the locked operations. `inferred` is `None` if inference no longer proposes the resource.
+///
+/// `None` leaves inference's result as it is: it has those operations already, no create remains, or the resource would
+/// do harm and the mapping does not confirm it.
 pub(super) fn proposal(
     locked: LockedResource<'_>,
     inferred: Option<&Proposal>,
@@ -41,6 +46,7 @@ pub(super) fn proposal(
     } else if have_same_operations(&restored, inferred) && restored.reasons == inferred.reasons {
         return None;
     }
+    // `at` is the path by which a mapping entry finds the resource.
     if !locked.resource.at.is_empty() {
         restored.at.clone_from(&locked.resource.at);
     }
@@ -86,7 +92,7 @@ impl LockedResource<'_> {
                 .or(restored.read);
             return;
         }
-        // A mapping that names the list leaves no reason, only a digest.
+        // If the mapping made the list the read, no reason says so. Only the digest of its `read` key shows it.
         let was_mapped = Digests::recorded(&self.resource.reasons).has("read");
         if !was_mapped
             && let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list)
@@ -134,7 +140,8 @@ impl LockedResource<'_> {
     }
 }
 
-/// Screens the proposal with `infer::safety`. A locked update or delete that would do harm gives way to the inferred one.
+/// Screens the proposal with `infer::safety`, as inference screens its own. A locked update or delete that would do harm
+/// gives way to the inferred one.
 fn without_harmful_writes(api: &Api, mut restored: Proposal, inferred: &Proposal) -> Proposal {
     let (update, delete) = (restored.update, restored.delete);
     safety::screen(api, std::slice::from_mut(&mut restored));
@@ -150,8 +157,9 @@ fn without_harmful_writes(api: &Api, mut restored: Proposal, inferred: &Proposal
             take_reasons(&mut restored, inferred, Topic::DELETE);
         }
     }
-    let has_lost_write = (restored.update, restored.delete) != (update, delete);
-    if has_lost_write && have_same_operations(&restored, inferred) {
+    // If nothing of the lock is left, the inferred proposal is returned with all its own reasons.
+    let has_replaced_write = (restored.update, restored.delete) != (update, delete);
+    if has_replaced_write && have_same_operations(&restored, inferred) {
         return inferred.clone();
     }
     restored

@@ -9,6 +9,9 @@
 //! 3. merge, and check           the locked `size` has the wrong type
 //! 4. merge again                inference decides `size`, and the result fits
 //! ```
+//!
+//! Each misfit adds to the `Concessions`, the decisions that the next merge leaves to inference. The loop ends when
+//! there is nothing left to concede.
 
 use super::{deferred, merge, try_lower};
 use crate::check;
@@ -73,7 +76,8 @@ impl<'a> Attempt<'a> {
             inferred.outcome.doubts.clone_from(&as_inferred.doubts);
         }
         let mut deferred = ResourceMapping::at(&entry.position);
-        // The errors may be about entries for attributes that only the lock has. Those are applied after the merge.
+        // Lowering rejects an entry for `title` if only the lock has that name. Such entries are taken out, and applied
+        // after the merge. If there are none, the errors are real and the attempt fails.
         if inferred.sink.has_errors() {
             deferred.attributes = deferred::take(self, &mut entry)?;
             inferred = self.lower_with(Some(&entry))?;
@@ -107,8 +111,9 @@ impl<'a> Attempt<'a> {
     fn changed_keys(self, concessions: &Concessions) -> Changed {
         let context = self.subject.context;
         let entry = entry::of_resource(context, &self.subject.proposal.name, self.locked);
-        let digests =
-            Digests::of_resource(context, entry.or(self.subject.user_entry()), self.locked);
+        // Only what the author wrote counts. `subject.entry` may also have keys that inference has found.
+        let entry = entry.or(self.subject.user_entry());
+        let digests = Digests::of_resource(context, entry, self.locked);
         let mut changed = digests.changed_since(&self.locked.reasons);
         for key in concessions.mapping_keys() {
             changed.insert(key);

@@ -35,6 +35,7 @@ impl Key {
         // A read that searches a list identifies the object by the properties that it matches, so an edit of those
         // changes the key.
         let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
+        // `changed` also has `id` once a merge with the locked key has failed; see `Concessions::mapping_keys`.
         if changed.reshapes() || changed.has("id") || has_new_list_match {
             return Self::Mapped;
         }
@@ -68,41 +69,41 @@ fn has_locked_paths(locked: &Resource, inferred: &Resource) -> bool {
         })
 }
 
-/// Whether a `part` of the locked key can still get its value: from a body, from the configuration, or as inference gets it.
+/// Whether a `part` of the locked key can still get its value.
 fn is_available(part: &String, locked: &Resource, inferred: &Resource, root: &Place<'_>) -> bool {
     let Some((attribute, place)) = root.find(&locked.attributes, part) else {
         return false;
     };
-    place.exists()
-        || attribute.is(Fact::PathParameter)
-        || is_only_parameter(attribute)
-        || !differs(part, locked, inferred)
+    let is_in_body = place.exists();
+    let is_configured = attribute.is(Fact::PathParameter) || is_only_parameter(attribute);
+    is_in_body || is_configured || can_follow_inference(part, locked, inferred)
 }
 
-/// The parts of the locked key that the inferred key does not have in the same way.
-pub fn differing_parts<'a>(
+/// The parts of the locked key whose attributes the merge must leave exactly as they are.
+pub fn unchanged_parts<'a>(
     locked: &'a Resource,
     inferred: &Resource,
 ) -> impl Iterator<Item = &'a String> {
     locked
         .import
         .iter()
-        .filter(move |part| differs(part, locked, inferred))
+        .filter(move |part| !can_follow_inference(part, locked, inferred))
 }
 
-/// Whether the inferred key lacks this part of the locked key, or has it in a form that the lock overrules.
-fn differs(part: &String, locked: &Resource, inferred: &Resource) -> bool {
+/// Whether the inferred key has this part too, so that it is merged like any other attribute.
+fn can_follow_inference(part: &String, locked: &Resource, inferred: &Resource) -> bool {
     if !inferred.import.contains(part) {
-        return true;
+        return false;
     }
     let (Some(locked), Some(inferred)) =
         (locked.attributes.find(part), inferred.attributes.find(part))
     else {
-        return true;
+        return false;
     };
-    // A string can fill any path parameter, so it need not follow the document's type.
+    // A string can fill any path parameter, so it stays a string when the document calls the parameter an integer.
     let is_string_parameter = locked.is(Fact::PathParameter) && locked.kind.is_text();
-    is_string_parameter && (locked.kind != inferred.kind || locked.presence != inferred.presence)
+    let is_alike = locked.kind == inferred.kind && locked.presence == inferred.presence;
+    is_alike || !is_string_parameter
 }
 
 /// Whether users or the provider set the attribute, and no body has it.

@@ -52,7 +52,7 @@ pub fn merged(
     if key == Key::Locked {
         needs
             .unchanged
-            .extend(key::differing_parts(locked, &resource).cloned());
+            .extend(key::unchanged_parts(locked, &resource).cloned());
     }
     // After an edit of the mapping, the inferred follow-up requests stay as they are.
     let mut follow_ups = None;
@@ -65,7 +65,7 @@ pub fn merged(
         mapping: MappingControl {
             of_type,
             changed,
-            decided: decided_by_mapping([locked, &resource], changed, key),
+            affected: affected_addresses([locked, &resource], changed, key),
             moved_properties: moved_properties(&locked.attributes, &resource.attributes),
             deferred: deferred.attributes.keys().cloned().collect(),
         },
@@ -102,27 +102,27 @@ pub fn merged(
     Some(resource)
 }
 
-/// The addresses that the changed keys decide, in the locked and in the inferred resource.
-fn decided_by_mapping(resources: [&Resource; 2], changed: &Changed, key: Key) -> BTreeSet<String> {
-    let mut decided = BTreeSet::new();
+/// The addresses that the changed keys affect, in the locked and in the inferred resource.
+fn affected_addresses(resources: [&Resource; 2], changed: &Changed, key: Key) -> BTreeSet<String> {
+    let mut affected = BTreeSet::new();
     for resource in resources {
         if key == Key::Mapped {
-            decided.extend(resource.import.iter().cloned());
+            affected.extend(resource.import.iter().cloned());
         }
         if changed.has("provider.parameters") {
-            decided.extend(resource.from_provider.keys().cloned());
+            affected.extend(resource.from_provider.keys().cloned());
         }
         if changed.affects_follow_ups() {
-            decided.extend(follow_ups::switched(resource));
+            affected.extend(follow_ups::switched(resource));
             let carried = resource
                 .operations
                 .then
                 .iter()
                 .flat_map(follow_ups::attributes);
-            decided.extend(carried.map(str::to_owned));
+            affected.extend(carried.map(str::to_owned));
         }
     }
-    decided
+    affected
 }
 
 /// Without an update, a body argument can only change by replacement, unless a follow-up request sends it. A write-only

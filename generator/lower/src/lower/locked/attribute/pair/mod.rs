@@ -6,14 +6,19 @@
 //! | The locked attribute | A locked request needs it, or the two cannot be combined and it still works | Inference prefers an id to an object that the API still takes |
 //! | A combination | Otherwise | The new description, with the locked presence |
 //!
-//! `compatibility` decides whether the two can be combined. `decisions` combines them, with `presence` for whether the
-//! result is required, optional or computed.
+//! | Question | Module |
+//! | --- | --- |
+//! | Must a computed attribute stay computed? | `computed` |
+//! | Can the two be combined? | `compatibility` |
+//! | Which decisions of the lock does the combination have? | `decisions` |
+//! | Is it required, optional or computed? | `presence` |
 
 mod compatibility;
+mod computed;
 mod decisions;
-pub mod presence;
+mod presence;
 
-use super::mapping::MappedDecisions;
+use super::mapping::{MappedDecisions, with_mapped_settings};
 use super::object::{self, Scope};
 use super::{Merge, Renames, Usage, reasons, retained};
 use crate::compare::equivalence;
@@ -46,8 +51,8 @@ pub fn merge(pair: Pair<'_>, renames: &mut Renames) -> Attribute {
     }
 
     let place = pair.scope.place.of(locked);
-    // If a computed attribute must not become an argument, the rest of the merge sees the inferred one as computed.
-    let computed = compatibility::kept_computed(pair, &place);
+    // The merge works on `adjusted`. `pair` still has what inference gave, so the final reason lists this change too.
+    let computed = computed::replaces_inferred(pair, &place).then(|| computed::from_inferred(pair));
     let adjusted = Pair {
         inferred: computed.as_ref().unwrap_or(pair.inferred),
         ..pair
@@ -76,6 +81,7 @@ impl Pair<'_> {
         self.scope.inferred_address(self.inferred_name)
     }
 
+    /// An equal member of a newly read object still needs the merge, because the first refresh will find a value for it.
     fn is_unchanged(self) -> bool {
         !self.scope.is_newly_read && equivalence::attribute(self.locked, self.inferred)
     }
@@ -93,13 +99,17 @@ impl Pair<'_> {
 
     /// Whether the mapping asks for the attribute to be read back, with a key such as `from` or `read`.
     fn is_read_by_mapping(self) -> bool {
-        // `to` also counts as a mapped location, but it only specifies where requests have the value.
+        if !self.mapped.location {
+            return false;
+        }
+        // `to` also counts as a mapped location, but it only specifies where requests have the value. That makes no
+        // difference if the mapping decides the presence too, which the lock then leaves alone.
         let has_only_to = [self.locked, self.inferred].iter().all(|attribute| {
             attribute.has_mapped("to")
                 && !attribute.has_mapped("from")
                 && !attribute.has_mapped("read")
         });
-        self.mapped.location && (self.mapped.presence || !has_only_to)
+        self.mapped.presence || !has_only_to
     }
 
     /// Adds the reason that lists what the lock has decided, for `gen explain`.
@@ -109,7 +119,7 @@ impl Pair<'_> {
 
     /// What is `kept` of the locked attribute, if it can take the mapping's settings. Otherwise the inferred attribute.
     fn locked_or_inferred(self, kept: Option<Attribute>) -> Attribute {
-        kept.and_then(|kept| retained::with_mapped_settings(kept, self.inferred, self.mapped))
+        kept.and_then(|kept| with_mapped_settings(kept, self.inferred, self.mapped))
             .unwrap_or_else(|| self.explained(self.inferred.clone()))
     }
 
@@ -121,6 +131,7 @@ impl Pair<'_> {
         else {
             return;
         };
+        // The mapping decides the members, so they stay as inferred.
         if self.mapped.members {
             return;
         }

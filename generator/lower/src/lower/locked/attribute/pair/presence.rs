@@ -11,49 +11,79 @@
 //! constant "disk"     optional                            optional and computed, with the default "disk"
 //! default 10          default 20                          default 20
 //! ```
+//!
+//! The *plan rule* says whether an update leaves a computed value known. The *reset* says what the value becomes when
+//! the argument is removed from the configuration, and `clear` how a request expresses that.
 
 use super::Pair;
+use crate::lower::locked::attribute::constants::{accepts_constant, passes_validators};
+use crate::lower::locked::attribute::omission::leave_to_server;
 use crate::lower::locked::body::is_sent;
 use crate::lower::locked::place::Place;
-use crate::model::{Attribute, Fact, Kind, Literal, PlanRule, Presence, Reset, Returned, Sent};
+use crate::model::{Attribute, Fact, Literal, PlanRule, Presence, Reset, Sent};
 
-/// Restores the locked presence, default and plan rule in `merged`, which has the inferred ones. An empty arm therefore
-/// lets inference decide.
-///
-/// The *plan rule* says whether an update leaves a computed value known. The *reset* says what the value becomes when
-/// the argument is removed from the configuration.
+/// What becomes of the inferred presence.
+enum Outcome {
+    AsInferred,
+    /// It stays computed, with the locked plan rule.
+    LockedPlanRule,
+    /// The locked constant becomes the argument's default, so that requests stay the same.
+    ConstantAsDefault,
+    /// A computed attribute becomes an argument. No existing configuration sets it, so omitting it must leave the
+    /// server's value.
+    LeftToServer,
+    /// It stays optional in the same way as in the lock.
+    LockedOptional,
+}
+
+/// Restores the locked presence, default and plan rule in `merged`, which has the inferred ones.
 pub fn keep(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
-    use Presence::{Computed, Constant, OptionalComputed, Required};
+    let locked = pair.locked;
+    match outcome(pair, place) {
+        Outcome::AsInferred => {}
+        Outcome::LockedPlanRule => merged.plan = locked.plan,
+        Outcome::ConstantAsDefault => {
+            (merged.presence, merged.plan) =
+                (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
+            (merged.default, merged.reset) = (locked.default.clone(), None);
+        }
+        Outcome::LeftToServer => {
+            leave_to_server(merged);
+            (merged.presence, merged.plan) = (Presence::OptionalComputed, locked.plan);
+        }
+        Outcome::LockedOptional => keep_optional(pair, merged),
+    }
+}
+
+fn outcome(pair: Pair<'_>, place: &Place<'_>) -> Outcome {
+    use Presence::{Computed, Constant, Required};
     let Pair {
         locked, inferred, ..
     } = pair;
     match (locked.presence, inferred.presence) {
         // Only a lock with an update has decided whether updates change the value.
-        (Computed, Computed) if pair.merge.had_update => merged.plan = locked.plan,
+        (Computed, Computed) if pair.merge.had_update => Outcome::LockedPlanRule,
         // No configuration omits it, or none can set it.
-        (Required, _) | (_, Constant | Computed) => {}
-        // The constant becomes the argument's default, so that requests stay the same.
-        (Constant, _) if accepts_constant(inferred, locked) => {
-            (merged.presence, merged.plan) = (OptionalComputed, PlanRule::KeepsPriorValue);
-            (merged.default, merged.reset) = (locked.default.clone(), None);
-        }
+        (Required, _) | (_, Constant | Computed) => Outcome::AsInferred,
+        (Constant, _) if accepts_constant(inferred, locked) => Outcome::ConstantAsDefault,
         // The API no longer accepts the constant's value.
-        (Constant, _) => {}
-        // The elements of this collection are also resources of their own. With the locked presence, an update would
-        // undo what those have done.
-        _ if inferred.is(Fact::ManagedByChildren) => {}
-        // The API rejects a request without the value, so configurations must set it.
-        _ if is_required_by_api(pair, place) && !has_usable_default(locked, place) => {}
-        // No existing configuration sets it, so omitting it must leave the server's value.
-        (Computed, _) => {
-            leave_to_server(merged);
-            (merged.presence, merged.plan) = (OptionalComputed, locked.plan);
-        }
-        _ if becomes_generated_secret(locked, inferred) => {}
+        (Constant, _) => Outcome::AsInferred,
+        // From here on, existing configurations may omit the attribute, and inference makes it an argument.
+        _ if is_omission_harmful(pair, place) => Outcome::AsInferred,
+        (Computed, _) => Outcome::LeftToServer,
+        _ if becomes_generated_secret(locked, inferred) => Outcome::AsInferred,
         // The API really applies the new default.
-        _ if has_other_default(locked, inferred) => {}
-        _ => keep_optional(pair, merged),
+        _ if has_other_default(locked, inferred) => Outcome::AsInferred,
+        _ => Outcome::LockedOptional,
     }
+}
+
+/// Whether a configuration that omits the attribute would fail or lose data with the locked presence.
+fn is_omission_harmful(pair: Pair<'_>, place: &Place<'_>) -> bool {
+    // The elements of such a collection are also resources of their own, and an update would undo what those have done.
+    let undoes_children = pair.inferred.is(Fact::ManagedByChildren);
+    let is_rejected = is_required_by_api(pair, place) && !has_usable_default(pair.locked, place);
+    undoes_children || is_rejected
 }
 
 /// Makes `merged` optional in the same way as the locked attribute.
@@ -91,9 +121,13 @@ fn is_required_by_api(pair: Pair<'_>, place: &Place<'_>) -> bool {
     if pair.is_in_create_path() || place.is_required() {
         return true;
     }
-    // Where no request body has the locked property, nothing contradicts inference.
+    // A request body has the locked property, and the create does not require it.
+    if place.is_writable() {
+        return false;
+    }
+    // No body has the locked property. Inference is trusted for a parameter, and for a value that it sends elsewhere.
     let is_parameter = inferred.sent == Sent::Never && locked.sent == Sent::Never;
-    !place.is_writable() && (is_parameter || is_sent(inferred))
+    is_parameter || is_sent(inferred)
 }
 
 /// Whether the locked default can fill a required property: the document still has a default, or an earlier merge has
@@ -124,52 +158,4 @@ fn value_if_omitted(attribute: &Attribute) -> Option<&Literal> {
         Some(Reset::To(value)) => Some(value),
         _ => attribute.default.as_ref(),
     }
-}
-
-/// Makes the attribute an optional argument whose omission plans no change to an existing object.
-pub fn leave_to_server(attribute: &mut Attribute) {
-    attribute.default = None;
-    // A computed attribute needs a response that supplies its value.
-    if !attribute.is_readable() {
-        (attribute.presence, attribute.plan) = (Presence::Optional, PlanRule::AsConfigured);
-        return;
-    }
-    let was_cleared_on_removal = attribute.presence == Presence::Optional;
-    attribute.presence = Presence::OptionalComputed;
-    if attribute.plan == PlanRule::AsConfigured {
-        attribute.plan = PlanRule::KeepsPriorValue;
-    }
-    // Removing the argument later lets the server choose again. A boolean or a secret just keeps its value, and a
-    // nullable property is still sent as null.
-    attribute.reset = match attribute.reset.take() {
-        _ if attribute.kind == Kind::Boolean || attribute.sensitive => None,
-        Some(Reset::Null) => Some(Reset::Null),
-        Some(_) => Some(Reset::Server),
-        None => was_cleared_on_removal.then_some(Reset::Server),
-    };
-}
-
-/// Whether it is a constant that `fit::mend` added in an earlier run, to select a variant.
-pub fn is_added_tag(locked: &Attribute) -> bool {
-    (locked.presence, locked.returned) == (Presence::Constant, Returned::Never)
-        && locked.is(Fact::Kept)
-}
-
-/// Whether the value of the `constant` is a valid value of the `argument`.
-pub fn accepts_constant(argument: &Attribute, constant: &Attribute) -> bool {
-    let Some(value) = &constant.default else {
-        return false;
-    };
-    let has_type = matches!(
-        (value, &argument.kind),
-        (Literal::String(_), Kind::String | Kind::Scalar(_))
-            | (Literal::Number(_), Kind::Integer | Kind::Number)
-            | (Literal::Boolean(_), Kind::Boolean)
-    );
-    has_type && passes_validators(argument, value)
-}
-
-fn passes_validators(attribute: &Attribute, value: &Literal) -> bool {
-    let mut validators = attribute.validators.iter();
-    validators.all(|validator| validator.refuses(value).is_none())
 }

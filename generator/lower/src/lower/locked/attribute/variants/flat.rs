@@ -8,7 +8,8 @@
 //! ```
 
 use super::{inline_members, properties};
-use crate::lower::locked::attribute::pair::presence::{is_added_tag, leave_to_server};
+use crate::lower::locked::attribute::constants::is_added_tag;
+use crate::lower::locked::attribute::omission::leave_to_server;
 use crate::model::{Attribute, AttributeMap, Attributes, Literal, Presence, Validator};
 use std::collections::BTreeSet;
 use std::mem::discriminant;

@@ -1,0 +1,54 @@
+//! Gives a locked attribute that stays whole the settings of its mapping entry. Lowering has applied them only to the
+//! inferred attribute for the same property.
+//!
+//! ```text
+//! locked           inferred         entry                  result
+//! owner: object    owner: string    {sensitive: true}      the locked object, now sensitive
+//! owner: object    owner: string    a new `validate`       none: the caller takes the inferred string
+//! ```
+
+use super::MappedDecisions;
+use crate::model::Attribute;
+
+/// Copies the mapping's settings from the `inferred` attribute to the locked one that is `retained` in its place.
+/// `None` if a setting cannot be copied, because it depends on the type.
+pub fn with_mapped_settings(
+    mut retained: Attribute,
+    inferred: &Attribute,
+    mapped: MappedDecisions,
+) -> Option<Attribute> {
+    if depends_on_type(&retained, inferred, mapped) {
+        return None;
+    }
+    if mapped.presence {
+        (retained.presence, retained.plan, retained.clear) =
+            (inferred.presence, inferred.plan, inferred.clear);
+    }
+    if mapped.replacement {
+        retained.replaces = inferred.replaces;
+    }
+    let stays_sensitive = retained.sensitive && !mapped.sensitivity;
+    retained.sensitive = inferred.sensitive || stays_sensitive;
+    if retained.is_mapped() || inferred.is_mapped() {
+        retained.description.clone_from(&inferred.description);
+        let of_mapping = inferred.reasons.iter().filter(|reason| reason.is_mapped());
+        retained.reasons.retain(|reason| !reason.is_mapped());
+        retained.reasons.extend(of_mapping.cloned());
+    }
+    retained.deprecated.clone_from(&inferred.deprecated);
+    Some(retained)
+}
+
+/// Whether the mapping has a setting that `retained` lacks, and that was only applied to the type of `inferred`. A new
+/// `validate` for a string cannot be copied to a locked object.
+fn depends_on_type(retained: &Attribute, inferred: &Attribute, mapped: MappedDecisions) -> bool {
+    // Comparing the attribute with itself gives the decisions of the keys that it had in the lock.
+    let in_lock = MappedDecisions::of(retained, retained);
+    let has_new_validators = mapped.validators && !in_lock.validators;
+    let has_new_equality = mapped.equality && !in_lock.equality;
+    // Required and optional can be copied. Another default, or a change to or from computed, cannot.
+    let is_set_alike = retained.presence.is_argument() == inferred.presence.is_argument()
+        && retained.default == inferred.default;
+    let has_new_presence = mapped.presence && !is_set_alike;
+    has_new_validators || has_new_equality || has_new_presence
+}
