@@ -15,6 +15,7 @@
 //! | Which objects only refer to another object? | `references`, `key_references`, `targets` |
 //! | Which objects only wrap the fields? | `json_api`, `lone_wrapper`, `sections` |
 //! | Which values does only the server set? | `server_owned`, `server_values`, `readable` |
+//! | Which values are constants? | `kubernetes_kind` |
 //! | Which values are of no use? | `noise` |
 //! | What do the conventions work on? | `table`, `row`, `site`, `index`, `nouns`, `shape` |
 //!
@@ -37,6 +38,7 @@ mod expanded;
 mod index;
 mod json_api;
 mod key_references;
+mod kubernetes_kind;
 mod lone_wrapper;
 pub mod noise;
 mod nouns;

@@ -1,17 +1,15 @@
 //! Removes from requests the optional properties that only the server sets, by their well-known names. They are in the
-//! request schema only because responses share it. `server_values` finds more in later mapping versions.
+//! request schema only because responses share it. `server_values` finds more from mapping version 5 on.
 //!
 //! | Property | Fact |
 //! | --- | --- |
 //! | `updated_at`, `self`, `links`, the `status` of a Kubernetes object | [`Fact::ServerOwned`] |
 //! | `created_at` | [`Fact::Echoed`]: a full update sends the stored value back, so as not to erase it |
 
-use super::{Row, Table, noise, shape};
+use super::{Row, Table, kubernetes_kind, noise, shape};
 use crate::lexicon::server_values;
-use crate::lower::field::Occurrence;
 use crate::model::Fact;
-use crate::openapi::{Api, Shape};
-use crate::source::Tree;
+use crate::openapi::Api;
 use tfsdk_conventions::is_listed;
 
 /// Why the server sets a property.
@@ -43,7 +41,8 @@ struct Object {
     shares_schema: bool,
 }
 
-/// Removes each such property from the requests, and records why. Also fixes a Kubernetes object's `kind`.
+/// Removes each such property from the requests, and records why. Users do not choose a Kubernetes object's `kind`
+/// either, but requests need it, so it becomes a constant.
 pub(super) fn withhold(table: &mut Table<'_>) {
     let object = Object::of(table);
     let is_optional_argument = |row: &Row| row.sent.is_some() && !row.is_required();
@@ -57,13 +56,13 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         let was_in_update = row.field.bodies.update.is_some();
         row.remove_from_requests(table.api);
         row.note(fact.rule(), because);
-        // In later mapping versions, the update sends the value as a fresh read has it, and not as the state has it.
+        // From mapping version 5 on, the update sends the value as a fresh read has it, and not as the state has it.
         if fact == Fact::Echoed && was_in_update && table.site.withholds_server_values {
             row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
         }
     }
     if object.is_kubernetes && table.site.is_root {
-        make_kind_constant(table);
+        kubernetes_kind::make_constants(table);
     }
 }
 
@@ -101,7 +100,7 @@ impl Object {
                 return Some(RECORDS_CREATION);
             }
         }
-        // These two rules came with a later mapping version (`PublishableAttributes`).
+        // Mapping version 4 adds `self`, and audit values in nested objects and under more names.
         if site.is_publishable {
             if name == "self" && self.shares_schema && self.has_id {
                 return Some(server_owned("it is the object's own URL"));
@@ -146,45 +145,4 @@ fn has_only_read_only_members(api: &Api, row: &Row) -> bool {
             && !is_reference
             && properties.all(|property| shape::is_read_only(api, property))
     })
-}
-
-/// `apiVersion` and `kind` are constants where the schema states its group, version and kind.
-fn make_kind_constant(table: &mut Table<'_>) {
-    let Some(request) = table.shapes.request() else {
-        return;
-    };
-    let stated = table
-        .api
-        .keyword(&request.position, "x-kubernetes-group-version-kind");
-    let Some([only]) = stated.first().map(Tree::elements) else {
-        return;
-    };
-    let text = |name| only.get(name).and_then(Tree::as_str).unwrap_or_default();
-    let api_version = format!("{}/{}", text("group"), text("version"));
-    make_constant(table, "api_version", api_version.trim_start_matches('/'));
-    make_constant(table, "kind", text("kind"));
-}
-
-fn make_constant(table: &mut Table<'_>, name: &str, value: &str) {
-    let Some(at) = table.position(name) else {
-        return;
-    };
-    if value.is_empty() || table.stays_argument(&table.rows[at]) {
-        return;
-    }
-    let (api, row) = (table.api, &mut table.rows[at]);
-    row.change_requests(api, |request| {
-        let constant = request.changed(api, value, |schema| {
-            schema.shape = Shape::String;
-            schema.values = vec![Tree::String(value.into())];
-        });
-        Some(Occurrence {
-            required: true,
-            ..constant
-        })
-    });
-    row.note(
-        "field.constant",
-        "the schema states its group, version and kind",
-    );
 }

@@ -8,6 +8,15 @@
 //! 0  admin       sent at `admin`, now read at `is_admin`
 //! 1  is_admin    is_merged
 //! ```
+//!
+//! Each convention asks the question that matches its change:
+//!
+//! | Question | Mapping that makes it true for `size` | A convention then must not |
+//! | --- | --- | --- |
+//! | [`Table::has_entry`] | `size: {required: true}` | Rename, reshape or remove the row |
+//! | [`Table::is_mentioned`] | The same, or `{size}` in a body template | Take its name from it, or find that the server sets it |
+//! | [`Table::stays_argument`] | The same entry, even with `inferred: keep` | Take it out of requests |
+//! | [`Table::is_read_as_stated`] | `size` with a key such as `read` or `type` | Change how it is read |
 
 use super::{Index, Row, Site};
 use crate::lower::field::Fields;

@@ -5,6 +5,12 @@
 //! the API has         GET /piers/{id}, which returns {id, name, depth, length}, and POST /piers
 //! target              the piers, so a mooring needs only the id
 //! ```
+//!
+//! | Step | Question |
+//! | --- | --- |
+//! | [`Targets::of`] | Which collections have a fitting name, and roughly the schema's properties? |
+//! | [`Target::has_all_values_of`] | Is the schema certainly that of the collection's objects? |
+//! | [`Target::exists_without`] | Do those exist without the resource? If not, only its requests can set their values, and an id would not suffice |
 
 use crate::infer;
 use crate::lexicon::deletion::path_words;
@@ -18,7 +24,7 @@ use std::rc::Rc;
 use tfsdk_conventions::Template;
 use tfsdk_conventions::is_listed;
 
-/// The operations that read one object, by the singular noun of their collection.
+/// The indices of the operations that read one object, by the singular noun of their collection.
 #[derive(Debug, Default)]
 pub struct Targets(OnceCell<BTreeMap<String, Vec<usize>>>);
 
@@ -28,12 +34,13 @@ pub struct Target {
     /// The path of one object, without the names of its parameters.
     pub path: String,
     pub response: Rc<Schema>,
-    /// Whether the property or its schema is named after these objects, and does not only have their noun in its name.
+    /// Whether the name of the property or its schema ends with the noun: true for `home_pier`, false for `pier_fee`.
     is_named: bool,
 }
 
 impl Targets {
-    /// The collections that the property `name` or its schema is named after, and whose responses resemble `object`.
+    /// The collections whose noun is in the `name` of the property or of its schema, and whose responses resemble
+    /// `object`.
     pub fn of(&self, api: &Api, name: &str, object: &Schema) -> Vec<Target> {
         let reads = self.0.get_or_init(|| index(api));
         // The schema's name in snake case, such as `pier_summary`.
@@ -52,27 +59,30 @@ impl Targets {
                 });
             }
         }
-        targets.retain(|target| is_excerpt(object, &target.response));
+        targets.retain(|target| has_most_properties(&target.response, object));
         targets
     }
 }
 
 impl Target {
-    /// Whether `object` describes one of these objects, and they exist without the resource that refers to them, whose
-    /// noun is `parent`. Otherwise only that resource's requests can set their values, so an id would not suffice.
-    pub fn stands_for(&self, api: &Api, object: &Schema, parent: &str, is_list: bool) -> bool {
+    /// Whether `object` has the schema of these objects, or is named after them and has no other writable property.
+    pub fn has_all_values_of(&self, api: &Api, object: &Schema) -> bool {
         let has_same_schema = self.response.position == object.position;
-        let is_equivalent = self.is_named && has_values_of(api, object, &self.response);
-        if !has_same_schema && !is_equivalent {
-            return false;
-        }
+        has_same_schema || (self.is_named && has_writable_properties(api, &self.response, object))
+    }
+
+    /// Whether these objects exist without the resource whose noun is `parent`. `is_list` says that it has a list of
+    /// them.
+    pub fn exists_without(&self, api: &Api, parent: &str, is_list: bool) -> bool {
         if self.is_created_alone(api, parent) {
             return true;
         }
+        // A list of objects that no operation creates may be the resource's own parts, even if the API lists them too.
         !is_list && self.is_catalogue(api, parent)
     }
 
-    /// Whether an operation creates these objects without a `parent`.
+    /// Whether an operation creates these objects without a `parent`: `POST /piers`, or a `PUT /piers/{id}` that does
+    /// more than edit.
     fn is_created_alone(&self, api: &Api, parent: &str) -> bool {
         api.operations.iter().any(|write| match write.method {
             Method::Post => {
@@ -100,16 +110,16 @@ impl Target {
         let mut properties = self.response.properties().iter();
         let has_parent = properties.any(|property| naming::fold(&property.name) == parent_id);
         let collection = self.path.strip_suffix("/{}");
-        let is_list = |operation: &Operation| {
+        let lists_them = |operation: &Operation| {
             operation.method == Method::Get
                 && Some(infer::key(&operation.path).as_str()) == collection
         };
-        !has_parent && api.operations.iter().any(is_list)
+        !has_parent && api.operations.iter().any(lists_them)
     }
 }
 
 /// Whether `whole` has each writable property of `part`, with its type.
-fn has_values_of(api: &Api, part: &Schema, whole: &Schema) -> bool {
+fn has_writable_properties(api: &Api, whole: &Schema, part: &Schema) -> bool {
     part.properties().iter().all(|property| {
         let schema = api.schema(&property.schema);
         let agrees =
@@ -135,7 +145,7 @@ fn is_named_after(name: &str, noun: &str) -> bool {
 }
 
 /// Whether `whole` has at least four in five of the properties of `part`.
-pub fn is_excerpt(part: &Schema, whole: &Schema) -> bool {
+fn has_most_properties(whole: &Schema, part: &Schema) -> bool {
     let properties = part.properties().iter();
     let shared = properties.filter(|property| whole.property(&property.name).is_some());
     !part.properties().is_empty() && 5 * shared.count() >= 4 * part.properties().len()

@@ -1,19 +1,25 @@
-//! Recognises secrets by name, description and schema, and the masks that responses show in their place.
+//! Recognises secrets by name, description and schema. `masks` recognises what responses show in their place.
 //!
-//! | Degree | Example | Consequence |
+//! | Test | Evidence | Consequence |
 //! | --- | --- | --- |
-//! | Certain | `password` | The attribute is sensitive |
-//! | Likely, suspected | A name or description that only suggests a secret | The provider's author is asked to decide |
-//! | The content of a secret object | `value` of an `api_key` | See [`is_secret_of`] |
+//! | [`is_certain`] | A name such as `password` | The attribute is sensitive |
+//! | [`is_secret_of`] | The `value` of an `api_key` | The attribute is sensitive |
+//! | [`hides_write_only`] | Text that is `writeOnly` | The attribute is sensitive |
+//! | [`is_likely`] | A name or description that suggests a secret | A value in a data source's list or an action's response counts as secret |
+//! | [`is_secret_key`] | Such a name alone | Conventions do not take the property for a key or for noise |
+//! | [`is_suspected`] | Like `is_likely`, with more names | A warning asks the provider's author to decide |
+//! | [`is_unmarked_secret`] | The same, for a finished attribute that is not sensitive | The live test treats its value as a secret |
+//!
+//! The word lists are in `tfsdk_conventions::secret`. A schema's `values` are its enum, whose values are public.
+
+mod masks;
+
+pub use masks::{is_masked, is_partly_masked};
 
 use crate::lower::decided::{self, Aspect};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
-use crate::source::Tree;
 use tfsdk_conventions::secret;
-
-/// The fewest characters such as `*` that count as a mask.
-const SHORTEST_MASK: usize = 3;
 
 /// Whether the name marks a secret. A `token` with enum values, or a limit named `max_token`, is not one.
 pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
@@ -122,42 +128,4 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
         Kind::Dynamic => true,
         _ => kind.is_text() || secret::is_likely(name),
     }
-}
-
-/// Whether the response's example, default or enum shows a mask in place of the value.
-pub fn is_masked(response: &Schema) -> bool {
-    let shown = [&response.example, &response.default].into_iter().flatten();
-    shown.filter_map(Tree::as_str).any(is_mask)
-        || response.values.iter().filter_map(Tree::as_str).any(is_mask)
-}
-
-/// Whether the example shows only an end of the value, as `sk_****c41f` does. A glob or a cron line has no run of three
-/// stars, and `***text***` is Markdown's emphasis.
-pub fn is_partly_masked(schema: &Schema) -> bool {
-    let Some(example) = schema.example.as_ref().and_then(Tree::as_str) else {
-        return false;
-    };
-    let mut masks = example.split(|letter| !is_mask_character(letter));
-    let is_emphasis =
-        example.starts_with(is_mask_character) && example.ends_with(is_mask_character);
-    let is_of_token = |letter: char| letter.is_ascii_alphanumeric() || "_- =".contains(letter);
-    masks.any(|mask| mask.chars().count() >= SHORTEST_MASK)
-        && !is_emphasis
-        && example
-            .chars()
-            .all(|letter| is_mask_character(letter) || is_of_token(letter))
-}
-
-fn is_mask_character(letter: char) -> bool {
-    matches!(letter, '*' | '\u{2022}' | '\u{25cf}')
-}
-
-/// `********`, `••••`, `<redacted>`.
-fn is_mask(text: &str) -> bool {
-    let lower = text.to_lowercase();
-    let word = lower.trim_matches(|c: char| !c.is_alphanumeric());
-    let is_all_hidden =
-        text.chars().count() >= SHORTEST_MASK && text.chars().all(is_mask_character);
-    let is_bracketed_word = matches!(word, "redacted" | "masked") && word.len() < text.len();
-    is_all_hidden || is_bracketed_word
 }

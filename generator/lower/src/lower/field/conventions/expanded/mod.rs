@@ -96,6 +96,7 @@ fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps
     let reads_id = steps
         .last()
         .is_some_and(|key| id::OF_REFERENCES.contains(&key.as_str()));
+    // A name such as `rack_id` already says so. A list such as `editors` keeps its name in every released version.
     if reads_id && !wanted.name.names_key() && !wanted.is_list {
         name_as_id(table, at);
     }
@@ -112,6 +113,7 @@ fn read_from_sibling(table: &mut Table<'_>, at: usize, source: Source) {
 }
 
 /// In a recursive schema, the `parent` inside `parent` is no wrapper: `parent.parent.parent.id` becomes `parent.id`.
+/// Mapping versions before 5 (`reduces_references`) keep the long path, because released behaviour is frozen.
 fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) -> Vec<String> {
     if table.site.reduces_references
         && let Some(property) = source.read_at.last()
@@ -122,7 +124,7 @@ fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) ->
     steps
 }
 
-/// `rack` becomes `rack_id` in the mapping versions that name references so, unless the mapping or a path parameter has
+/// `rack` becomes `rack_id` from mapping version 4 on (`is_publishable`), unless the mapping or a path parameter has
 /// either name.
 fn name_as_id(table: &mut Table<'_>, at: usize) {
     let (row, site) = (&table.rows[at], table.site);

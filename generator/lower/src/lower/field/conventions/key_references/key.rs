@@ -6,17 +6,16 @@
 //! | The target's own schema | `site: Site`, which `GET /sites/{id}` returns | `id` |
 //! | A natural key | `tags: [{name, slug}]`, beside `GET /tags/{id}` | `name` |
 //!
-//! The *target* is the selected object, and `targets` finds its collection in the API. A *natural key* is one that
+//! The *target* is the selected object, and `target` finds its collection in the API. A *natural key* is one that
 //! users choose, such as a name.
 
 use crate::lower::field::conventions::nouns::is_same_noun;
-use crate::lower::field::conventions::targets::Target;
 use crate::lower::field::conventions::{Row, Table, references, shape};
 use crate::lower::field::{Occurrence, projection};
 use crate::naming;
 use crate::openapi::{Property, Schema};
 use std::rc::Rc;
-use tfsdk_conventions::{Template, id};
+use tfsdk_conventions::id;
 
 /// The property that selects the target.
 pub struct Key {
@@ -30,13 +29,13 @@ pub struct Key {
 }
 
 /// The object, or each element of the list, that requests have for a row.
-struct Candidate<'a> {
-    table: &'a Table<'a>,
-    row: &'a Row,
-    object: Rc<Schema>,
-    is_list: bool,
+pub struct Candidate<'a> {
+    pub table: &'a Table<'a>,
+    pub row: &'a Row,
+    pub object: Rc<Schema>,
+    pub is_list: bool,
     /// The properties that are not read-only.
-    writable: Vec<Property>,
+    pub writable: Vec<Property>,
 }
 
 impl Key {
@@ -111,8 +110,11 @@ impl Candidate<'_> {
         let requires_more = others().any(|other| other.required && other.name != "type");
         // An object with only an id, names and a type may select its target by name. Other values show that the schema
         // is the whole target's, of which only the id matters.
-        let values = others().filter(|other| !id::NATURAL.contains(&other.name.as_str()));
-        let has_values = values.count() > usize::from(type_property.is_some());
+        let may_select = |property: &Property| {
+            let is_type = type_property.is_some_and(|other| other.name == property.name);
+            is_type || id::NATURAL.contains(&property.name.as_str())
+        };
+        let has_values = !others().all(may_select);
         if !has_values || requires_more || self.example_omits(id) {
             return None;
         }
@@ -140,7 +142,7 @@ impl Candidate<'_> {
         !object.members().is_empty() && object.get(&property.name).is_none()
     }
 
-    /// Requests have the target without its id, and require only its names.
+    /// Requests have the target without its id, and take only one natural key, or require just `name` and `slug`.
     fn natural_key(&self) -> Option<Key> {
         let required = self.writable.iter().filter(|property| property.required);
         let required = Vec::from_iter(required.map(|property| property.name.as_str()));
@@ -167,46 +169,6 @@ impl Candidate<'_> {
         })
     }
 
-    /// The collection that the object refers to. `None` if the objects may be the resource's own parts, which are
-    /// created with it and so need all their values.
-    fn target(&self) -> Option<Target> {
-        let (api, site) = (self.table.api, self.table.site);
-        let targets = site.targets.of(api, &self.row.name, &self.object);
-        if targets
-            .iter()
-            .any(|target| self.may_be_below_resource(target))
-        {
-            return None;
-        }
-        // An object with one writable property loses nothing by the reduction. Any other must exist without the
-        // resource.
-        let target = targets.into_iter().find(|target| {
-            self.has_lone_property()
-                || target.stands_for(api, &self.object, site.noun, self.is_list)
-        })?;
-        let resource_id = naming::fold(&references::single_id_name(site.noun));
-        let refers_to_resource = self
-            .writable
-            .iter()
-            .any(|property| naming::fold(&property.name) == resource_id);
-        // The elements are children if they point back at the resource, or are of its own kind.
-        let are_children =
-            site.is_root && self.is_list && (refers_to_resource || target.noun == site.noun);
-        (!are_children).then_some(target)
-    }
-
-    /// Whether the target's path is below the resource's, as `/teams/{id}/keys/{key}` is for a team.
-    fn may_be_below_resource(&self, target: &Target) -> bool {
-        let site = self.table.site;
-        if site.is_root {
-            return target
-                .path
-                .starts_with(&format!("{}/", site.parameters.path));
-        }
-        // A nested object is lowered once for all resources, so any parent may be its own.
-        Template::new(&target.path).parameters().count() > 1
-    }
-
     /// Whether each body has the key, and the update takes nothing that the create does not.
     fn fits_all_bodies(&self, key: &Key) -> bool {
         let (api, bodies) = (self.table.api, &self.row.field.bodies);
@@ -227,7 +189,8 @@ impl Candidate<'_> {
             && bodies.update.iter().all(takes_no_more)
     }
 
-    fn has_lone_property(&self) -> bool {
+    /// Whether users can set only one property, which is then the key.
+    pub fn has_lone_property(&self) -> bool {
         self.writable.len() == 1
     }
 

@@ -7,15 +7,20 @@
 //! "site": {"id": 4, "city": …}                   site_id, if the API has sites with that schema
 //! "tags": [{"name": "a", "slug": "a"}]           tags, a list of names
 //! "owner": {"id": 4, "type": "user", "mail": …}  owner {id, type}
+//! "group": 4 or [4, 5], returned as an object    group, which is not read back
 //! ```
 //!
-//! `key` decides whether a row is such a reference, and by which property. This file rewrites the row.
+//! `key` decides whether a row is such a reference, and by which property, `target` what it refers to, and `namesake`
+//! whether it may take a name that another field has. This file rewrites the row.
 
 mod key;
+mod namesake;
+mod target;
 
 use self::key::Key;
+use self::namesake::claim_name;
 use super::references::{self, Reference};
-use super::{Row, Table, noise, shape};
+use super::{Row, Table, shape};
 use crate::lower::field::Occurrence;
 use crate::model::Fact;
 use crate::naming;
@@ -33,6 +38,7 @@ pub fn reduce(table: &mut Table<'_>) {
             continue;
         };
         let would_rename_mapped_attribute = key.name != row.name && table.is_mentioned(row);
+        // With a `type` beside the key, the reference stays an object and keeps its name.
         if key.type_property.is_some() {
             keep_key_and_type(api, &mut table.rows[at], &key);
         } else if !would_rename_mapped_attribute && claim_name(table, at, &key.name) {
@@ -40,50 +46,6 @@ pub fn reduce(table: &mut Table<'_>) {
         }
     }
     table.remove_merged();
-}
-
-/// Returns whether the reference in row `at` may take the `name` of its key. If the object has both the reference
-/// `project` and a field `project_id`, its *namesake*, only one of the two should stay an argument.
-fn claim_name(table: &mut Table<'_>, at: usize, name: &str) -> bool {
-    let reference = &table.rows[at];
-    if name == reference.name || !table.is_taken(name) {
-        return true;
-    }
-    let Some(namesake_at) = table.position(name) else {
-        return false;
-    };
-    let namesake = &table.rows[namesake_at];
-    let are_both_required = namesake.is_required() && reference.is_required();
-    if table.is_mentioned(namesake) || are_both_required {
-        return false;
-    }
-    let is_returned = reference.read.is_some();
-    if is_better_argument(reference, namesake) {
-        // The reference replaces the namesake, unless only the namesake shows the value in responses.
-        table.rows[namesake_at].is_merged = is_returned;
-        return is_returned;
-    }
-    // The namesake is the argument. The reference is then only a copy of another object in responses.
-    let noun = naming::singular(&reference.name);
-    if is_returned && noise::names_other_object(table.site.collections, &noun) {
-        let reference = &mut table.rows[at];
-        reference.remove_from_requests(table.api);
-        reference.note(
-            Fact::Noise.rule(),
-            format!("`{name}` selects the same object"),
-        );
-    }
-    false
-}
-
-/// Whether requests rather ask for the `reference` than for its `namesake`.
-fn is_better_argument(reference: &Row, namesake: &Row) -> bool {
-    if namesake.sent.is_none() {
-        return true;
-    }
-    // A field is inherited if requests have it only because they share the schema of responses.
-    let is_only_one_declared = !reference.is_inherited() && namesake.is_inherited();
-    !namesake.is_required() && (reference.is_required() || is_only_one_declared)
 }
 
 /// Makes the row a scalar, or a list of scalars, that is sent and read at the `key` inside the object.

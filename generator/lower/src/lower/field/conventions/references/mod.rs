@@ -6,13 +6,22 @@
 //! "tags": [{"id": 1, "type": "tag"}]         tag_ids      tags.*.{type=tag}.id
 //! ```
 //!
-//! The step in braces tells the runtime to wrap each id in an object, with those constants. `recognition` decides which
-//! objects are references. `schemas` corrects their schemas first.
+//! The step in braces tells the runtime to wrap each id in an object, with those constants.
+//!
+//! | Question | Module |
+//! | --- | --- |
+//! | Which request schemas are corrected first? | `schemas`, `id_or_object`, `leaves` |
+//! | Which objects are references? | `recognition` |
+//! | Which of their properties only describe the target? | `descriptive` |
 
+mod descriptive;
+mod id_or_object;
+mod leaves;
 mod recognition;
 pub mod schemas;
 
-pub use recognition::{Reference, Style, describes_target, only_describes};
+pub use descriptive::{describes_target, only_describes};
+pub use recognition::{Reference, Style};
 
 use super::row::WHOLE_VALUE;
 use super::{Row, Table, noise, shape};
@@ -25,9 +34,10 @@ pub fn collapse(table: &mut Table<'_>) {
     let (api, site) = (table.api, table.site);
     for at in table.select(|row| row.sent.is_some() && !table.has_entry(row)) {
         let mut style = Style::Plain;
-        // From this mapping version on, an object that is named after another one may also have names and links.
+        // From mapping version 4 on, "an id or the object" becomes the id. An object that is named after another one,
+        // such as `team`, is then also a reference with a name or a link beside its id.
         if site.is_publishable {
-            schemas::prefer_bare_ids(api, &mut table.rows[at]);
+            id_or_object::prefer_bare_ids(api, &mut table.rows[at]);
             let noun = naming::singular(&table.rows[at].name);
             if noise::names_other_object(site.collections, &noun) {
                 style = Style::Described;
@@ -77,14 +87,18 @@ pub fn reduce_to_ids(api: &Api, row: &mut Row, style: Style) {
         .read
         .as_ref()
         .and_then(|read| shape::path_to_ids(api, read));
-    let is_list = if let Some(reference) = Reference::of(api, row, style) {
-        send_ids(api, row, &reference);
-        reference.is_list
-    } else if row.sent.is_none() && path_to_ids.is_some() {
-        row.read.as_deref().is_some_and(shape::is_list)
-    } else {
-        return;
+    let reference = Reference::of(api, row, style);
+    let is_list = match &reference {
+        Some(reference) => reference.is_list,
+        // A JSON:API relationship that only responses have.
+        None if row.sent.is_none() && path_to_ids.is_some() => {
+            row.read.as_deref().is_some_and(shape::is_list)
+        }
+        None => return,
     };
+    if let Some(reference) = &reference {
+        send_ids(api, row, reference);
+    }
     // Responses have the ids inside objects, or bare, or in a form that cannot be read back.
     if let Some(steps) = path_to_ids {
         row.read_from(api, &row.clone(), &steps);

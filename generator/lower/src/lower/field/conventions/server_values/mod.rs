@@ -20,7 +20,7 @@ use std::mem::discriminant;
 
 pub const SENT_BACK: &str = "an update that replaces its object sends it as the server has it";
 
-/// Makes each such value computed, unless the mapping mentions it.
+/// Makes each such value computed, unless the mapping mentions it or makes it an argument.
 pub fn withhold(table: &mut Table<'_>) {
     let object = Object::of(table);
     let is_mirrored = table.shapes.is_mirrored();
@@ -36,6 +36,7 @@ pub fn withhold(table: &mut Table<'_>) {
     }
     for (at, because) in withheld {
         let row = &mut table.rows[at];
+        // `Waived` records that requests leave out a required property on purpose.
         if row.is_required() {
             row.note(Fact::Waived.rule(), "it is required only of responses");
         }
@@ -48,8 +49,12 @@ pub fn withhold(table: &mut Table<'_>) {
     }
 }
 
-/// The document lets clients set the value, so an update that omits it may erase it. Two facts prevent that: with
-/// `Echoed`, a full update sends the value from the state, and with `SentBack` as a read in the same apply has it.
+/// The document lets clients set the value, so an update that omits it may erase it. Two facts make the update send it:
+///
+/// | Fact | The update sends | For |
+/// | --- | --- | --- |
+/// | `Echoed` | The value in the state, if it has a full body | Top-level scalars, except counters |
+/// | `SentBack` | The value that a read in the same apply returns | All but a top-level version |
 fn keep_in_updates(row: &mut Row, is_root: bool) {
     let is_read_only = |schema: &Schema| server_words::is_called_read_only(&schema.description);
     let is_version = server_words::is_version(&row.name);
@@ -64,7 +69,8 @@ fn keep_in_updates(row: &mut Row, is_root: bool) {
         row.note(Fact::Echoed.rule(), "a full update may erase what it omits");
     }
     // A newer version than that of the plan would let the update overwrite the changes of others.
-    if !(is_root && is_version) {
+    let is_own_version = is_root && is_version;
+    if !is_own_version {
         row.note(Fact::SentBack.rule(), SENT_BACK);
     }
 }
