@@ -6,22 +6,20 @@
 //!   not stored:  ask for it in a query, and note the configuration for a later create
 //! ```
 //!
-//! Plain arguments come first, then references to other objects. Last, two updates in a row show whether a partial
-//! update erases what it omits.
+//! Plain arguments come first, then references to other objects. Each step has its own module.
 
 use super::Experiment;
 use super::list::After;
-use super::requests::Encoding;
 use super::working_update::Update;
 use crate::body;
-use crate::plan::{candidates, is_harmless, unsorted};
+use crate::plan::candidates;
 use crate::table::Argument;
-use gen_model::model::{Kind, Operation};
+use gen_model::model::Operation;
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
-    /// Sets and clears each argument, and records the responses in `self.table`. It ends early if the run is stopped, or
-    /// no object is left to work on.
+    /// Sets and clears each argument, and records the responses in `self.table`. It ends early, with `None`, if the run
+    /// is stopped or no object is left to work on.
     pub(super) async fn update_arguments(&mut self) -> Option<()> {
         let limit = self.context.options.most_arguments();
         for path in candidates(self.test_plan) {
@@ -143,11 +141,13 @@ impl Experiment<'_> {
         let is_stored =
             self.is_stored(path, &argument.value, &write) || argument.wire_form().is_some();
         argument.call = self.unmodelled_call(operation.as_ref());
+        // `control` is an error that the update also returns without the change.
         argument.control = self.repeat_without_change(path, &write).await;
         if !is_stored {
+            // `create_values` repeats this configuration in a create.
             argument.refused = self.configuration_with(path, &argument.value).await;
-            // The server has accepted the update. The read may only omit the value, or the value may be out of range.
-            if write.reads().is_some() {
+            // After an accepted update, the read may only omit the value, or the value may be out of range.
+            if write.rejection().is_none() {
                 self.find_selection(&self.object.clone(), path, &argument.value)
                     .await;
                 argument.takes_twins_value =
@@ -173,20 +173,22 @@ impl Experiment<'_> {
     ) {
         self.compare_with_list(&self.object.clone(), After::Update)
             .await;
-        let is_first_update = operation.is_none() && !self.has_working_update();
+        let is_own_update = operation.is_none();
+        let is_first_update = is_own_update && !self.has_working_update();
         if is_first_update {
             self.detect_request_token(path, &argument.value).await;
         }
         let encoding = self.encoding_for(operation);
-        self.replace_key(path, argument).await;
-        self.replace_elements(path, previous, argument).await;
+        self.try_put_for_map(path, argument).await;
+        self.try_put_for_list(path, previous, argument).await;
         argument.unsorted = self.try_unsorted(&encoding, path, &argument.value).await;
         self.compare_opposite(&encoding, path, &argument.value)
             .await;
         self.measure_removals(path, previous, argument, &encoding)
             .await;
+        // The argument goes back to what it was: unset, if need be by a `PUT`, or to its previous value.
         if previous.is_null() {
-            self.remove_by_put(path, argument).await;
+            self.try_put_for_removal(path, argument).await;
         } else if !self.may_keep_test_value(path, argument) {
             self.update(&encoding, path, previous).await;
         }
@@ -215,71 +217,4 @@ impl Experiment<'_> {
             }
         }
     }
-
-    /// Sends an unsorted list to see whether the server sorts, and returns it with the read after it. The document's
-    /// example cannot show that: it is often sorted or has one element.
-    async fn try_unsorted(
-        &mut self,
-        encoding: &Encoding,
-        path: &str,
-        test_value: &Json,
-    ) -> Option<(Json, Json)> {
-        let attribute = self.test_plan.attribute(path)?;
-        let is_sorted_example = matches!(attribute.kind, Kind::List(_))
-            && attribute.example.is_some()
-            && is_sorted_words(test_value);
-        let takes_made_up_words = attribute.validators.is_empty()
-            && is_harmless(path)
-            && !self.test_plan.is_overridden(path)
-            && !self.test_plan.is_reference(path);
-        if !is_sorted_example || !takes_made_up_words {
-            return None;
-        }
-        let value = unsorted(&self.object.instance.marker);
-        let write = self.update(encoding, path, &value).await;
-        let (_, after) = write.reads()?;
-        self.update(encoding, path, test_value).await;
-        Some((value, after.clone()))
-    }
-
-    /// Sets two optional arguments in turn, to see whether a partial update erases the argument that it omits.
-    async fn check_merging(&mut self) {
-        let mut usable = Vec::new();
-        for (path, argument) in &self.table.arguments {
-            let is_unset = body::get(&self.object.instance.config, path).is_null();
-            let was_stored_by_update = argument.call.is_none() && !argument.removals.is_empty();
-            let is_independent = !path.contains('.') && self.fixture.companions(path).is_empty();
-            if is_unset
-                && was_stored_by_update
-                && is_independent
-                && !body::is_empty(&argument.value)
-            {
-                usable.push((path.clone(), argument.value.clone()));
-            }
-        }
-        // The loss of a made-up string is the easiest to see.
-        usable.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
-        if self.is_partial() && usable.len() > 1 {
-            for (path, value) in &usable[..2] {
-                // This records an erased value in the table's `erases_omitted`.
-                self.set(path, value).await;
-            }
-        }
-    }
-}
-
-/// Whether it is a list of plain words in ascending order, such as `["blue", "dark-red"]`.
-fn is_sorted_words(value: &Json) -> bool {
-    let Some(elements) = value.as_array() else {
-        return false;
-    };
-    let is_word = |text: &&str| {
-        text.chars()
-            .all(|character| character.is_alphanumeric() || "_-".contains(character))
-    };
-    let words: Option<Vec<_>> = elements
-        .iter()
-        .map(|element| element.as_str().filter(is_word))
-        .collect();
-    words.is_some_and(|words| words.is_sorted())
 }

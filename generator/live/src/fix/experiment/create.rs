@@ -9,7 +9,7 @@
 //! The first object becomes the test object, and its create is recorded in the table. Other modules create further
 //! objects with [`Experiment::create_another`], which does not adjust to errors.
 
-use super::requests::Encoding;
+use super::encoding::Encoding;
 use super::{Assignment, Experiment, TestObject};
 use crate::body;
 

@@ -5,7 +5,7 @@
 //! | 412 or 428 | With `If-Match` |
 //! | 401, 403, 404, 405, 429 | None: the body is not at fault |
 //! | An error that names only the changed argument, once an update has worked | None: the value is at fault |
-//! | Any other, and no update has worked yet | With an argument that the error names, a field mask, or an envelope |
+//! | Any other, and no update has worked yet | With an argument that the error names, a field mask, an envelope, or the name repeated in `new_name` |
 //! | Any other | Another body [`Style`]: the changed arguments, all of them, or the object as it was read |
 //!
 //! An accepted update has failed too if it does not store the value, or erases another.
@@ -15,7 +15,7 @@ use super::Experiment;
 use crate::table::blame::named_arguments;
 use crate::table::trace::Trace;
 use crate::table::{Dialect, Response, Style, Write, full_template};
-use gen_model::model::{Body, Kind, Method, Operation, Sent};
+use gen_model::model::{Body, Kind, Operation, Sent};
 use serde_json::Value as Json;
 
 impl Experiment<'_> {
@@ -117,7 +117,7 @@ impl Experiment<'_> {
         if self.erased_argument(config, path, write).is_some() {
             return Some("erases other values".to_owned());
         }
-        // A value that no response has may well be stored.
+        // The update works for other arguments, so a value that no response has may well be stored.
         if self.tracer(path, value).in_update(write) == Some(Trace::Absent)
             && self.has_working_update()
         {
@@ -130,9 +130,11 @@ impl Experiment<'_> {
     fn other_styles(&self, update: &Operation) -> &'static [Style] {
         let current = &self.table.dialect;
         match self.style() {
-            // A body template that has only the changed arguments can be filled with all of them.
+            // An update without a style has a body template. If that has only the changed arguments, it can get all of
+            // them.
             None if self.table.erases_omitted => &[Style::Full],
-            // Any other style would lose what the mapping's body template adds, such as the id.
+            // Any other style would lose what the mapping's body template adds, such as the id. The dialect that
+            // repeats the name (`name_in`) has replaced the template already.
             _ if matches!(update.body, Body::Fixed(_)) && current.name_in.is_none() => &[],
             Some(Style::Changed) => &[Style::Full, Style::Echo],
             // A smaller body is worth a try only if the full one is the model's, and not a result of the experiment.
@@ -147,7 +149,7 @@ impl Experiment<'_> {
         matches!(named_arguments(self.test_plan, &rejected.body)[..], [(name, _)] if name == path)
     }
 
-    /// The body style of the updates so far; `None` for a fixed body in the mapping.
+    /// The body style of the updates so far; `None` for a body template, a JSON Patch, or a resource without an update.
     pub(super) fn style(&self) -> Option<Style> {
         let update = self.test_plan.resource.operations.update.as_ref()?;
         self.table.dialect.style.or(Style::of(update))
@@ -204,21 +206,5 @@ impl Experiment<'_> {
             attribute.sent == Sent::OnUpdate && attribute.kind == Kind::String && is_unset(name)
         })?;
         self.test_plan.name.is_some().then(|| name.clone())
-    }
-}
-
-impl Style {
-    /// The style of the model's update. `None` for a JSON Patch, or a body that the mapping spells out.
-    pub fn of(update: &Operation) -> Option<Self> {
-        match (&update.body, update.method) {
-            (Body::Changed, _) | (Body::ByMethod, Method::Patch)
-                if !update.media_type.contains("json-patch") =>
-            {
-                Some(Self::Changed)
-            }
-            (Body::Full, _) | (Body::ByMethod, Method::Put | Method::Post) => Some(Self::Full),
-            (Body::Echo, _) => Some(Self::Echo),
-            _ => None,
-        }
     }
 }

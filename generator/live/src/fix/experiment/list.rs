@@ -2,14 +2,11 @@
 //! they always agree can the provider refresh from the list.
 //!
 //! If `GET /pets/7` has `motto` and the element in `GET /pets` does not, the comparison ends for good.
-//!
-//! The list is also searched once for flags that only one object may have, which the test must not set.
 
 use super::early_list::ListedObject;
-use super::requests::Encoding;
+use super::encoding::Encoding;
 use super::{Experiment, TestObject};
 use crate::body;
-use crate::plan::candidates;
 use crate::table::Listed;
 use crate::table::trace::select;
 use serde_json::Value as Json;
@@ -85,7 +82,7 @@ impl Experiment<'_> {
     }
 
     /// Compares the list for the other value of a boolean too, unless an earlier comparison had it. A list that always
-    /// has `false` would otherwise pass.
+    /// has `false` would otherwise pass. The result only serves to return early.
     pub(super) async fn compare_opposite(
         &mut self,
         encoding: &Encoding,
@@ -110,37 +107,6 @@ impl Experiment<'_> {
                 .await;
             self.update(encoding, path, value).await;
         }
-        Some(())
-    }
-
-    /// Keeps the test from setting a boolean that exactly one foreign object has set, such as `is_base_currency`: the
-    /// server may then unset theirs. Also records the test object's own element.
-    pub(super) async fn exclude_exclusive_flags(&mut self) -> Option<()> {
-        let server = &self.context.server;
-        let (mut elements, _) = server.list(&server.object(self.object.index)).await?;
-        let own_element = elements
-            .iter()
-            .find(|element| body::is_marked(element, &self.object.instance.marker));
-        self.table.element = own_element.cloned().unwrap_or_default();
-
-        // The objects of this run have its token, so only foreign ones remain.
-        elements.retain(|element| !body::mentions(element, &server.token));
-        let is_exclusive = |path: &String| {
-            let is_set = |object: &Json| {
-                let keys = self.property_keys(path, object);
-                keys.is_some_and(|keys| select(object, &keys) == true)
-            };
-            !is_set(&self.object.read)
-                && elements.iter().filter(|element| is_set(element)).count() == 1
-        };
-        let flags = candidates(self.test_plan)
-            .into_iter()
-            .filter(is_exclusive)
-            .collect();
-        self.context
-            .readjust(&self.test_plan.type_name, |adjustments| {
-                adjustments.exclusive = flags
-            });
         Some(())
     }
 }

@@ -9,14 +9,18 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | How is a request encoded, and sent? | `requests`, `send`, `update` |
+//! | How is a request encoded, and sent? | `encoding`, `requests`, `send`, `update` |
 //! | Which create does the server accept, and what is the object's id? | `create`, `identify` |
 //! | Which values does the server generate? | `second_object` |
 //! | How is the list paged, and does it agree with the read? | `pagination`, `list`, `early_list` |
 //! | Does a query make the read return more? | `selection` |
 //! | Which arguments does a create need? | `omission`, `variants` |
 //! | Which requests does each argument get? | `arguments`, `test_value`, `rename` |
+//! | Which flags must the test not set? | `exclusive_flags` |
+//! | Does the server respell or sort a value? | `series`, `sorting` |
 //! | Which update request works? | `working_update`, `dialect`, `other_operations`, `put_fallback` |
+//! | Does a second update erase the first, or get ignored? | `merging`, `request_token` |
+//! | Is an error due to the argument? | `controls` |
 //! | Does an argument need or exclude another? | `companions` |
 //! | Which request removes an argument, and is its default constant? | `removal`, `defaults` |
 //! | Does a create store what no update does? | `create_only`, `create_values` |
@@ -32,31 +36,36 @@
 
 mod arguments;
 mod companions;
+mod controls;
 mod create;
 mod create_only;
 mod create_values;
 mod defaults;
 mod delete;
-mod identify;
-mod other_operations;
-mod pagination;
-mod rename;
-mod second_object;
-mod send;
-mod test_value;
-mod variants;
-mod working_update;
-
 mod dialect;
 mod early_list;
+mod encoding;
+mod exclusive_flags;
+mod identify;
 mod list;
+mod merging;
 mod omission;
+mod other_operations;
+mod pagination;
 mod put_fallback;
 mod removal;
+mod rename;
+mod request_token;
 mod requests;
+mod second_object;
 mod selection;
-
+mod send;
+mod series;
+mod sorting;
+mod test_value;
 mod update;
+mod variants;
+mod working_update;
 
 use crate::context::Context;
 

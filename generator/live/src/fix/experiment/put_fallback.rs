@@ -3,14 +3,15 @@
 //!
 //! | The `PATCH` | Function |
 //! | --- | --- |
-//! | Merges `{"b": 1}` into `{"a": 1}` | `replace_key` |
-//! | Appends `["b"]` to `["a"]` | `replace_elements` |
-//! | Cannot unset a value in any way | `remove_by_put` |
+//! | Merges `{"b": 1}` into `{"a": 1}` | `try_put_for_map` |
+//! | Appends `["b"]` to `["a"]` | `try_put_for_list` |
+//! | Cannot unset a value in any way | `try_put_for_removal` |
 //!
-//! `arguments` calls each after an update has stored a test value. Each returns `None` if its case does not apply.
+//! `arguments` calls each after an update has stored a test value. A `PUT` that works sets `needs_put` in the table.
+//! The functions return an `Option` only to end early where their case does not apply.
 
 use super::Experiment;
-use super::requests::Encoding;
+use super::encoding::Encoding;
 use crate::body;
 use crate::fix::scope::put_beside;
 use crate::table::trace::select;
@@ -40,7 +41,7 @@ impl Experiment<'_> {
     }
 
     /// Replaces the only key of a map or JSON argument, and tries the `PUT` if the `PATCH` keeps the old key.
-    pub(super) async fn replace_key(&mut self, path: &str, argument: &Argument) -> Option<()> {
+    pub(super) async fn try_put_for_map(&mut self, path: &str, argument: &Argument) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let (old_key, new_value) = rekeyed(&argument.value)?;
         // `None` for a rejected write.
@@ -49,8 +50,8 @@ impl Experiment<'_> {
             Some(select(after, &keys).get(&old_key).is_some())
         };
         let patch = self.encoding();
-        // If the server has added members, the provider cannot tell which keys to send as null. An empty prior value
-        // gives the same request here.
+        // The encoder sends null for each key of the prior value that is gone. The provider cannot do so once the
+        // server has added keys of its own. To get the same request here, the prior value is taken to be empty.
         if select(&self.object.read, &keys).as_object()?.len() > 1 {
             // A JSON argument is configured as a string.
             let empty = if new_value.is_string() {
@@ -71,7 +72,7 @@ impl Experiment<'_> {
     }
 
     /// Tries the `PUT` if the `PATCH` has only added the test value's elements to those of the `earlier` list.
-    pub(super) async fn replace_elements(
+    pub(super) async fn try_put_for_list(
         &mut self,
         path: &str,
         earlier: &Json,
@@ -102,7 +103,11 @@ impl Experiment<'_> {
     }
 
     /// Tries to clear the argument with the `PUT`, if every `PATCH` has failed to.
-    pub(super) async fn remove_by_put(&mut self, path: &str, argument: &Argument) -> Option<()> {
+    pub(super) async fn try_put_for_removal(
+        &mut self,
+        path: &str,
+        argument: &Argument,
+    ) -> Option<()> {
         let (put, keys) = (self.put()?, self.response_keys(path, argument)?);
         let (before, _) = argument.update.as_ref()?.reads()?;
         let initial = select(before, &keys);
@@ -114,7 +119,9 @@ impl Experiment<'_> {
             let is_test_value_gone = is_made_up && write.reads().is_some_and(lacks_test_value);
             is_test_value_gone || write.restores(&keys, Some(&initial))
         };
-        if !argument.removals.is_empty() && !argument.removals.values().any(is_removed) {
+        let has_every_patch_failed =
+            !argument.removals.is_empty() && !argument.removals.values().any(is_removed);
+        if has_every_patch_failed {
             self.assume_configured(path, argument.value.clone());
             self.try_put(put, path, &Json::Null, is_removed).await;
         }
@@ -138,7 +145,8 @@ impl Experiment<'_> {
     /// The keys at which responses have the argument, if the resource's own update stored it.
     fn response_keys(&self, path: &str, argument: &Argument) -> Option<Steps> {
         let trace = argument.trace(&self.tracer(path, &argument.value))?;
-        if argument.call.is_some() {
+        let is_stored_by_other_operation = argument.call.is_some();
+        if is_stored_by_other_operation {
             return None;
         }
         trace.keys().map(<[String]>::to_vec)
@@ -153,6 +161,7 @@ impl Experiment<'_> {
         has_worked: impl Fn(&Write) -> bool,
     ) {
         let mut write = self.update(&put, path, value).await;
+        // A `PUT` may need an argument that the document has only in the create.
         if let Some(name) = self.missing_create_argument(&write) {
             put.dialect.with = Some(name);
             write = self.update(&put, path, value).await;

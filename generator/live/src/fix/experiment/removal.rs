@@ -9,7 +9,7 @@
 //! value, which a new object has. This runs for each optional argument whose test value an update has stored.
 
 use super::Experiment;
-use super::requests::Encoding;
+use super::encoding::Encoding;
 
 use crate::table::trace::{holds, select};
 use crate::table::{Argument, Removal, Style, Write};
@@ -61,6 +61,7 @@ impl Experiment<'_> {
             if select(&self.object.read, keys) != stored {
                 self.set_again(&encoding, path, &argument.value).await;
             }
+            // The encoder sends a removal only for an argument that is in the prior state.
             self.assume_configured(path, argument.value.clone());
             let Ok(request) = self.update_request(&encoding, &[(path.to_owned(), value.clone())])
             else {
@@ -72,6 +73,7 @@ impl Experiment<'_> {
                 None => self.update(&encoding, path, &value).await,
             };
             tried.push((request.body, write.clone()));
+            // A server may empty the values of a map, and keep its keys.
             let is_restored = write.restores(keys, initial.as_ref())
                 && !argument.keeps_keys(attribute, keys, &write);
             argument.removals.insert(removal, write);
@@ -79,18 +81,27 @@ impl Experiment<'_> {
                 break;
             }
         }
-        // Later updates are built from the configuration, so that must have the test value only if the server still does.
+        self.match_configuration_to_read(path, keys, &argument.value, &stored);
+    }
+
+    /// Later updates are built from the configuration, so that must have the test value only if the server still does.
+    /// `stored` is the test value as the read after its update had it, at `keys`.
+    fn match_configuration_to_read(
+        &mut self,
+        path: &str,
+        keys: &[String],
+        test_value: &Json,
+        stored: &Json,
+    ) {
         let current = select(&self.object.read, keys);
-        let is_unchanged = current == stored && !current.is_null();
-        let remains = is_unchanged || holds(&current, &argument.value);
-        self.assume_configured(
-            path,
-            if remains {
-                argument.value.clone()
-            } else {
-                Json::Null
-            },
-        );
+        let is_unchanged = current == *stored && !current.is_null();
+        let remains = is_unchanged || holds(&current, test_value);
+        let configured = if remains {
+            test_value.clone()
+        } else {
+            Json::Null
+        };
+        self.assume_configured(path, configured);
     }
 
     /// Restores the test value after a removal that has changed it, so that each way starts alike.
@@ -111,6 +122,8 @@ impl Experiment<'_> {
         let demanded = self.context.adjustments(&self.test_plan.type_name).added;
         let is_needed_by_server = demanded.iter().any(|name| name == path);
 
+        // A string or an object that the user gives the create may select the variant of the resource that is tested.
+        // The lifecycle does not remove such a value either, unless it is free text.
         let is_given_for_create = self.test_plan.overrides["create"].get(path).is_some();
         let is_text_or_object = previous.is_string() || previous.is_object();
         let is_always_set = self
@@ -160,6 +173,10 @@ fn removals(
     let is_unset_flag = attribute.kind == Kind::Boolean && initial.is_some_and(Json::is_null);
     let prefers_null =
         style == Some(Style::Changed) && (is_unset_flag || usual == Some(Removal::Empty));
-    ways.sort_by_key(|way| (Some(*way) != usual, prefers_null && *way != Removal::Null));
+    ways.sort_by_key(|way| match way {
+        _ if Some(*way) == usual => 0,
+        Removal::Null if prefers_null => 1,
+        _ => 2,
+    });
     ways
 }

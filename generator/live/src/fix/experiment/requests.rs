@@ -1,44 +1,28 @@
 //! Builds the experiment's raw requests. It encodes them as the provider would, from a copy of the model with one
 //! [`Encoding`] applied.
 //!
-//! | Encoding of an update that removes `motto` | Body |
-//! | --- | --- |
-//! | `removal: Null` | `{"motto": null}` |
-//! | `removal: Empty`, and a dialect with the full style | `{"name": "tf-abc", "motto": ""}` |
-//!
 //! The provider's own encoder (a [`Codec`]) builds an update from a prior state and a plan, so this file makes those up
-//! from the test object's configuration and its last read.
+//! from the test object's configuration and its last read:
+//!
+//! ```text
+//! configuration   {"name": "a"}
+//! read            {"id": 7, "name": "a"}
+//! prior state     {"id": 7, "name": "a"}
+//! plan            {"id": 7, "name": "a", "motto": "b"}   gives PATCH /pets/7 {"motto": "b"}
+//! ```
 
 use super::Assignment;
+use super::encoding::Encoding;
 use crate::body;
-use crate::plan::{DEEPEST, TestPlan, choices};
+use crate::plan::{TestPlan, choices};
 use crate::server::Parameters;
 use crate::table::trace;
-use crate::table::{Dialect, Removal, Style, full_template};
 use gen_declared as declared;
-use gen_model::model::{
-    Attribute, AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider,
-    Resource, Sent,
-};
+use gen_model::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Provider};
 use gen_search::tree;
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use tfsdk_rest::observe::{Codec, HttpRequest};
-
-/// How a request differs from the model's.
-#[derive(Clone, Default, PartialEq)]
-pub struct Encoding {
-    /// A property around the create's body, such as `pet` in `{"pet": {…}}`.
-    pub create_wrap: Option<String>,
-    /// The update's body style, field mask, envelope and the like.
-    pub dialect: Dialect,
-    /// How an argument that is no longer configured is sent; `None` for the model's way.
-    pub removal: Option<Removal>,
-    /// Top-level attributes that are strings, although the document says that they are numbers.
-    pub strings: Vec<String>,
-    /// Another operation to send in place of the update.
-    pub operation: Option<Operation>,
-}
 
 /// An object before an update, and the arguments that change.
 pub struct Change<'a> {
@@ -149,81 +133,6 @@ impl<'a> Requests<'a> {
     }
 }
 
-impl Encoding {
-    /// A copy of the resource whose requests have this encoding.
-    fn applied_to(&self, resource: &Resource) -> Resource {
-        let mut resource = resource.clone();
-        let template = full_template(&resource);
-        let operations = &mut resource.operations;
-        if let Some(wrap) = &self.create_wrap {
-            operations.create.wraps.clone_from(wrap);
-        }
-        match (&self.operation, &mut operations.update) {
-            (Some(other), update) => *update = Some(other.clone()),
-            (None, Some(update)) => self.dialect.apply_to(update, template),
-            (None, None) => {}
-        }
-        // The dialect may add a create-only argument to updates (`with`), or take one out of them (`without`).
-        for (name, sent) in [
-            (&self.dialect.with, Sent::Always),
-            (&self.dialect.without, Sent::OnCreate),
-        ] {
-            if let Some(attribute) = name
-                .as_ref()
-                .and_then(|name| resource.attributes.get_mut(name))
-            {
-                attribute.sent = sent;
-            }
-        }
-        for name in &self.strings {
-            if let Some(attribute) = resource.attributes.get_mut(name) {
-                (attribute.kind, attribute.validators) = (Kind::String, Vec::new());
-            }
-        }
-        match self.removal {
-            Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody, DEEPEST),
-            Some(Removal::Null) => clear_all(&mut resource.attributes, Clear::Null, DEEPEST),
-            Some(Removal::Empty) => clear_all(&mut resource.attributes, Clear::Empty, DEEPEST),
-            Some(Removal::Initial) | None => {}
-        }
-        resource
-    }
-}
-
-impl Dialect {
-    /// `full_template` is the mapping's body template, if any, with all arguments in place of the changed ones.
-    fn apply_to(&self, update: &mut Operation, full_template: Option<Json>) {
-        match self.style {
-            Some(Style::Full) => {
-                update.body =
-                    full_template.map_or(Body::Full, |template| Body::Fixed(template.to_string()))
-            }
-            Some(Style::Changed) => update.body = Body::Changed,
-            Some(Style::Echo) => update.body = Body::Echo,
-            None => {}
-        }
-        if let Some(name) = &self.mask {
-            update.mask = Some(Mask::Joined(name.clone()));
-        }
-        if let Some(wrap) = &self.wrap {
-            update.wraps.clone_from(wrap);
-        }
-    }
-}
-
-/// Makes every attribute, down to `depth` levels of nested objects, be removed by `clear`.
-fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
-    for attribute in attributes.values_mut() {
-        attribute.reset = None;
-        if attribute.clear != Clear::AlwaysNull {
-            attribute.clear = clear;
-        }
-        if let (Kind::Object(members), Some(depth)) = (&mut attribute.kind, depth.checked_sub(1)) {
-            clear_all(members, clear, depth);
-        }
-    }
-}
-
 /// The state that Terraform would have: the configuration, and the computed values of `stored`.
 fn prior_state(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
     let member = |(name, attribute): (&String, &Attribute)| {
@@ -246,9 +155,11 @@ fn keeps_server_value(attribute: &Attribute, stored: &Json) -> bool {
         return true;
     }
     // A read may spell an enum's value in a way that the document does not allow, and that a write would be rejected for.
-    let is_valid = choices(attribute)
-        .zip(stored.as_str())
-        .is_none_or(|(members, text)| members.iter().any(|member| member == text));
+    let is_valid = match (choices(attribute), stored.as_str()) {
+        (Some(members), Some(text)) => members.iter().any(|member| member == text),
+        _ => true,
+    };
+    // An *enforced* attribute has a default in every plan, which may be a blank value such as `false`.
     let has_value = !body::is_blank(stored) || attribute.is_enforced();
     attribute.presence == Presence::OptionalComputed
         && attribute.plan == PlanRule::KeepsPriorValue

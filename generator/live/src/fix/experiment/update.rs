@@ -2,15 +2,14 @@
 //!
 //! `update(encoding, "motto", "tf-abc-1")` returns the reads before and after, or the error. If the read after it shows
 //! no change, it is repeated for a short time, since reads may lag behind writes.
-//!
-//! Two updates without a change serve as controls: `repeat_without_change` and `write_invalid`.
 
-use super::requests::{Change, Encoding};
+use super::encoding::Encoding;
+use super::requests::Change;
 use super::{Assignment, Experiment};
 use crate::body;
 use crate::fixture::status::Pauses;
 use crate::server::Exchange;
-use crate::table::{Response, Style, Write};
+use crate::table::{Response, Write};
 use gen_model::model::{IfMatch, Operation};
 use serde_json::Value as Json;
 use std::time::Duration;
@@ -65,9 +64,9 @@ impl Experiment<'_> {
     /// and the read after the update.
     pub(super) async fn update(&mut self, encoding: &Encoding, path: &str, value: &Json) -> Write {
         let before = self.object.read.clone();
-        let base = (self.table.first_config(), &*self.object.instance.marker);
+        let original_object = (self.table.first_config(), &*self.object.instance.marker);
         // The changes include the argument's companions, which it needs or excludes.
-        let changes = self.fixture.changes(base, path, value).await;
+        let changes = self.fixture.changes(original_object, path, value).await;
         let sent = match self.update_request(encoding, &changes) {
             Ok(request) => self.send_write(&request).await,
             Err(why) => Err(Response::unsent(why)),
@@ -84,8 +83,8 @@ impl Experiment<'_> {
             Ok(exchange) => exchange,
             Err(rejected) => return Write::Rejected(rejected),
         };
-        // The table keeps the first response of the resource's own update. A 202 only says that the work has begun.
-        if encoding.operation.is_none() && exchange.status != 202 {
+        // `derive` looks for the update's envelope in the first response. A 202 has a task, and not the object.
+        if encoding.uses_own_update() && exchange.status != 202 {
             self.table
                 .updated
                 .get_or_insert_with(|| exchange.body.clone());
@@ -151,54 +150,5 @@ impl Experiment<'_> {
             }
         }
         self.object = test_object;
-    }
-
-    /// After a rejected `change`, sends the update without it. Returns the error if that is rejected too, since the
-    /// argument is then not to blame.
-    pub(super) async fn repeat_without_change(
-        &mut self,
-        path: &str,
-        change: &Write,
-    ) -> Option<Response> {
-        let rejected = change.rejection()?;
-        if !self.test_plan.is_updated(path) {
-            return None;
-        }
-        let is_partial = self.style() == Some(Style::Changed);
-        // Such an update has only the changed argument and is known to work, so the argument is to blame.
-        if is_partial && self.has_working_update() {
-            return None;
-        }
-        let request = self.unchanged_update().ok()?;
-        let Err(error) = self.send_write(&request).await else {
-            // The argument is to blame. This write may have changed the object's ETag, so it is read again.
-            let mut test_object = self.object.clone();
-            self.read_settled(&mut test_object, &Json::Null).await?;
-            self.object = test_object;
-            return None;
-        };
-        // If no full update has ever worked, any error clears the argument. Otherwise only the very same error does: a
-        // server may reject a partial update just because it is empty.
-        let is_update_broken = !is_partial && !self.has_working_update();
-        (is_update_broken || error == *rejected).then_some(error)
-    }
-
-    /// Sends an update with malformed JSON, and records the error. A `gone` line, which tells the provider by which response
-    /// to recognise a deleted object, must not match such an error too.
-    pub(super) async fn write_invalid(&mut self) {
-        // After a 404 or 410 no `gone` line is needed, and one for a 2xx response cannot match an error.
-        let deletion = self.table.deletion.as_ref();
-        let may_need_gone_error =
-            deletion.is_none_or(|deletion| !matches!(deletion.after.status, 200..300 | 404 | 410));
-        let request = self.unchanged_update();
-        if may_need_gone_error && let Ok(mut request) = request {
-            request.body = b"{".to_vec();
-            self.table.invalid = self.send_write(&request).await.err();
-        }
-    }
-
-    /// Builds an update that changes no argument.
-    fn unchanged_update(&self) -> Result<HttpRequest, String> {
-        self.update_request(&self.encoding(), &[])
     }
 }

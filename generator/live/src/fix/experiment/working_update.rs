@@ -10,7 +10,7 @@
 //! updates start with it.
 
 use super::Experiment;
-use super::requests::Encoding;
+use super::encoding::Encoding;
 use crate::body;
 use crate::table::trace::{Trace, holds, select};
 use crate::table::{Style, Write};
@@ -19,8 +19,14 @@ use serde_json::Value as Json;
 
 pub(super) struct Update {
     pub write: Write,
-    /// `None` if it is the resource's own update.
+    /// The operation that was sent in place of the resource's own update, if any.
     pub operation: Option<Operation>,
+}
+
+impl Update {
+    pub fn uses_own_update(&self) -> bool {
+        self.operation.is_none()
+    }
 }
 
 impl Experiment<'_> {
@@ -29,18 +35,21 @@ impl Experiment<'_> {
     pub(super) async fn set(&mut self, path: &str, value: &Json) -> Option<Update> {
         let config = self.object.instance.config.clone();
         // The model's own way comes first: a follow-up request under `then`, or else the update.
-        let operation = self.follow_up_for(path);
+        let follow_up = self.follow_up_for(path);
         let mut failed = None;
         let mut alternatives = Vec::new();
-        if operation.is_some() || self.is_sent_by_update(path) {
+        if follow_up.is_some() || self.is_sent_by_update(path) {
             let write = self
-                .update(&self.encoding_for(operation.clone()), path, value)
+                .update(&self.encoding_for(follow_up.clone()), path, value)
                 .await;
             if self.has_worked(&config, path, value, &write) {
-                return Some(Update { write, operation });
+                return Some(Update {
+                    write,
+                    operation: follow_up,
+                });
             }
             // Dialects apply only to the resource's own update.
-            if operation.is_none() {
+            if follow_up.is_none() {
                 self.table.erases_omitted |=
                     self.is_partial() && self.erased_argument(&config, path, &write).is_some();
                 for dialect in self.dialects(&config, path, value, &write) {
@@ -61,7 +70,8 @@ impl Experiment<'_> {
         {
             return Some(update);
         }
-        // A failed update may have stored the value and erased others. Otherwise the configuration is as before.
+        // An update also counts as failed if it has stored the value but erased others. Only then does the value stay
+        // in the configuration.
         let is_stored = failed
             .as_ref()
             .is_some_and(|write| self.is_stored(path, value, write));
@@ -70,7 +80,7 @@ impl Experiment<'_> {
         }
         Some(Update {
             write: failed?,
-            operation,
+            operation: follow_up,
         })
     }
 
@@ -84,7 +94,7 @@ impl Experiment<'_> {
         value: &Json,
         failed: &mut Option<Write>,
     ) -> Option<Update> {
-        let first_read = failed
+        let original_read = failed
             .as_ref()
             .and_then(Write::reads)
             .map(|(before, _)| before.clone());
@@ -92,8 +102,10 @@ impl Experiment<'_> {
             self.object.instance.config = config.clone();
             let mut write = self.update(&encoding, path, value).await;
             // An earlier try may have stored the value and erased others, so each is compared with the read before the first.
-            if let (Write::Accepted { before, .. }, Some(first_read)) = (&mut write, &first_read) {
-                before.clone_from(first_read);
+            if let (Write::Accepted { before, .. }, Some(original_read)) =
+                (&mut write, &original_read)
+            {
+                before.clone_from(original_read);
             }
             // A property that has changed to some other value may be a counter, which changes whatever is sent. That is no
             // reason to give up an update that works for other arguments.
@@ -114,7 +126,7 @@ impl Experiment<'_> {
             let is_update_broken =
                 matches!(failed, Some(Write::Rejected(_))) && !self.has_working_update();
             let is_ignored = write.reads().is_some() && !self.is_stored(path, value, &write);
-            if is_update_broken && is_ignored && encoding.operation.is_some() {
+            if is_update_broken && is_ignored && !encoding.uses_own_update() {
                 *failed = Some(write);
             }
         }
@@ -122,7 +134,8 @@ impl Experiment<'_> {
     }
 
     fn is_sent_by_update(&self, path: &str) -> bool {
-        self.table.dialect.with.as_deref() == Some(path) || self.test_plan.is_updated(path)
+        let is_added_by_dialect = self.table.dialect.with.as_deref() == Some(path);
+        is_added_by_dialect || self.test_plan.is_updated(path)
     }
 
     fn has_worked(&self, config: &Json, path: &str, value: &Json, write: &Write) -> bool {
@@ -157,42 +170,11 @@ impl Experiment<'_> {
     /// Whether the resource's own update has stored some test value.
     pub(super) fn has_working_update(&self) -> bool {
         self.table.arguments.iter().any(|(path, argument)| {
+            // `call` names another operation, if only that one has stored the value.
             let is_own_update = argument.call.is_none();
             let update = argument.update.as_ref();
             is_own_update
                 && update.is_some_and(|write| self.is_stored(path, &argument.value, write))
         })
-    }
-
-    /// Finds an argument that acts as an idempotency token, such as `client_token`, and leaves it out of further updates.
-    /// The server ignores a second update with the same token. The object has `value` at `path` before and after.
-    pub(super) async fn detect_request_token(&mut self, path: &str, value: &Json) -> Option<()> {
-        let config = self.object.instance.config.clone();
-        // A token is a string that updates send, and that no read returns.
-        let may_be_token = |(name, configured): &(&String, &Json)| {
-            let trace = self
-                .tracer(name, configured)
-                .in_object(&Json::Null, &self.object.read);
-            configured.is_string() && self.test_plan.is_updated(name) && trace.keys().is_none()
-        };
-        let suspects = Vec::from_iter(config.as_object()?.iter().filter(may_be_token));
-        let second_value = self.new_test_value(path)?;
-        if suspects.is_empty() {
-            return None;
-        }
-        // First a second update leaves out nothing. If the server ignores it, each suspect is left out in turn.
-        let names = suspects.into_iter().map(|(name, _)| Some(name.clone()));
-        for without in [None].into_iter().chain(names) {
-            let mut encoding = self.encoding();
-            encoding.dialect.without = without;
-            self.object.instance.config = config.clone();
-            let write = self.update(&encoding, path, &second_value).await;
-            if self.is_stored(path, &second_value, &write) {
-                self.table.dialect = encoding.dialect;
-                break;
-            }
-        }
-        self.update(&self.encoding(), path, value).await;
-        Some(())
     }
 }
