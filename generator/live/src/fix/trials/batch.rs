@@ -3,9 +3,9 @@
 //! If the removals of `motto` and `rank` have both failed, one trial has a `clear` for each. If only `motto` then
 //! passes, only its line stays. If any proven check is lost, none does.
 
-use super::candidates::Candidate;
 use super::describe::describe;
 use super::line::{Need, add_line};
+use super::shortlist::Candidate;
 use super::{Line, ResourceTest, Trial};
 use crate::body;
 use crate::lifecycle::Scope;

@@ -3,15 +3,14 @@
 //! Under `--fix`, a `clear` that has helped is written, but a line that is only advice is not. The lifecycle then runs
 //! again with the written lines alone, so that the result describes the mapping as it is.
 
-use super::describe::describe;
 use super::line::is_about;
-use super::prune::Routes;
+use super::routes::Routes;
 use super::{Kind, Line, Need, ResourceTest};
 use crate::draft::Addition;
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::log::Observed;
-use crate::outcome::{Cause, Key, Outcome, Step};
+use crate::outcome::{Key, Outcome};
 use crate::table::Table;
 use gen_model::model::Fact;
 use std::collections::BTreeMap;
@@ -109,8 +108,8 @@ impl ResourceTest<'_, '_> {
 
     /// Whether the line forces replacement, although the server may be able to update the argument.
     fn is_doubtful_replacement(&self, fix: &Fix) -> bool {
-        // An update that was advised to leave an argument out is no evidence that the server cannot change it.
-        // Such advice is an `update.body` with a list of arguments.
+        // An advised `update.body` may list only some arguments. That the update then fails to store another one is no
+        // evidence that the server cannot change it.
         let narrows_update = |line: &Line| {
             line.kind == Kind::Advice
                 && line.fix.forces_replacement()
@@ -149,41 +148,12 @@ impl ResourceTest<'_, '_> {
         ));
     }
 
-    /// Checks the lines that a search has added before the first lifecycle, and that therefore had no trial. They are
-    /// dropped unless the provider creates and deletes its objects with them.
-    async fn check_routes(&mut self) {
-        let is_for_whole_object = |line: &Line| line.fix.attribute_path().is_none();
-        let has_untried_routes =
-            self.baseline.is_none() && self.best.lines.iter().any(is_for_whole_object);
-        if !has_untried_routes || self.is_stopped() {
-            return;
-        }
-        let outcome = &self.best.outcome;
-        let fatal_failure = outcome
-            .failures()
-            .find(|((step, path), failure)| match step {
-                Step::Create => path.is_empty() && !outcome.is_finished,
-                Step::Destroy => matches!(failure.cause, Cause::NotDestroyed | Cause::Rejected),
-                _ => false,
-            });
-        match fatal_failure.map(|(key, _)| describe(outcome, key)) {
-            Some(result) => {
-                for line in self.best.lines.clone() {
-                    self.note_unhelpful(&line, result.clone());
-                }
-                self.fall_back_to(Vec::new()).await
-            }
-            // The provider does not notice a deleted object. One of the lines may be the cause, so each gets a trial.
-            None if outcome.has_failed(Step::Disappears, "") => self.prune(Routes::Test).await,
-            None => {}
-        }
-    }
-
     /// Makes a lifecycle with only `lines` the best trial, or the baseline if that cannot run.
-    async fn fall_back_to(&mut self, lines: Vec<Line>) {
+    pub(super) async fn fall_back_to(&mut self, lines: Vec<Line>) {
         match self.run_trial(lines, Scope::Whole, "").await {
             Some(trial) => self.best = trial,
             None => {
+                // Without a baseline either, the old outcome stays, but no line is written.
                 self.best.lines.clear();
                 self.best = self.baseline.clone().unwrap_or(self.best.clone());
             }

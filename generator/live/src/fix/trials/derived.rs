@@ -1,10 +1,17 @@
 //! Tries the lines that `derive` finds in the experiment's observations.
 //!
-//! Many work only in combination, such as `update.body: full` with a `default`. So one trial has them all. Then the
-//! harmful ones are dropped, and each of the others must show that it is needed.
+//! Many work only in combination, such as `update.body: full` with a `default`. So the steps are:
+//!
+//! 1. Add them all to the best trial. That clears its outcome, so `has_run` is false until step 2.
+//! 2. Run a whole lifecycle.
+//! 3. Choose a trial without them for comparison, and store it in `before_derived`.
+//! 4. Drop the harmful lines, and those that cannot show that they are needed.
+//!
+//! The *baseline* is the lifecycle of the user's own mapping. `rounds` may have skipped it, and then none has run
+//! before.
 
 use super::line::is_check_of_argument;
-use super::prune::Routes;
+use super::routes::Routes;
 use super::{Kind, Line, ResourceTest, Trial, fixes};
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
@@ -36,7 +43,7 @@ impl ResourceTest<'_, '_> {
                 .all(|fix| fix.attribute_path().is_some())
     }
 
-    /// Tries the experiment's lines together, because many work only in combination, and then without each.
+    /// Runs the four steps.
     pub(super) async fn try_derived(&mut self) -> Result<(), String> {
         let earlier = self.best.clone();
         self.switch_to_put().await?;
@@ -47,13 +54,14 @@ impl ResourceTest<'_, '_> {
             return Ok(());
         }
         self.add_derived(&earlier.outcome);
-        if self.best.has_run() {
-            // No line was added, or the outcome would have been cleared.
+        let is_unchanged = self.best.has_run();
+        if is_unchanged {
             return Ok(());
         }
         self.best.outcome = self
             .run_lifecycle(&self.best.analysis, Scope::Whole)
             .await?;
+        // These operations have worked, so the cleanup may use them.
         if self.best.outcome.is_finished {
             self.learn_routes().await;
         }
@@ -72,6 +80,7 @@ impl ResourceTest<'_, '_> {
         if self.table.needs_put.is_none() || self.table.has_children {
             return Ok(());
         }
+        // With this one observation, `derive` gives only the line for the `PUT`.
         let only_put = Table {
             needs_put: self.table.needs_put.clone(),
             ..Table::default()
@@ -82,7 +91,8 @@ impl ResourceTest<'_, '_> {
         Ok(())
     }
 
-    /// If the user's own mapping has had no lifecycle, one with only observed lines takes its place.
+    /// If the baseline was skipped, a trial takes its place that has only observed lines, which raw requests have
+    /// proven.
     fn adopt_baseline(&mut self) {
         if self.baseline.is_none() {
             let mut trials = self.before_derived.iter().chain([&self.best]);
@@ -127,8 +137,10 @@ impl ResourceTest<'_, '_> {
         self.add_proposed(derived.fixes);
     }
 
-    /// The trial with which to compare the derived lines, given the one before them. If none has run, it runs one only
-    /// when the new lines may have caused a failure.
+    /// The trial with which to compare the derived lines. `earlier` is the best one before them, which may not have
+    /// run. It is then run only if the new lines may have caused a failure.
+    ///
+    /// `None` if there is nothing to compare with: no failure is due to the lines, or the trial could not run.
     async fn trial_to_beat(&mut self, earlier: Trial) -> Option<Trial> {
         self.fails_without_lines_too = false;
         if earlier.has_run() {
@@ -151,19 +163,12 @@ impl ResourceTest<'_, '_> {
     }
 }
 
-/// A line for one argument has nothing to repair if nothing fails, and every check of that argument is proven.
+/// Whether the line has anything to repair in `outcome`, which is the one before the derived lines.
 fn may_help(fix: &Fix, outcome: &Outcome) -> bool {
-    if outcome.has_failures() {
-        return true;
-    }
-    let checks_of_argument = Vec::from_iter(
-        outcome
-            .cells
-            .iter()
-            .filter(|(key, _)| is_check_of_argument(fix, key)),
-    );
-    checks_of_argument.is_empty()
-        || checks_of_argument
-            .iter()
-            .any(|(_, cell)| !matches!(cell, Cell::Proven))
+    let mut checks = Vec::from_iter(&outcome.cells);
+    checks.retain(|(key, _)| is_check_of_argument(fix, key));
+    // There are no such checks for a line for the whole object, or before the first lifecycle.
+    let is_argument_proven =
+        !checks.is_empty() && checks.iter().all(|(_, cell)| matches!(cell, Cell::Proven));
+    outcome.has_failures() || !is_argument_proven
 }

@@ -8,25 +8,27 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | In which order do the steps run? | `rounds` |
+//! | In which order do the steps run? | `rounds`, `quick` |
 //! | What is a line on trial, and how does a trial run? | `line`, `trial` |
 //! | When does a search for other operations run? | `structure` |
 //! | Which lines do raw requests prove, and when are they taken back? | `observed`, `withdrawal` |
 //! | How are the lines from `derive` tried? | `derived` |
-//! | Which other lines may fix a check, and how are they tried? | `proposals`, `batch`, `candidates` |
-//! | Is a line needed, or harmful? | `prune`, `effect`, `harmful` |
+//! | Which other lines may fix a check, and how are they tried? | `proposals`, `shortlist`, `batch`, `candidates` |
+//! | Is a line needed, or harmful? | `prune`, `groups`, `effect`, `harmful` |
+//! | Which lines is it unsafe to leave out? | `routes` |
 //! | Which lines stay although no check fails without them? | `evident`, `adaptations` |
 //! | Which results count against a line? | `blame`, `smallest_create` |
 //! | How many requests may trials take? | `budget` |
 //! | What do tests that run at the same time need? | `concurrency` |
 //! | Which lines are written? | `conclusion` |
-//! | What does the report say of the others? | `remedies`, `unwritten`, `optional_lines`, `describe` |
+//! | What does the report say of the others? | `remedies`, `missed_proofs`, `unwritten`, `optional_lines`, `describe` |
 //! | Which checks does the user accept or skip? | `overrides` |
-//! | Might an unused operation update or delete the object? | `unused_operations` |
+//! | Might an unused operation update or delete the object? | `unused_operations`, `unproven_replacements` |
 //!
 //! A *line* is a fix with its state in the trials. The *best* trial has the lines kept so far. A *whole* lifecycle runs
 //! all checks, and a *short* one those of a few arguments. A *stuck* object could not be deleted. The *record* is the
-//! saved result of an earlier run.
+//! saved result of an earlier run. A check's `Cell` is *limited* if the provider follows its mapping, but that does
+//! less than the check asks for. An empty path stands for the whole object.
 
 mod adaptations;
 mod batch;
@@ -39,18 +41,24 @@ mod derived;
 mod describe;
 mod effect;
 mod evident;
+mod groups;
 mod harmful;
 mod line;
+mod missed_proofs;
 mod observed;
 mod optional_lines;
 mod overrides;
 mod proposals;
 mod prune;
+mod quick;
 mod remedies;
 mod rounds;
+mod routes;
+mod shortlist;
 mod smallest_create;
 mod structure;
 mod trial;
+mod unproven_replacements;
 mod unused_operations;
 mod unwritten;
 mod withdrawal;
@@ -89,8 +97,8 @@ struct ResourceTest<'a, 'f> {
     reserve: Vec<Line>,
     /// Lines that did not help, for the report.
     tried: Vec<Tried>,
-    /// By argument, an unused update operation whose trial was inconclusive. `None` if all that were tried are ruled out.
-    tried_updates: BTreeMap<String, Option<String>>,
+    /// By argument, an unused update operation whose trial was inconclusive.
+    inconclusive_updates: BTreeMap<String, String>,
     /// Why a search has ended. The report has these only if a failure remains without a remedy.
     notes: Vec<String>,
     /// The required arguments that a create does not need, each with the reason to report if it stays required.
@@ -133,7 +141,7 @@ pub async fn run(
         best,
         reserve: Vec::new(),
         tried: Vec::new(),
-        tried_updates: BTreeMap::new(),
+        inconclusive_updates: BTreeMap::new(),
         notes: Vec::new(),
         still_required: BTreeMap::new(),
         create_without_required: String::new(),

@@ -2,54 +2,60 @@
 //! *remedies* below each failure.
 //!
 //! Without `--fix`, a trial may show that `clear: send_empty` lets the removal of `motto` pass. The report then has that
-//! check as failed, with this line as its remedy. A check that has not failed is reported so too if such a line would
-//! prove it: a needless replacement, for example, is a fault once an update is known to work.
+//! check as failed, with this line as its remedy.
 
 use super::line::is_about;
+use super::missed_proofs::mark_as_failed;
 use super::{Line, ResourceTest, Trial};
 use crate::draft::Addition;
-use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
+use crate::outcome::{Key, Outcome};
 use std::collections::BTreeMap;
 
 impl ResourceTest<'_, '_> {
-    /// Groups the unwritten lines of `with_all` by the checks that they fix, and marks those as failed in `outcome`,
-    /// which is that of the written lines.
+    /// Groups the unwritten lines by the checks that they fix, and marks those checks as failed in `outcome`.
+    ///
+    /// `with_all` is the trial with all lines that have helped. `self.best` and `outcome` have only the written ones.
     pub(super) fn remedies(
         &self,
         with_all: &Trial,
         outcome: &mut Outcome,
     ) -> BTreeMap<Key, Vec<Addition>> {
-        let mut unwritten = with_all.lines_added_since(&self.best);
+        let unwritten = with_all.lines_added_since(&self.best);
         let mut remedies = BTreeMap::<Key, Vec<Line>>::new();
+        // The outcome of an interrupted run is incomplete, and so cannot be compared.
         if !unwritten.is_empty() && !self.is_stopped() {
-            for key in checks_to_report(&with_all.outcome, outcome) {
+            for key in mark_as_failed(&with_all.outcome, outcome) {
                 let related_lines = unwritten.iter().filter(|line| is_about(&line.fix, &key));
                 remedies.insert(key.clone(), related_lines.cloned().collect());
             }
         }
-        // The remaining lines fix faults that the failures have hidden. They go below the first failure, or into notes
-        // if there is none.
-        unwritten.retain(|line| {
-            !remedies
+
+        // The remaining lines fix faults that the reported failures have hidden.
+        let is_attached = |line: &Line| {
+            remedies
                 .values()
                 .flatten()
                 .any(|remedy| remedy.fix == line.fix)
-        });
-        if let Some(first) = remedies.values_mut().next() {
-            first.extend(unwritten);
-        } else {
-            for addition in self.suggestions(&unwritten) {
-                outcome.notes.push(format!(
-                    "more checks pass with this mapping line: {}: {}",
-                    addition.suggestion(),
-                    addition.evidence
-                ));
-            }
+        };
+        let remaining = Vec::from_iter(unwritten.into_iter().filter(|line| !is_attached(line)));
+        match remedies.values_mut().next() {
+            Some(of_first_failure) => of_first_failure.extend(remaining),
+            None => self.suggest_in_notes(&remaining, outcome),
         }
         remedies
             .into_iter()
             .map(|(key, lines)| (key, self.suggestions(&lines)))
             .collect()
+    }
+
+    fn suggest_in_notes(&self, lines: &[Line], outcome: &mut Outcome) {
+        for addition in self.suggestions(lines) {
+            outcome.notes.push(format!(
+                "more checks pass with this mapping line: {}: {}",
+                addition.suggestion(),
+                addition.evidence
+            ));
+        }
     }
 
     fn suggestions(&self, lines: &[Line]) -> Vec<Addition> {
@@ -58,74 +64,5 @@ impl ResourceTest<'_, '_> {
             .iter()
             .flat_map(|line| fixer.additions_for(self.type_name, &line.suggestion()))
             .collect()
-    }
-}
-
-/// The checks that are better in `with_all`, each of which is then a failure in `outcome`.
-fn checks_to_report(with_all: &Outcome, outcome: &mut Outcome) -> Vec<Key> {
-    let mut gains = Vec::from_iter(with_all.gains(outcome).into_iter().cloned());
-    // Failures come first and untried checks last, because an untried check may only follow from another fault.
-    gains.sort_by_key(|key| match outcome.cells[key] {
-        Cell::Failed(_) => 0,
-        Cell::NotTried(_) => 2,
-        _ => 1,
-    });
-    let mut reported = Vec::new();
-    for key in gains {
-        let (step, path) = (key.0, &key.1);
-        if !outcome.has_failed(step, path) {
-            let cell = &outcome.cells[&key];
-            let is_optional_step = matches!(step, Step::List | Step::DataSource | Step::Disappears);
-            let becomes_failure = !is_optional_step
-                && with_all.is_proven(step, path)
-                && !is_explained(path, cell, &reported);
-            if !becomes_failure {
-                continue;
-            }
-            let failure = failure_for(&key, cell);
-            outcome.record(step, path, Cell::Failed(failure));
-        }
-        reported.push(key);
-    }
-    reported
-}
-
-/// Whether a reported failure accounts for this result: one of the same argument, or any if the check was not tried.
-fn is_explained(path: &str, cell: &Cell, reported: &[Key]) -> bool {
-    if matches!(cell, Cell::NotTried(_)) {
-        return !reported.is_empty();
-    }
-    !path.is_empty()
-        && reported
-            .iter()
-            .any(|(_, reported_path)| reported_path == path)
-}
-
-/// Builds a failure for a check that did not fail, but that is proven only with a further line.
-fn failure_for((step, path): &Key, cell: &Cell) -> Box<Failure> {
-    let reason = cell.reason().unwrap_or_default();
-    match (cell, step) {
-        (Cell::Limited(failure), _) => {
-            let message = format!("`{path}`: {reason}");
-            Box::new(Failure {
-                message,
-                ..*failure.clone()
-            })
-        }
-        (Cell::NotApplicable(_), Step::Update) => Failure::new(
-            Cause::Replaced,
-            format!("a change of `{path}` forces replacement, although an update stores it"),
-        )
-        .of(path),
-        (_, Step::Destroy) => Failure::new(
-            Cause::NotDestroyed,
-            "a destroy leaves the object, although an operation deletes it",
-        ),
-        _ if path.is_empty() => Failure::new(Cause::NotRead, reason),
-        _ => Failure::new(
-            Cause::NotStored,
-            format!("`{path}` could not be checked: {reason}"),
-        )
-        .of(path),
     }
 }

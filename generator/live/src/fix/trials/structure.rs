@@ -79,14 +79,4 @@ impl ResourceTest<'_, '_> {
         self.learn_routes().await;
         Ok(has_added)
     }
-
-    /// Gives the cleanup the best trial's operations, for the objects that were created with wrong ones.
-    pub(super) async fn learn_routes(&self) {
-        if let Some(resource) = self.best.analysis.model.resources.get(self.type_name) {
-            self.context
-                .server
-                .learn_routes(self.type_name, resource)
-                .await;
-        }
-    }
 }

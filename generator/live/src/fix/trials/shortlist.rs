@@ -1,0 +1,164 @@
+//! Chooses the next line to try for each check that is not proven. `batch` and `candidates` run the trials.
+//!
+//! If the removal of `motto` has failed, its lines are those from the experiment that were set aside (the *reserve*),
+//! and then those from `proposals`, such as `clear: send_null`. The first that is new and can do no unseen harm is
+//! next.
+
+use super::line::is_about;
+use super::proposals::Proposals;
+use super::{Kind, Line, ResourceTest};
+use crate::fix::derive::{self, Fix};
+use crate::outcome::{Cell, Key};
+use crate::plan::TestPlan;
+use crate::table::{Removal, trace::Tracer};
+
+/// A line, with the check that it should fix.
+pub(super) struct Candidate {
+    pub check: Key,
+    pub line: Line,
+}
+
+impl Candidate {
+    /// The check's argument; empty for the whole object.
+    pub fn path(&self) -> &str {
+        let (_, path) = &self.check;
+        path
+    }
+}
+
+impl ResourceTest<'_, '_> {
+    /// The likeliest untried line of each check.
+    pub(super) fn all_candidates(&self) -> Vec<Candidate> {
+        self.candidates(&[], usize::MAX)
+    }
+
+    pub(super) fn next_candidate(&self, seen: &[Fix]) -> Option<Candidate> {
+        self.candidates(seen, 1).pop()
+    }
+
+    /// The next untried line of at most `count` checks, each with the check that it should repair.
+    fn candidates(&self, seen: &[Fix], count: usize) -> Vec<Candidate> {
+        let Some(test_plan) = self.test_plan() else {
+            return Vec::new();
+        };
+        let proposals = Proposals {
+            test_plan: &test_plan,
+            analysis: &self.best.analysis,
+            table: &self.table,
+            outcome: &self.best.outcome,
+            family: self.context.options.searches.family(self.type_name),
+        };
+        // `unwritten` reports these. A trial would show nothing, because a replacement ends any failed update.
+        let mut excluded =
+            derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
+        excluded.extend_from_slice(seen);
+        excluded.extend(self.tried.iter().map(|tried| tried.fix.clone()));
+        excluded.extend(super::fixes(&self.best.lines));
+        let is_new = |line: &Line| excluded.iter().all(|fix| fix.entries != line.fix.entries);
+
+        let mut candidates = Vec::new();
+        for (key, cell) in self.checks_to_fix() {
+            let mut lines = self.lines_for(&proposals, key, cell).into_iter();
+            let next = lines
+                .find(|line| is_new(line) && self.is_worth_trying(&line.fix, cell, &test_plan));
+            candidates.extend(next.map(|line| Candidate {
+                check: key.clone(),
+                line,
+            }));
+            if candidates.len() == count {
+                break;
+            }
+        }
+        candidates
+    }
+
+    /// The failed checks that the overrides do not accept, and then, unless the run is quick, the others.
+    fn checks_to_fix(&self) -> Vec<(&Key, &Cell)> {
+        let accepted = self.apply_overrides(&mut self.best.outcome.clone());
+        let (mut cells, others): (Vec<_>, Vec<_>) = self
+            .best
+            .outcome
+            .cells
+            .iter()
+            .partition(|(_, cell)| matches!(cell, Cell::Failed(_)));
+        cells.retain(|(key, _)| !accepted.contains(key));
+        if !self.context.effort.is_quick {
+            cells.extend(others);
+        }
+        cells
+    }
+
+    /// The reserved lines and the proposals for one check. One that has helped another resource comes first, unless it
+    /// is a last resort.
+    fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
+        let mut lines = Vec::<Line>::new();
+        if matches!(cell, Cell::Failed(_)) {
+            lines.clone_from(&self.reserve);
+            lines.retain(|line| is_about(&line.fix, key));
+        }
+        for fix in proposals.of(key, cell) {
+            // A replacement ends any failed update, so a trial cannot justify it, and the user must decide.
+            let kind = if fix.forces_replacement() {
+                Kind::Advice
+            } else {
+                Kind::Proposed
+            };
+            lines.push(Line::new(fix, kind));
+        }
+        let fixer = self.fixer.borrow();
+        lines.sort_by_key(|line| is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix));
+        lines
+    }
+
+    fn is_worth_trying(&self, fix: &Fix, cell: &Cell, test_plan: &TestPlan) -> bool {
+        // No check would notice that a line breaks an untested variant, or resets a time to a constant.
+        let may_do_harm = self.may_break_variants(fix) || derive::pins_time(fix, test_plan);
+        // A replacement is only advice, which is not worth one more object that cannot be deleted.
+        let wastes_object = fix.forces_replacement() && !self.context.may_create(self.type_name);
+        // Only a failure justifies a line that overrides the user's own.
+        let is_justified =
+            matches!(cell, Cell::Failed(_)) || self.fixer.borrow().can_add(self.type_name, fix);
+        is_justified && !may_do_harm && !wastes_object
+    }
+
+    /// Whether the experiment has sent what a `clear` line would, without an effect. That saves a lifecycle.
+    pub(super) fn has_raw_removal_failed(&self, fix: &Fix) -> bool {
+        self.did_raw_removal_fail(fix).unwrap_or(false)
+    }
+
+    /// `None` if the experiment has sent no such request.
+    fn did_raw_removal_fail(&self, fix: &Fix) -> Option<bool> {
+        let removal = match &fix.entries[..] {
+            [(_, how)] if how == "send_null" => Removal::Null,
+            [(_, how)] if how == "send_empty" => Removal::Empty,
+            _ => return None,
+        };
+        let path = fix.attribute_path()?;
+        let argument = self.table.arguments.get(path)?;
+        let test_plan = self.test_plan()?;
+        let trace = argument.trace(&Tracer::new(
+            &test_plan,
+            path,
+            &argument.value,
+            &self.table.token,
+        ))?;
+        let write = argument.removals.get(&removal)?;
+        let keys = trace.keys()?;
+        // Without an initial value to compare with, any change counts.
+        let initial = None;
+        let has_changed_value = write.restores(keys, initial);
+        if !has_changed_value {
+            return Some(true);
+        }
+        // A server may empty the values of a map, and keep its keys.
+        Some(argument.keeps_keys(test_plan.attribute(path)?, keys, write))
+    }
+}
+
+/// Whether the line ends a failure by giving something up, so that it passes even where a better one exists.
+fn is_last_resort(fix: &Fix) -> bool {
+    fix.hides_drift()
+        || fix.forces_replacement()
+        || fix.sets("read", "never")
+        || fix.value_of("required").is_some()
+}
