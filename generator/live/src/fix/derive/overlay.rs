@@ -58,19 +58,23 @@ pub fn with_pagination(
 /// The action that adds the property at `keys` of `body` to the response's schema; `None` if that has it.
 pub fn property(facts: &Facts, operation: &Operation, body: &Json, keys: &[&str]) -> Option<Json> {
     let api = &facts.analysis.api;
+    // `answer` is the first successful JSON response.
     let response = facts.analysis.documented(operation)?.answer()?;
     let mut schema = api.schema(response.schema.as_ref()?);
     let envelope_depth = operation.unwraps.matches('/').count();
     for (depth, key) in keys.iter().enumerate() {
         match schema.property(key) {
             Some(documented) => schema = api.schema(&documented.schema),
-            // The mapping states this envelope.
+            // The document lacks this envelope, and the mapping's `unwrap` supplies it. The schema is that of the
+            // object inside.
             None if depth < envelope_depth => {}
             None => {
+                // All keys from here on are new, so the schema nests one object for each.
                 let mut added = schema_of(&select(body, &tree::steps(keys)));
                 for inner in keys[depth + 1..].iter().rev() {
                     added = json!({"type": "object", "properties": {*inner: added}});
                 }
+                // Only a response has shown it, so it must not become an argument.
                 added["readOnly"] = true.into();
                 let target = target(facts, &schema.position);
                 return Some(json!({"target": target, "update": {"properties": {*key: added}}}));
@@ -132,6 +136,7 @@ fn target(facts: &Facts, position: &Position) -> String {
         } else {
             path += &format!("['{}']", key.replace('\\', "\\\\").replace('\'', "\\'"));
         }
+        // These keywords hold arrays, so the next key is an index.
         is_index = ["allOf", "oneOf", "anyOf"].contains(&key.as_str());
     }
     path

@@ -33,6 +33,8 @@ impl Sighting<'_> {
         let is_decoded = match &self.trace {
             // The server has changed the value, as by hashing it, so any value will do.
             Trace::Altered(_) => !decoded.is_null(),
+            // The response has a value, and the provider finds none. `covers` might accept that null for a blank test
+            // value.
             _ if decoded.is_null() && !self.stored().is_null() => false,
             _ => covers(&decoded, self.value),
         };
@@ -98,15 +100,17 @@ pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
     {
         add(configured, read, trace);
     }
-    sighted
-        .into_iter()
-        .min_by_key(|seen| (!seen.trace.is_stored(), seen.trace == Trace::Absent))
+    sighted.into_iter().min_by_key(|seen| match seen.trace {
+        Trace::At(_) | Trace::Altered(_) | Trace::Inside => 0,
+        Trace::Ignored => 1,
+        Trace::Absent => 2,
+    })
 }
 
 /// The [`sighting`] of each argument that the create or the update sends as a property of its own.
 pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
-    // A request under `then` sends these arguments.
-    let is_for_follow_up = |path: &str| {
+    // A further read under `then` returns these arguments, so the main read need not have them.
+    let is_read_separately = |path: &str| {
         let follow_ups = facts.resource.operations.then.iter();
         follow_ups
             .flat_map(|then| then.supplied())
@@ -114,7 +118,7 @@ pub fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
     };
     let mut sighted = Vec::new();
     for (path, attribute) in arguments(&facts.resource.attributes, DEEPEST) {
-        if has_own_property(attribute) && !attribute.write_only && !is_for_follow_up(&path) {
+        if has_own_property(attribute) && !attribute.write_only && !is_read_separately(&path) {
             sighted.extend(sighting(facts, &path));
         }
     }
@@ -131,7 +135,8 @@ pub fn has_wire_form(facts: &Facts, path: &str) -> bool {
     form.is_some_and(|form| form.table.iter().any(|(sent, returned)| sent != returned))
 }
 
-/// Whether some read, or the list element of somebody else's object, has the argument's property.
+/// Whether the server returns the argument's property for objects that have a value, so that a read without it means
+/// that the test value was not stored. Another read shows that, or the list element of somebody else's object.
 pub fn is_returned_elsewhere(facts: &Facts, path: &str) -> bool {
     let has_property = |object: &Json| facts.property_of(path, object).is_some();
     if facts.table.reads().any(has_property) {
@@ -142,7 +147,7 @@ pub fn is_returned_elsewhere(facts: &Facts, path: &str) -> bool {
     };
     let mut elements = body::elements(&listing.first_page);
     elements.retain(|element| has_property(element));
-    // If the test object's own element has it, only the read omits it.
+    // If the test object's own element has it too, the list is just more detailed than the read, which shows nothing.
     let includes_test_object = elements.iter().any(|element| facts.has_token(element));
     !elements.is_empty() && !includes_test_object
 }

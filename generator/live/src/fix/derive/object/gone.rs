@@ -6,6 +6,10 @@
 //! | `400 {"error": "widget does not exist"}` | `[404, {status: 400, body: widget does not exist}]` |
 //! | `200 {"name": ""}` | `[404, {status: 200, body: {name: ""}}]` |
 //! | `400 {"error": "bad request"}` | No fix |
+//!
+//! The resource's `gone` applies to the read, the update and the delete. `read.gone` is for a response that another
+//! operation may also return for an object that exists, such as a 200 without a body, or a 409. Each fix repeats 404,
+//! because the list replaces the default.
 
 use crate::body::{self, members, normalised};
 use crate::fix::derive::{Facts, Fix, Need};
@@ -26,7 +30,7 @@ fn gone(facts: &Facts) -> Option<Fix> {
     let status = *status;
     let is_known =
         matches!(status, 404 | 410) || read.gone.iter().any(|gone| gone.status == status);
-    // 0 stands for no response.
+    // No response (0), expired credentials and a rate limit say nothing about the object.
     let proves_nothing = matches!(status, 0 | 401 | 429);
     if is_known || proves_nothing {
         return None;
@@ -82,6 +86,7 @@ fn error_signature(facts: &Facts, deletion: &Deletion) -> Option<Json> {
             .as_str()
             .is_some_and(|text| is_not_found_code(text) && is_unique(text))
         {
+            // The signature is the code in its place, such as `{"error": {"code": "NOT_FOUND"}}`.
             let nest = |inner: Json, key: &&str| json!({*key: inner});
             return Some(member.keys.iter().rev().fold(member.value.clone(), nest));
         }

@@ -16,6 +16,9 @@ use crate::table::Created;
 use gen_model::model::{Operation, Presence, Told};
 use serde_json::{Value as Json, json};
 
+/// A response may repeat the id, as in links. Each alternative costs a rebuilt model.
+const MOST_PROPERTIES: usize = 2;
+
 pub fn needs(facts: &Facts) -> Vec<Need> {
     let computed = refused_id(facts).or_else(|| replaced_id(facts));
     computed
@@ -52,7 +55,8 @@ fn replaced_id(facts: &Facts) -> Option<Fix> {
     let stored = body::text(&facts.value_in(facts.table.first_read()?, name))?;
     let is_made_from_sent = normalised(&stored) == normalised(&sent)
         || stored.to_lowercase().contains(&facts.table.token);
-    if created.id.as_ref() != Some(&stored) || is_made_from_sent {
+    let is_key_of_read = created.id.as_ref() == Some(&stored);
+    if !is_key_of_read || is_made_from_sent {
         return None;
     }
     Some(Fix::attribute(
@@ -119,6 +123,7 @@ impl NewObject<'_> {
     /// Without `id`, the provider looks at a task, the response, the configuration, `Location` and `find`.
     fn is_found_by_default(&self) -> bool {
         let (resource, response) = (self.facts.resource, &self.created.response.body);
+        // The whole response may be the id, as in `7`.
         if self.is_left_to_task() || self.is_id(response) {
             return true;
         }
@@ -130,6 +135,7 @@ impl NewObject<'_> {
                 body::get(&values, name),
                 body::get(&self.created.config, name),
             );
+            // The provider stops at a value for the id attribute, even at a wrong one.
             if !returned.is_null() || !configured.is_null() {
                 return self.is_id(returned) || self.is_id(configured);
             }
@@ -164,8 +170,9 @@ impl NewObject<'_> {
         let resource = self.facts.resource;
         let mut fixes = Vec::new();
         let mut last_resorts = Vec::new();
-        for property in self.properties_with_id().iter().take(2) {
+        for property in self.properties_with_id().iter().take(MOST_PROPERTIES) {
             let place = format!("`{}` of the create response", property.keys.join("."));
+            // The name of an attribute is simpler than a JSON pointer, so it comes first if the property has one.
             let mut attributes = resource.attributes.iter();
             if let Some((name, _)) =
                 attributes.find(|(_, attribute)| normalised(&attribute.wire) == property.key())

@@ -32,6 +32,7 @@ fn unexplained_deletion<'a>(facts: &Facts<'a>) -> Option<&'a Deletion> {
 }
 
 fn known_mark(facts: &Facts, deletion: &Deletion) -> Option<Need> {
+    // A mark that the live object had too does not show the deletion.
     if deletion_mark(&deletion.before).is_some() {
         return None;
     }
@@ -41,6 +42,7 @@ fn known_mark(facts: &Facts, deletion: &Deletion) -> Option<Need> {
         .iter()
         .filter_map(|key| gen_model::naming::attribute(key).ok());
     let field = Vec::from_iter(names).join(".");
+    // A status marks a deletion only by this value, and a property such as `deleted_at` by having any.
     let is_status = mark.key().ends_with("status") || mark.key().ends_with("state");
     let value = if is_status {
         json!({"field": field, "values": [mark.value]})
@@ -51,7 +53,7 @@ fn known_mark(facts: &Facts, deletion: &Deletion) -> Option<Need> {
         "a deleted object can still be read, with `{}` set",
         keys.join(".")
     );
-    documented(
+    with_overlay(
         facts,
         Fix::new(&["soft_delete"], value, &evidence),
         deletion,
@@ -60,6 +62,7 @@ fn known_mark(facts: &Facts, deletion: &Deletion) -> Option<Need> {
 }
 
 fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
+    // An unknown flag counts only if the list confirms the deletion, and `known_mark` has nothing better.
     if !deletion.is_unlisted || deletion_mark(&deletion.after.body).is_some() {
         return None;
     }
@@ -71,7 +74,7 @@ fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
     flags.retain(|member| member.value.is_boolean() && !was_seen_before(member));
     let [flag] = &flags[..] else { return None };
     let keys = facts.without_envelope(&tree::steps(&flag.keys))?;
-    // Users may set an argument to that value too.
+    // A user could give an argument that value, and the provider would then take a live object for deleted.
     let settable = arguments(&facts.resource.attributes, DEEPEST);
     if settable
         .iter()
@@ -85,7 +88,7 @@ fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
         flag.value
     );
     let value = json!({"field": tree::spelled(&keys), "values": [flag.value]});
-    documented(
+    with_overlay(
         facts,
         Fix::new(&["soft_delete"], value, &evidence),
         deletion,
@@ -94,7 +97,7 @@ fn changed_flag(facts: &Facts, deletion: &Deletion) -> Option<Need> {
 }
 
 /// The fix, with an overlay action if the document lacks the `mark`.
-fn documented(facts: &Facts, fix: Fix, deletion: &Deletion, mark: &Member) -> Option<Need> {
+fn with_overlay(facts: &Facts, fix: Fix, deletion: &Deletion, mark: &Member) -> Option<Need> {
     let read = facts.resource.operations.read.as_ref()?;
     Some(overlay::with_property(facts, fix, read, &deletion.after.body, &mark.keys).into())
 }

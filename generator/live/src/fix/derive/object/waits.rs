@@ -17,7 +17,7 @@ use gen_search::tree;
 use serde_json::{Value as Json, json};
 use tfsdk_conventions::status::{FAILURES, is_failed};
 
-/// The provider waits longer than this for a new object by itself, in seconds.
+/// A lag of up to this many seconds needs no line, because the provider retries the read for longer by itself.
 const USUAL_LAG: u64 = 10;
 
 /// Proposes the waits that the model lacks. They share one mapping key, so several become one fix with a list.
@@ -79,10 +79,13 @@ fn for_delete(facts: &Facts) -> Option<Fix> {
 }
 
 fn for_status(facts: &Facts) -> Option<Fix> {
+    // `readiness` is the status too, unless that marks the end of a job: the object is usable before its job ends.
     let [busy_read, settled_read] = facts.table.settling.as_ref()?;
     let (busy, ready) = (status(busy_read)?, readiness(settled_read)?);
     let mut modelled = facts.resource.waiting.waits.iter();
-    if is_failed(&word(&ready)) || modelled.any(|wait| matches!(wait.sign, Sign::Attribute(_))) {
+    let has_ended_in_failure = is_failed(&word(&ready));
+    let awaits_status = modelled.any(|wait| matches!(wait.sign, Sign::Attribute(_)));
+    if has_ended_in_failure || awaits_status {
         return None;
     }
     let keys = facts.without_envelope(&tree::steps(&ready.keys))?;
@@ -156,7 +159,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
     let id = created.id.as_ref()?;
     let has_id = |member: &Member| body::text(member.value).as_ref() == Some(id);
     let known = [members(&created.response.body), members(&created.config)].concat();
-    // The task's own id may be the same number by chance.
+    // No `result` is needed if the create's response or request has the id. The task's own id may equal it by chance.
     if known
         .iter()
         .any(|member| has_id(member) && *member.value != task.id)
@@ -169,6 +172,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
         .pop()?;
     members(&task.last).iter().find_map(|member| {
         let (key, outer) = member.keys.split_last()?;
+        // An `id` at the top level is the task's.
         (has_id(member) && *key == id_key && !outer.is_empty()).then(|| outer.join("."))
     })
 }

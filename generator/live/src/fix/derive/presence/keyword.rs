@@ -1,6 +1,12 @@
 //! Decides whether a value that every new object has may be written as a default, which must suit other servers too.
 //!
 //! `tier: standard` and `retries: 3` may. `region: fra` and `owner_id: 7` belong to the tested account.
+//!
+//! | Test | Accepts or finds |
+//! | --- | --- |
+//! | `is_setting`, from `plan` | A boolean, a number that is no id or time, a member of an enum, or a very short string |
+//! | `is_keyword` | Also a longer word, such as `round-robin` |
+//! | `is_account_specific` | The exceptions to both, such as a region that is a member of an enum |
 
 use crate::fix::derive::Facts;
 use crate::fix::derive::evidence::side_effects;
@@ -41,6 +47,7 @@ pub fn setting(
     if facts.is_configured(path) || !is_fixed {
         return None;
     }
+    // These two numbers mean the same in every account, even for a reference.
     if is_no_id(&initial) {
         return Some(initial);
     }

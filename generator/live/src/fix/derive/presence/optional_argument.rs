@@ -1,18 +1,23 @@
 //! Chooses `default`, `clear` or `optional` for one optional argument, from the observations about it.
 //!
-//! | Initial value | Removal that works | Fix |
-//! | --- | --- | --- |
-//! | Always `3` | Sending `3` | `default: 3` |
-//! | Chosen by the server | Null, empty or omitted | `clear: reset` |
-//! | Chosen by the server | None | `default: server` |
-//! | Empty | Null, which the provider does not send | `clear: send_null` |
+//! The first row that applies decides:
+//!
+//! | The argument | Fix |
+//! | --- | --- |
+//! | Has a value in a singleton that existed before | `default: server` |
+//! | Changes when another is updated | `clear: reset` and `volatile` |
+//! | Starts at `5`, although the provider plans `3` | `default: 5`, or else it is left to the server |
+//! | Starts with any other value | See `server_value` |
+//! | Starts empty, and the provider's request does not clear it | The way that does, such as `clear: send_null` |
+//!
+//! A boolean never gets `clear: reset`, because the provider would then plan `false`, whatever the server fills in.
 
 use crate::body::{covers, is_blank};
 use crate::fix::derive::Fix;
-use crate::plan::{choices, is_argument, is_setting, is_stated};
+use crate::plan::is_stated;
 use crate::table::Removal;
 use gen_model::model::{Attribute, Kind, Literal, PlanRule, Presence, Reset};
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
 /// An optional argument, and what the recorded responses show about it.
@@ -58,6 +63,7 @@ impl OptionalArgument<'_> {
             return Vec::new();
         };
         match self.independent_default() {
+            // A constant lets plans show drift, so it is tried first.
             Some(default) if fix.hides_drift() => vec![default, fix],
             _ => vec![fix],
         }
@@ -77,17 +83,17 @@ impl OptionalArgument<'_> {
             return Some(reset.and(&["attributes", &self.path, "volatile"], true));
         }
         let initial = self.initial.as_ref().unwrap_or(&Json::Null);
-        if !initial.is_null()
-            && self
-                .assumed_default()
-                .is_some_and(|assumed| !covers(initial, &assumed))
-        {
+        let differs_from_plan = self
+            .assumed_default()
+            .is_some_and(|assumed| !covers(initial, &assumed));
+        if !initial.is_null() && differs_from_plan {
             return Some(self.for_wrong_default(initial));
         }
         // Even 0 is a value that a plan would show.
         if !is_blank(initial) || initial.is_number() {
             return self.for_server_value(initial);
         }
+        // It starts empty, but the server fills it in once another argument changes.
         if self.is_derived && !self.is_boolean() {
             return self.for_server_value(&Json::Null);
         }
@@ -104,6 +110,8 @@ impl OptionalArgument<'_> {
     /// Whether updates of other arguments change it, although plans promise that they do not.
     fn is_unexpectedly_derived(&self) -> bool {
         let attribute = self.attribute;
+        // A default that every plan has (`is_enforced`) stays in force, except that of a JSON argument. A create-only
+        // argument cannot be reset.
         let has_planned_value = attribute.is_enforced() && attribute.kind != Kind::Json;
         let may_vary = !self.is_boolean() && !has_planned_value && !attribute.replaces;
         let is_decided = attribute.plan == PlanRule::ChangesOnUpdate
@@ -121,90 +129,6 @@ impl OptionalArgument<'_> {
         }
     }
 
-    /// The fix for an argument that has a value although it is not configured.
-    fn for_server_value(&self, initial: &Json) -> Option<Fix> {
-        let evidence = "the server fills in a value";
-        // No update can restore a create-only value.
-        if self.attribute.replaces {
-            return (!self.is_optional_computed()).then(|| self.left_to_server(evidence));
-        }
-        if self.is_planned_by_members() {
-            return Some(self.entry(
-                "default",
-                json!({}),
-                "the server fills in some of its nested attributes",
-            ));
-        }
-        // The provider already plans a default for it.
-        if self.is_optional_computed() && self.attribute.is_enforced() {
-            return None;
-        }
-        if self.must_send(initial)
-            && let Some(default) = self.constant_default(initial)
-        {
-            return Some(default);
-        }
-        if self.is_optional_computed() && !self.is_reset_wrongly() {
-            return None;
-        }
-        Some(if self.is_boolean() {
-            self.left_to_server(evidence)
-        } else if self.can_reset() {
-            self.entry("clear", "reset", evidence)
-        } else if self.working_removals.is_some() {
-            // A request that does not work would only add an error to each removal.
-            self.left_to_server("the server fills in a value, and no request makes it do so again")
-        } else {
-            self.left_to_server(evidence)
-        })
-    }
-
-    /// Whether only a request with the initial value itself is known to restore it.
-    fn must_send(&self, initial: &Json) -> bool {
-        if self.is_boolean() {
-            return true;
-        }
-        if self.working_removals.is_some() {
-            return self.works(Removal::Initial) && !self.can_reset();
-        }
-        is_setting(&self.path, self.attribute, initial)
-            || (self.is_keyword && !self.is_optional_computed())
-    }
-
-    /// Whether the provider omits a reset that would work, or sends one for a copied value that stays as it is.
-    fn is_reset_wrongly(&self) -> bool {
-        match self.usual_removal {
-            None => self.can_reset(),
-            Some(_) => self.is_copied && self.working_removals.is_some() && !self.can_reset(),
-        }
-    }
-
-    /// Whether `default: {}` fits, with which plans show drift in some members while the server sets others.
-    fn is_planned_by_members(&self) -> bool {
-        let Kind::Object(members) = &self.attribute.kind else {
-            return false;
-        };
-        let has_member = |presence| members.values().any(|member| member.presence == presence);
-        // A create would send `{}`, which a server may resolve to any object if this is a reference.
-        let may_be_reference =
-            !self.has_writable_member || members.get("id").is_some_and(is_argument);
-        if may_be_reference || has_member(Presence::Required) {
-            return false;
-        }
-        if self.attribute.presence == Presence::Optional {
-            return true;
-        }
-        let keeps_prior_value =
-            self.is_optional_computed() && self.attribute.plan == PlanRule::KeepsPriorValue;
-        let has_changing_member = members
-            .values()
-            .any(|member| member.plan == PlanRule::ChangesOnUpdate);
-        // The provider cannot distinguish values that a removal left from values that the server filled in.
-        let is_partly_emptied =
-            self.attribute.effective_reset().is_some() && has_member(Presence::Optional);
-        keeps_prior_value && (has_changing_member || is_partly_emptied)
-    }
-
     /// The fix for an argument that is empty unless configured, if the provider's usual request does not clear it.
     fn for_clearing(&self) -> Option<Fix> {
         if self.usual_removal.is_some_and(|usual| self.works(usual)) {
@@ -214,6 +138,7 @@ impl OptionalArgument<'_> {
         if self.is_optional_computed() && self.initial.is_none() {
             return None;
         }
+        // Null is not `false` to the server's other clients, so a boolean prefers its initial value.
         if self.is_boolean() && self.works(Removal::Initial) {
             self.constant_default(self.initial.as_ref()?)
         } else if self.works(Removal::Null) {
@@ -225,6 +150,8 @@ impl OptionalArgument<'_> {
                 "an empty value clears it on the server",
             ))
         } else if self.works(Removal::Plain) && self.is_optional_computed() && !self.is_time {
+            // Omitting it works, but a computed argument keeps its value. A time stays computed: the server may set it
+            // later.
             Some(self.entry("optional", true, "it is empty unless it is configured"))
         } else if self.works(Removal::Initial) {
             self.constant_default(self.initial.as_ref()?)
@@ -233,44 +160,13 @@ impl OptionalArgument<'_> {
         }
     }
 
-    /// The initial value as the default, if it is constant and cannot be a reference or a derived name.
-    fn constant_default(&self, initial: &Json) -> Option<Fix> {
-        let is_plain = match initial {
-            Json::Bool(_) => true,
-            Json::Number(_) => !self.may_refer,
-            // `default: server` has another meaning.
-            Json::String(text) if text == "server" || self.is_account_specific => false,
-            Json::String(_) => {
-                let is_choice =
-                    choices(self.attribute).is_some() || self.assumed_default().is_some();
-                is_choice
-                    || self.is_keyword
-                    || self.is_free_text
-                    || is_setting(&self.path, self.attribute, initial)
-            }
-            _ => false,
-        };
-        let is_fixed = (self.is_constant || is_blank(initial)) && !self.varies && !self.is_derived;
-        (is_plain && is_fixed && !self.is_time).then(|| Fix::observed_default(&self.path, initial))
-    }
-
-    /// The value of a new object as the default, if it depends on neither the account, the time nor other arguments.
-    fn independent_default(&self) -> Option<Fix> {
-        let initial = self.initial.as_ref()?;
-        let is_fixed = self.is_constant && self.is_independent && !self.is_derived;
-        let is_plain = self.is_keyword || is_setting(&self.path, self.attribute, initial);
-        let belongs_to_account =
-            self.is_account_specific || self.is_time || (initial.is_number() && self.may_refer);
-        (is_fixed && is_plain && !belongs_to_account)
-            .then(|| Fix::observed_default(&self.path, initial))
-    }
-
     /// The value that the provider plans while the argument is not configured.
-    fn assumed_default(&self) -> Option<Json> {
+    pub(super) fn assumed_default(&self) -> Option<Json> {
         if !self.is_optional_computed() {
             return None;
         }
         let Reset::To(literal) = self.attribute.effective_reset()? else {
+            // Without a documented default, a boolean is reset to `false`.
             return self.is_boolean().then_some(false.into());
         };
         match &**literal {
@@ -281,30 +177,30 @@ impl OptionalArgument<'_> {
     }
 
     /// Whether some request without a value makes the server restore the initial one.
-    fn can_reset(&self) -> bool {
+    pub(super) fn can_reset(&self) -> bool {
         self.works(Removal::Plain) || self.works(Removal::Null) || self.works(Removal::Empty)
     }
 
-    fn works(&self, removal: Removal) -> bool {
+    pub(super) fn works(&self, removal: Removal) -> bool {
         self.working_removals
             .as_ref()
             .is_some_and(|working| working.contains(&removal))
     }
 
-    fn is_boolean(&self) -> bool {
+    pub(super) fn is_boolean(&self) -> bool {
         self.attribute.kind == Kind::Boolean
     }
 
     /// Whether the model already lets the server or a default supply the value.
-    fn is_optional_computed(&self) -> bool {
+    pub(super) fn is_optional_computed(&self) -> bool {
         self.attribute.presence == Presence::OptionalComputed
     }
 
-    fn left_to_server(&self, evidence: &str) -> Fix {
+    pub(super) fn left_to_server(&self, evidence: &str) -> Fix {
         self.entry("default", "server", evidence)
     }
 
-    fn entry(&self, key: &str, value: impl Into<Json>, evidence: &str) -> Fix {
+    pub(super) fn entry(&self, key: &str, value: impl Into<Json>, evidence: &str) -> Fix {
         Fix::attribute(&self.path, key, value, evidence)
     }
 }

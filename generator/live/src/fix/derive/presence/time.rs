@@ -6,15 +6,16 @@
 use crate::fix::derive::Fix;
 use crate::plan::has_form;
 use crate::plan::{TestPlan, choices};
-use gen_model::model::Form;
-use gen_model::model::{Attribute, Kind};
+use gen_model::model::{Attribute, Form, Kind};
 use tfsdk_conventions::{is_listed, stamp};
 
+/// The last words of names such as `done_at` and `valid_until`.
 const LAST_WORDS: &str = "at created date datetime deadline epoch expiration expires expiry modified since timestamp ts until updated";
 
 /// What makes a `time` or an `on` a point in time, unlike `idle_time` and `always_on`.
 const EVENTS: &str = "begin creation due end expiration expire expiry finish last next start";
 
+/// Phrases in the descriptions of times.
 const DESCRIBED: [&str; 5] = [
     "timestamp",
     "unix time",
@@ -43,7 +44,8 @@ pub fn is_time(path: &str, attribute: &Attribute) -> bool {
         attribute.kind,
         Kind::String | Kind::Integer | Kind::Number | Kind::Scalar(_)
     );
-    if !is_scalar || choices(attribute).is_some() {
+    let is_enum = choices(attribute).is_some();
+    if !is_scalar || is_enum {
         return false;
     }
     let has_format = has_form(attribute, Form::Timestamp) || has_form(attribute, Form::Date);
@@ -53,7 +55,8 @@ pub fn is_time(path: &str, attribute: &Attribute) -> bool {
 
 fn is_described_as_time(attribute: &Attribute) -> bool {
     let description = attribute.description.to_lowercase();
-    // "When the task was done" is a time, and "When set, limits the size" is not.
+    // "When the task was done" is a time, and "When set, limits the size" is not. A string that begins so may be a
+    // policy, such as "When to restart".
     let says_when = attribute.kind != Kind::String
         && description.starts_with("when ")
         && !description.contains(',');
@@ -61,16 +64,22 @@ fn is_described_as_time(attribute: &Attribute) -> bool {
 }
 
 fn is_named_like_time(name: &str) -> bool {
+    // As `lastmodified`, in any spelling.
+    if stamp::is_of_server(name) {
+        return true;
+    }
     let words = Vec::from_iter(name.split('_'));
     let is_event = |word: &str| is_listed(word, EVENTS) || word.ends_with("ed");
-    stamp::is_of_server(name)
-        || match words[..] {
-            [.., last] if is_listed(last, LAST_WORDS) => true,
-            [.., event, "time" | "on"] if is_event(event) => true,
-            ["last", .., "time"] | ["last", _] => !name.ends_with("name"),
-            ["last", .., event] => is_event(event),
-            _ => false,
-        }
+    match words[..] {
+        [.., last] if is_listed(last, LAST_WORDS) => true,
+        // `start_time`, `closed_on`
+        [.., event, "time" | "on"] if is_event(event) => true,
+        // `last_sync_time` and `last_login`, but not `last_name`
+        ["last", .., "time"] | ["last", _] => !name.ends_with("name"),
+        // `last_password_changed`
+        ["last", .., event] => is_event(event),
+        _ => false,
+    }
 }
 
 #[cfg(test)]

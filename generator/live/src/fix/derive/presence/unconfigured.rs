@@ -100,10 +100,12 @@ fn optional_arguments<'a>(
         }
         let (path, values) = (format!("{prefix}{name}"), objects.at(name));
         match &attribute.kind {
-            // The members of a deeper object count only if the first object has it.
+            // An update can set a top-level object, and so show its members. A deeper one counts only if the first
+            // object has it.
             Kind::Object(members) if prefix.is_empty() || !values.first.is_null() => {
                 candidates.extend(optional_arguments(members, &format!("{path}."), values));
             }
+            // The first element shows the initial values of its members only if the create has sent one.
             Kind::List(element)
                 if let Kind::Object(members) = &**element
                     && !values.configured[0].is_null() =>
@@ -184,6 +186,7 @@ fn observe<'a>(
     let table = facts.table;
     // A log of format 1 must replay to the fixes that it first gave, without the observations that came later.
     let has_new_rules = !table.is_of_format_1;
+    // `None` if no create has tested whether the value depends on the other arguments.
     let follows_others = table.follows_others.get(&path).copied();
     let differs_in_second = has_new_rules && !second.is_null() && first != second;
     let argument = table.arguments.get(&path);
@@ -191,6 +194,7 @@ fn observe<'a>(
         initial: initial_value(facts, &path, values),
         is_constant: match table.twin {
             Some(_) => first == second && !facts.has_token(first),
+            // Without a second object, only a boolean is sure not to be generated.
             None => first.is_boolean(),
         },
         varies: differs_in_second || follows_others == Some(true),
@@ -202,6 +206,7 @@ fn observe<'a>(
             && is_keyword(&path, attribute, first),
         is_account_specific: has_new_rules && is_account_specific(&path, first),
         is_time: has_new_rules && is_time(&path, attribute),
+        // Removals are tried only after an update has stored the test value.
         is_free_text: argument.is_some_and(|argument| {
             facts.has_token(&argument.value) && !argument.removals.is_empty()
         }),
@@ -215,6 +220,7 @@ fn observe<'a>(
     }
 }
 
+/// The argument's value in an object that does not configure it. `None` if the first object did.
 fn initial_value(facts: &Facts, path: &str, values: Values) -> Option<Json> {
     if !values.configured.is_null() {
         return None;

@@ -1,19 +1,16 @@
-//! Compares the outputs that updates changed with those that plans show as unknown.
+//! Proposes `volatile` for a value that the server changes in updates, although plans promise that it stays.
 //!
-//! | Plans show | Updates | Result |
-//! | --- | --- | --- |
-//! | The prior value of `etag` | Change it, so that an apply fails | `volatile: true` |
-//! | `url` as unknown | Never changed it | A candidate for `stable` |
+//! | An update changes | Fix |
+//! | --- | --- |
+//! | The computed `etag` | `volatile: true` |
+//! | The computed `title`, which is where responses have the argument `name` | First `name: {from: title}` |
+//! | The optional `password_hash`, along with `password` | `default: server` and `volatile: true` |
 
-use super::time::is_time;
 use crate::body;
 use crate::fix::derive::evidence::side_effects;
 use crate::fix::derive::proposal::CLEARING_KEYS;
 use crate::fix::derive::{Facts, Fix, Need};
-use crate::plan::{TestPlan, choices, is_stated};
-use crate::table::status::is_status;
-use crate::table::{Argument, Table, Write};
-use gen_lower::report::Analysis;
+use crate::plan::is_stated;
 use gen_model::model::{Attribute, Kind, PlanRule, Presence};
 
 /// Proposes `volatile` for the server's attributes whose prior value plans keep, although an update changes them.
@@ -67,7 +64,8 @@ fn belongs_to_server(facts: &Facts, path: &str, attribute: &Attribute) -> bool {
     }
 }
 
-/// Proposes `from` for an argument that is read from this computed attribute's property, so that it exists once.
+/// If an argument is read from the same property as this computed attribute, the changes are only those of that
+/// argument. Its `from` makes one attribute of the two, which is better than `volatile`.
 fn merge_with_argument(facts: &Facts, path: &str) -> Option<Fix> {
     let keys = facts.test_plan.wire_keys(path);
     let mut arguments = facts.top_level_arguments().into_iter();
@@ -106,41 +104,4 @@ pub fn derived_secrets(facts: &Facts) -> Vec<Need> {
         }
     }
     needs
-}
-
-/// The outputs that plans show as unknown in every update, although they had the same value in all reads.
-pub fn unchanged_outputs(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<String> {
-    let facts = Facts::new(table, analysis, test_plan);
-    let reads = table
-        .arguments
-        .values()
-        .flat_map(Argument::updates)
-        .filter_map(Write::reads);
-    let states =
-        Vec::from_iter(reads.map(|(before, after)| (facts.decoded(before), facts.decoded(after))));
-    let no_update_worked = states.iter().all(|(before, after)| before == after);
-    if no_update_worked {
-        return Vec::new();
-    }
-    let mut names = Vec::new();
-    for (name, attribute) in facts.resource.attributes.iter() {
-        let is_planned_unknown = attribute.presence == Presence::Computed
-            && attribute.plan == PlanRule::ChangesOnUpdate
-            && !is_stated(attribute, &["volatile", "stable"]);
-        let is_unchanged = states
-            .iter()
-            .all(|(before, after)| !body::is_empty(&before[name]) && before[name] == after[name]);
-        if is_planned_unknown && is_unchanged && !may_change_later(name, attribute) {
-            names.push(name.to_string());
-        }
-    }
-    names
-}
-
-/// A number, a status or a time may only have had no occasion to change.
-fn may_change_later(name: &str, attribute: &Attribute) -> bool {
-    attribute.kind != Kind::String
-        || choices(attribute).is_some()
-        || is_status(name)
-        || is_time(name, attribute)
 }

@@ -5,6 +5,7 @@
 //! | `["b", "a"]` | `["a", "b"]` | `order: ignore` |
 //! | A secret | Another hash after each write | `read: never` |
 //! | `xqza` | `***` | `sensitive: true` |
+//! | `{"a": 1}` for a JSON argument | A string | `type: string` |
 //! | `{"a": 1}` | `{"a": 1, "b": 2}` | `equal: subset` |
 //! | `Xqza` | `xqza` | `equal: case_insensitive` |
 //! | `xqza` | Another unrelated value in each object | `computed: true` |
@@ -30,6 +31,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 fn fix(facts: &Facts, seen: &Sighting) -> Option<Fix> {
     let (attribute, stored) = (seen.attribute, seen.stored());
     let differs = stored != *seen.value && !stored.is_null();
+    // `wire_forms` handles a value that always comes back as another constant, such as `1` for `true`.
     if !differs || !attribute.is_readable() || has_wire_form(facts, &seen.path) {
         return None;
     }
@@ -63,6 +65,7 @@ fn is_compared_exactly(attribute: &Attribute) -> bool {
 fn for_json(seen: &Sighting, stored: &Json) -> Option<Fix> {
     let (sent, equality) = (seen.value.as_str()?, &seen.attribute.equality);
     match stored {
+        // A string is expected only if one was sent, or if the model lets responses encode the document as one.
         Json::String(_) if !sent.starts_with('"') && *equality != Equality::JsonText => {
             Some(seen.fix(
                 "type",
@@ -79,11 +82,13 @@ fn for_json(seen: &Sighting, stored: &Json) -> Option<Fix> {
 
 fn for_string(facts: &Facts, seen: &Sighting, stored: &Json) -> Option<Fix> {
     let sent = seen.value.as_str()?;
+    // A string may hold a JSON object too.
     if let Some(text) = stored.as_str()
         && serde_json::from_str(text).is_ok_and(|object| has_more_members(&object, sent))
     {
         return Some(subset(seen));
     }
+    // A secret that differs is probably hashed or masked, and not respelled or assigned.
     if seen.attribute.sensitive {
         return None;
     }
@@ -108,6 +113,7 @@ fn server_assigned(facts: &Facts, seen: &Sighting, stored: &Json) -> Option<Fix>
         facts.has_token(seen.value) && !facts.has_token(stored) && in_second_object != *stored;
     let is_made_up =
         seen.attribute.presence == Presence::Required && !facts.test_plan.is_overridden(&seen.path);
+    // The second object repeats only the first create, so only that can be compared with it.
     let is_from_first_create = Some(seen.read) == facts.table.first_read();
     if !is_replaced || !is_made_up || !is_from_first_create {
         return None;
@@ -167,7 +173,8 @@ fn is_masked(value: &Json) -> bool {
         .any(|text| text.contains("***") || text.to_lowercase().contains("redacted"))
 }
 
-/// The value of the mapping's `equal` under which `sent` and `stored` are the same.
+/// The value of the mapping's `equal` under which `sent` and `stored` are the same. For a timestamp or a duration it is
+/// a guess, which the trial then checks.
 fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
     let stored = &body::text(stored)?;
     if stored == sent {

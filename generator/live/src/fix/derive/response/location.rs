@@ -31,6 +31,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
     needs
 }
 
+/// The fix for one argument, if the provider does not find its value.
 fn need(facts: &Facts, seen: &Sighting) -> Option<Need> {
     // `wire_forms` proposes the `from` of such an argument.
     if has_wire_form(facts, &seen.path) {
@@ -40,11 +41,8 @@ fn need(facts: &Facts, seen: &Sighting) -> Option<Need> {
         Trace::At(keys) if !seen.is_read(facts) => relocation(facts, seen, keys),
         // The property has another value than was sent, which may be an object around it: `{"id": 7}` for 7.
         Trace::Altered(keys) if !seen.is_read(facts) => {
-            let keys = [
-                keys.clone(),
-                keys_to_id(&seen.stored(), &seen.attribute.kind)?,
-            ]
-            .concat();
+            let inner = keys_to_id(&seen.stored(), &seen.attribute.kind)?;
+            let keys = [keys.clone(), inner].concat();
             if !covers(&select(seen.read, &keys), seen.value) {
                 return None;
             }
@@ -74,7 +72,8 @@ fn keys_to_id(stored: &Json, kind: &Kind) -> Option<Steps> {
 
 /// Locates a reference that had no test value and that the server filled in, such as the owners of a new object.
 fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<Need> {
-    if attribute.replaces || attribute.sent == Sent::Never || is_stated(attribute, &["read"]) {
+    let can_be_updated = !attribute.replaces && attribute.sent != Sent::Never;
+    if !can_be_updated || is_stated(attribute, &["read"]) {
         return None;
     }
     let read = facts.table.first_read()?;
@@ -99,7 +98,8 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
     relocation(facts, &seen, &keys)
 }
 
-/// The alternative fixes that make the provider read the argument at `path` from `keys` of a raw response.
+/// The alternative fixes that make the provider read the argument at `path` from `keys` of a raw response. The trials
+/// call this when a failed check has seen the value there.
 pub fn relocations(
     table: &Table,
     analysis: &Analysis,
@@ -110,6 +110,7 @@ pub fn relocations(
     let Some(attribute) = test_plan.attribute(path) else {
         return Vec::new();
     };
+    // `relocation` uses only the path and the attribute, so no value or read is needed.
     let seen = Sighting {
         path: path.to_owned(),
         attribute,
@@ -126,13 +127,15 @@ fn relocation(facts: &Facts, seen: &Sighting, keys: &[String]) -> Option<Need> {
     let path = seen.path.as_str();
     let keys = facts.without_envelope(keys)?;
     let unread_parents = seen.unread_parents(facts);
+    // `read: always` is for a property that the document has only in requests. The objects around it may need it too.
     let always_read = |mut fix: Fix| {
         for level in [path].iter().chain(&unread_parents) {
             fix = fix.and(&["attributes", level, "read"], "always");
         }
         fix
     };
-    if keys == facts.test_plan.wire_keys(path) {
+    let is_in_modelled_place = keys == facts.test_plan.wire_keys(path);
+    if is_in_modelled_place {
         if seen.attribute.is_readable() && unread_parents.is_empty() {
             return None;
         }
@@ -158,6 +161,7 @@ fn relocation(facts: &Facts, seen: &Sighting, keys: &[String]) -> Option<Need> {
     // `from` alone may also move the property in requests, which `to` prevents.
     let to = tree::spelled(&seen.attribute.request_path());
     let from_and_to = from.clone().and(&["attributes", path, "to"], to);
+    // The first of these with which the rebuilt model reads the value is kept.
     Some(Need::one_of(vec![
         from.clone(),
         always_read(from),
