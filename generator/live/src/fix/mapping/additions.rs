@@ -2,6 +2,8 @@
 //!
 //! If the mapping of `widget` has `desc: {rename: note}`, a fix for `attributes.note.clear` is added at
 //! `resources.widget.attributes.desc.clear`.
+//!
+//! `can_add` is about the fix, and gives the same answer with and without `--fix`. `may_write` is about the run.
 
 use super::Fixer;
 use crate::draft::{ACTIONS, Addition, edit};
@@ -57,11 +59,11 @@ impl Fixer<'_> {
 
     /// Whether the fix can be written: it has no secret, and the user's mapping does not set its keys.
     pub fn can_add(&self, type_name: &str, fix: &Fix) -> bool {
-        self.is_printable(fix)
-            && self.can_write(&self.additions_with(type_name, std::slice::from_ref(fix)))
+        self.has_no_private_value(fix)
+            && self.fits_files(&self.additions_with(type_name, std::slice::from_ref(fix)))
     }
 
-    /// Whether this run has written the same entries for some resource.
+    /// Whether this run has accepted the same entries for some resource.
     pub fn has_accepted(&self, fix: &Fix) -> bool {
         fix.entries.iter().all(|(keys, value)| {
             let mut additions = self.additions.iter();
@@ -70,19 +72,19 @@ impl Fixer<'_> {
     }
 
     /// Whether the files can be edited to have `additions`, without changing anything that the user has written.
-    pub(super) fn can_write(&self, additions: &[Addition]) -> bool {
+    pub(super) fn fits_files(&self, additions: &[Addition]) -> bool {
         let rebuild = self.rebuild.as_ref();
         rebuild.is_some_and(|rebuild| rebuild.files(additions).is_some())
     }
 
     /// Whether the fix has neither a secret nor the run's token, which marks the values that the test has made up.
-    pub(super) fn is_printable(&self, fix: &Fix) -> bool {
+    pub(super) fn has_no_private_value(&self, fix: &Fix) -> bool {
         let server = &self.context.server;
-        let is_harmless =
+        let is_public =
             |text: &str| server.mask(text) == text && !text.to_lowercase().contains(&server.token);
         let mut entries = fix.entries.iter();
-        is_harmless(&fix.evidence)
-            && entries.all(|(keys, value)| is_harmless(&format!("{keys:?} {value}")))
+        is_public(&fix.evidence)
+            && entries.all(|(keys, value)| is_public(&format!("{keys:?} {value}")))
     }
 }
 

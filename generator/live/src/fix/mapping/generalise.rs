@@ -61,7 +61,7 @@ impl Fixer<'_> {
         is_alike: fn(&Provider, &Provider) -> bool,
     ) -> bool {
         if additions != self.additions
-            && self.can_write(&additions)
+            && self.fits_files(&additions)
             && let Some(analysis) = self.draft_for_all(&additions)
             && is_alike(&self.analysis.model, &analysis.model)
         {

@@ -13,12 +13,14 @@
 //! | --- | --- |
 //! | Which additions does a fix need, and may they be written? | `additions` |
 //! | What is the model with some fixes? | `drafts` |
+//! | How do the rules of `derive` get their models? | `derivation` |
 //! | Which are the fewest fixes for the operations that a search found? | `structure` |
 //! | Can one default or rule replace equal additions of several resources? | `generalise`, `rules` |
 //!
 //! The mapping names a resource by its *short* name: `widget` for the type `acme_widget`.
 
 mod additions;
+mod derivation;
 mod drafts;
 mod generalise;
 mod rules;
@@ -120,7 +122,7 @@ impl<'a> Fixer<'a> {
         let short = self.analysis.short(type_name).to_owned();
         self.assumed.retain(|entry| entry.keys[1] != short);
         match analysis {
-            Some(analysis) if self.can_write(&additions) => self.analysis = analysis.into(),
+            Some(analysis) if self.fits_files(&additions) => self.analysis = analysis.into(),
             _ => {
                 let reason = format!("the entries for `{type_name}` do not fit the mapping");
                 return self.context.server.stop(&reason);

@@ -50,7 +50,7 @@ impl Fixer<'_> {
     ) -> Option<(Vec<Fix>, Analysis)> {
         fixes.retain(|fix| self.can_add(type_name, fix));
         for _ in 0..MOST_ROUNDS {
-            if !self.can_write(&self.additions_with(type_name, &fixes)) {
+            if !self.fits_files(&self.additions_with(type_name, &fixes)) {
                 return None;
             }
             let analysis = self.trial(type_name, &fixes, None)?;

@@ -1,17 +1,25 @@
 //! Groups the operations that the mapping does not ignore into families, and chooses among those that share a create.
 //!
-//! `gen-search` gives `POST /pets/mint` two families, because an unknown word may be a verb or a noun. If the document
-//! reads or deletes mints, as with `GET /pets/mint/{id}`, the operation creates a mint. Otherwise it creates a pet.
+//! `gen-search` does not know whether `mint` in `POST /pets/mint` is a verb or a noun, so it may return a family for
+//! each:
+//!
+//! | The document also has | The family that is kept |
+//! | --- | --- |
+//! | `GET` or `DELETE /pets/mint/{id}` | The noun's: the operation creates a mint |
+//! | Only `GET` and `DELETE /pets/{id}` | The verb's: the operation creates a pet |
 
 use gen_lower::report::Analysis;
 use gen_search::Family;
 use std::collections::BTreeMap;
 
-/// What the last word of a create's path is taken for, the least likely first.
+/// What a family takes `mint` in `POST /pets/mint` for. A later variant is more plausible, and wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reading {
+    /// It creates a mint, although nothing reads or deletes mints.
     NounWithoutOperations,
+    /// It creates a pet.
     Verb,
+    /// It creates a mint, which another operation reads or deletes.
     NounWithOperations,
 }
 
@@ -19,13 +27,16 @@ pub(super) fn families(analysis: &Analysis) -> Vec<Family> {
     best_families(analysis, reading)
 }
 
-/// The runs that wrote logs of format 1 preferred any family that can read and delete its objects.
+/// The families for replaying a saved log of format 1, which must give the fixes that it first gave. The releases that
+/// wrote those logs preferred any family that can read and delete its objects.
 pub(super) fn families_of_format_1(analysis: &Analysis) -> Vec<Family> {
     best_families(analysis, Family::is_complete)
 }
 
 fn reading(family: &Family) -> Reading {
-    if !family.has_plain_create() {
+    // The family of pets has such a word in `mint`. In the family of mints, that word names the objects.
+    let has_word_beyond_name = !family.has_plain_create();
+    if has_word_beyond_name {
         Reading::Verb
     } else if family.reads.is_empty() && family.deletes.is_empty() {
         Reading::NounWithoutOperations
@@ -34,7 +45,8 @@ fn reading(family: &Family) -> Reading {
     }
 }
 
-/// Of the families that share a create, keeps those of the highest `rank`. If several remain, a resource gets the last.
+/// Of the families that share a create, keeps those of the highest `rank`. A tie keeps several, and `planning` then
+/// assigns the last.
 fn best_families<R: Ord + Copy>(analysis: &Analysis, rank: fn(&Family) -> R) -> Vec<Family> {
     let is_allowed = |index: usize| !analysis.is_ignored(&analysis.api.operations[index]);
     let mut families = gen_search::families(&analysis.api, is_allowed);

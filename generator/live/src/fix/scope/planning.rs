@@ -3,8 +3,11 @@
 //! | Resource | Searched |
 //! | --- | --- |
 //! | With `--fix`, its read or delete is only inferred | Before its first lifecycle |
-//! | Without `--fix`, or the mapping names its read and delete | After a failure |
+//! | Without `--fix`, or the mapping names its read and delete, or it shares its create | After a failure |
 //! | It needs a wait, or its family cannot read and delete an object | Never |
+//!
+//! The `plan_for_…` functions plan the replay of a saved log, as the release that wrote it did. The oldest logs have
+//! *format 1*.
 
 use super::calls::uses;
 use super::families::{families, families_of_format_1};
@@ -24,7 +27,8 @@ impl Searches {
         let (searches, analysis) =
             Self::plan_families(families(&analysis), analysis, rebuild, &nothing_logged);
         if is_limited {
-            searches.unresolved.take();
+            // The user has not asked about the unused creates, so the report leaves them out.
+            searches.unresolved.borrow_mut().clear();
         }
         (searches, analysis)
     }
@@ -33,7 +37,7 @@ impl Searches {
     pub fn after_failures(analysis: &Analysis) -> Self {
         let mut searches = Self::default();
         searches.assign_families(analysis, &families(analysis));
-        searches.pending.take();
+        searches.pending.get_mut().clear();
         searches
     }
 
@@ -67,6 +71,7 @@ impl Searches {
         let mut searches = Self::default();
         let mut candidates = searches.name_unused_creates(&analysis, &families);
         candidates.retain(|(name, family)| {
+            // A log must stay readable, even if this release would not have searched that create.
             let is_logged = logged.contains(&format!("{}_{name}", analysis.model.name));
             is_logged || !assumed::is_update_of_resource(&analysis, family)
         });
@@ -111,7 +116,8 @@ impl Searches {
         let (valid, with_entries) = rebuild.valid_part(entries.collect());
         for (_, family) in candidates {
             let create = family.create.call();
-            if !valid.iter().any(|entry| entry.value["call"] == create) {
+            let is_assumed = valid.iter().any(|entry| entry.value["call"] == create);
+            if !is_assumed {
                 self.report(family, "the mapping cannot express it");
             }
         }
@@ -129,6 +135,7 @@ impl Searches {
             for (type_name, resource) in &users {
                 let is_searchable =
                     self.assign_family(analysis, type_name, resource, family.clone());
+                // A search sees only the create, so it cannot tell apart the resources that share one.
                 let is_create_shared = users.len() > 1;
                 if is_searchable && !is_create_shared && !self.is_described(analysis, type_name) {
                     self.pending.get_mut().insert((*type_name).clone());

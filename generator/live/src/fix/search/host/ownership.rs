@@ -21,16 +21,20 @@ pub(super) enum Purpose {
 }
 
 impl Host<'_> {
-    /// The permission for the create `call`.
+    /// What the ownership check needs to let the create `call` through. It starts from the model's create, and corrects
+    /// what the search may do differently.
     pub(super) fn intent(&self, call: &Call, instance: &Instance) -> Intent {
         let test_plan = self.fixture.test_plan;
         let mut intent = fixture::intent(test_plan, instance, self.scope());
         intent.object.is_read_guessed = self.is_assumed;
-        // A read without a key is not that of a new object.
+        // A guessed read may lack a key, as `GET /pets` does. The object would then pass for a singleton, so that read
+        // goes.
         if intent.object.is_singleton() && !test_plan.is_singleton() {
             intent.object.read = None;
         }
-        // The search may send a name that the model does not know. With the marker, no other object can have it.
+        // The check must rule out that the create overwrites an object of the same name. The search may send a name
+        // that the model does not know. If that has the marker, no other object can have it. A `plain_name` is one
+        // without the marker.
         let has_plain_name = intent
             .plain_name
             .as_ref()
@@ -53,6 +57,7 @@ impl Host<'_> {
             object.list = list;
             object.delete = (purpose == Purpose::Delete).then(|| route.clone());
             object.writes = vec![route];
+            // The cleanup falls back on the model's routes until those of the search can find and delete the object.
             object.as_modelled = can_model_clean_up.then(|| Box::new(latest.as_modelled.clone()));
             object.is_searched = true;
             // An id that was recognised under another key proves nothing for this one.
@@ -66,6 +71,7 @@ impl Host<'_> {
     /// The proof as the object's read and its list, of which at most one is set. A read that takes another key than
     /// `call`, or none, serves as a list: a fixed request in whose response the check looks for the key.
     fn proving_routes(&self, call: &Call, proof: &Proof) -> (Option<Route>, Option<Route>) {
+        // Only the create's response has shown the key, so no read can prove it.
         if proof.lacks_key {
             return (None, None);
         }

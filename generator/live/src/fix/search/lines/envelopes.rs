@@ -45,9 +45,13 @@ impl Lines<'_> {
         if is_same_envelope(&modelled, envelope) {
             return true;
         }
+        // The envelope of a list leads to its elements, and not to the one object that `decodes` needs.
+        let picks_from_list = !operation.among.is_empty();
+        if picks_from_list {
+            return false;
+        }
         // Another envelope works too if the attributes make up for it, as one that is read from `pet.name` does.
-        let is_list = !operation.among.is_empty();
-        !is_list && self.decodes(resource, found, &modelled)
+        self.decodes(resource, found, &modelled)
     }
 
     /// Whether the provider decodes all sent strings that the response has, if it takes the object from `envelope`.
@@ -80,8 +84,11 @@ impl Lines<'_> {
             .into_iter()
             .chain(&structure.update);
         let envelopes = Vec::from_iter(steps.filter_map(|step| step.unwrap.as_ref()));
+        // The keys of such a fix are the step and `unwrap`, as in `read.unwrap`.
         let only_unwraps = |fix: &Fix| fix.entries.iter().all(|(keys, _)| keys[1] == "unwrap");
-        if fixes.len() < 2 || fixes.len() != envelopes.len() || !fixes.iter().all(only_unwraps) {
+        let has_fix_for_each_response =
+            fixes.len() == envelopes.len() && fixes.iter().all(only_unwraps);
+        if fixes.len() < 2 || !has_fix_for_each_response {
             return None;
         }
         let is_shared = envelopes.iter().all(|envelope| *envelope == envelopes[0]);
@@ -90,6 +97,7 @@ impl Lines<'_> {
         if !is_shared || is_read_a_list || is_opaque(&tree::pointer(envelopes[0])) {
             return None;
         }
+        // The new entry takes its value and evidence from the read's.
         fixes.iter().find_map(|fix| {
             let (keys, envelope) = &fix.entries[0];
             (keys[0] == "read").then(|| Fix::new(&["unwrap"], envelope.clone(), &fix.evidence))
@@ -113,7 +121,8 @@ fn contains(leaves: &[(tree::Steps, &Json)], value: &Json) -> bool {
     leaves.iter().any(|(_, leaf)| *leaf == value)
 }
 
-/// Whether the modelled operation stops at the rows of `list`, although each wraps the object: `rows` for `rows.*.entry`.
+/// Whether the model takes each row of a list for the object, although the search has found the object inside the row:
+/// the model has `rows`, and the search `rows.*.entry`.
 pub(super) fn takes_whole_rows(list: &Step, modelled: &Operation) -> bool {
     let found = tree::pointer(list.unwrap.as_deref().unwrap_or_default());
     found.starts_with(&format!("{}/*/", as_pointer(&modelled.unwraps)))

@@ -68,16 +68,20 @@ impl Lines<'_> {
             None if step.name == "read" => {
                 !operation.among.is_empty() && !takes_whole_rows(found, operation)
             }
+            // A create has no key that selects an object, but may have the new key in its path.
             None => self.fills_path_from_body(found, operation),
         };
         selects_object && !lacks_request_envelope(found, resource, operation)
     }
 
+    /// Whether the model's `attribute` has the value with which the search has selected the object.
     fn holds_key(&self, resource: &Resource, attribute: &str, key: &Key) -> bool {
         let Origin::Sent(steps) = &key.origin else {
+            // The server has assigned the key.
             return takes_id(resource, attribute, key);
         };
-        if attribute == self.key(key) {
+        let expected_name = self.key(key);
+        if attribute == expected_name {
             return true;
         }
         // Under another name, it must be the attribute that the create sends in the key's property.
@@ -114,6 +118,7 @@ fn lacks_request_envelope(found: &Step, resource: &Resource, operation: &Operati
     match operation.body {
         // The mapping spells out the whole body.
         Body::Fixed(_) => false,
+        // A body that lists its attributes has only those.
         Body::Only(_) => true,
         // Attributes may bring the envelope themselves, as one that is sent at `pet.name` does.
         _ => !resource.attributes.values().any(|attribute| {
