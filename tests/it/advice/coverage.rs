@@ -107,10 +107,13 @@ fn the_generator_spells_no_line_by_hand() {
         ("attribute/required_tags.rs", "`required: true`"),
         ("attribute/variants.rs", "`rename: {former}`"),
         (
-            "conventions/key_references.rs",
+            "conventions/key_references/mod.rs",
             "`{}.{member}: {{ignore: false}}`",
         ),
-        ("conventions/server_values.rs", "`{}: {{default: server}}`"),
+        (
+            "conventions/server_values/mod.rs",
+            "`{}: {{default: server}}`",
+        ),
         ("identity/assigned_id.rs", "`{name}: {{{undo}}}`"),
         (
             "identity/standalone_name.rs",

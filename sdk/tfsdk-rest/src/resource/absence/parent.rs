@@ -94,12 +94,17 @@ async fn status_of(
         }
         Ok(Reply::Accepted(accepted)) => is_marked_as_deleted(parent, &accepted),
     };
-    if is_gone { Status::Gone } else { Status::MayExist }
+    if is_gone {
+        Status::Gone
+    } else {
+        Status::MayExist
+    }
 }
 
 /// Whether the parent that was read has the mapping's `soft_delete` mark, such as `"status": "deleted"`.
 fn is_marked_as_deleted(parent: Parent, accepted: &Accepted) -> bool {
-    let (Some(json), Some(mark)) = (parse_quietly(&accepted.response.body), parent.soft_delete) else {
+    let (Some(json), Some(mark)) = (parse_quietly(&accepted.response.body), parent.soft_delete)
+    else {
         return false;
     };
     unwrap(&json, parent.read.unwraps).is_some_and(|object| is_deleted(mark, object))

@@ -126,7 +126,9 @@ async fn send_attempts(write: Write<'_>, before: &Before) -> Ending {
         };
         // `pause_before_check` is true if the client has noted such a retry, and its limit of retries is not reached.
         if let Reply::Refused(failure, _) = &reply
-            && exchange.pause_before_check(&mut retries.after_orphan_search).await
+            && exchange
+                .pause_before_check(&mut retries.after_orphan_search)
+                .await
         {
             let found = Box::pin(orphans::find_orphans(write, before)).await;
             if found.is_empty() {
@@ -156,7 +158,11 @@ struct CreateRetries<'a> {
 }
 
 /// Pauses or simplifies the body if that may overcome the refusal in `reply`. Returns whether to send again.
-async fn prepare_retry<'a>(write: Write<'a>, reply: &Reply, retries: &mut CreateRetries<'a>) -> bool {
+async fn prepare_retry<'a>(
+    write: Write<'a>,
+    reply: &Reply,
+    retries: &mut CreateRetries<'a>,
+) -> bool {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let (Reply::Gone(failure) | Reply::Refused(failure, _)) = reply else {
         return false;

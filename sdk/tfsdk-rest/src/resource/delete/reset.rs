@@ -9,8 +9,8 @@
 
 use super::reset_check::read_back;
 use crate::declaration::{Literal, Resource, Step};
-use crate::exchange::poll::WaitFailure;
 use crate::exchange::Reply;
+use crate::exchange::poll::WaitFailure;
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::concurrency::{etag, shared_object};
@@ -88,7 +88,8 @@ pub(super) async fn reset(
 
     // Warn of the values that were not reset, and of others that the requests have changed or erased.
     if let Some(after) = Box::pin(read_back(resource, exchange, decision, diagnostics)).await? {
-        let only_reset_values = with_values(declaration, &Value::Object(Default::default()), values);
+        let only_reset_values =
+            with_values(declaration, &Value::Object(Default::default()), values);
         unplanned::warn_of_reset_on_destroy(
             declaration,
             exchange,

@@ -178,7 +178,8 @@ pub(super) fn import_advice(resource: &RestResource) -> Option<String> {
         "Check the import ID: this provider expects the format {}, which may differ from \
          that of other providers.{}",
         id::placeholders(&formats.join(" or ")),
-        lookup_advice::lookup_advice(resource).map_or_else(String::new, |advice| format!(" {advice}"))
+        lookup_advice::lookup_advice(resource)
+            .map_or_else(String::new, |advice| format!(" {advice}"))
     ))
 }
 

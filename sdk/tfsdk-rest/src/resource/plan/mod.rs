@@ -36,8 +36,8 @@ use crate::declaration::Resource;
 use crate::failure::Failure;
 use crate::private_state::Record;
 use crate::value::at;
-use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::Value;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
 /// Adjusts `response.plan` and `requires_replace` for an existing object, and adds the warnings.
 pub(super) async fn plan_update(

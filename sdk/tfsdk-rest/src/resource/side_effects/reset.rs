@@ -5,7 +5,7 @@
 //! | --- | --- | --- |
 //! | `"ann"` | `""` | Yes |
 //! | `"admin"` | `"user"` | Yes, unless the caller knows that it `may_change` |
-//! | `"2024-01-01"` | `"2024-01-02"` | No |
+//! | `"v1"` | `"v2"` | No |
 //! | 7 | 8 | No |
 
 use crate::declaration::Kind;

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! {"status": "deleted"}                     deleted
-//! {"deleted_at": "2020-01-01T00:00:00Z"}    deleted
+//! {"deleted_at": A_PAST_TIME}               deleted
 //! {"deleted_at": "0001-01-01T00:00:00Z"}    not deleted: that is a zero time
 //! {"deleted_items": 3}                      not deleted
 //! ```

@@ -83,7 +83,9 @@ impl Walk<'_> {
                     self.visit_element(references.get(key), value);
                 }
             }
-            (Value::List(references), Value::List(results)) if references.len() == results.len() => {
+            (Value::List(references), Value::List(results))
+                if references.len() == results.len() =>
+            {
                 for (reference, value) in references.iter().zip(results) {
                     self.visit_element(Some(reference), value);
                 }

@@ -103,10 +103,7 @@ impl Resource for LaidOut {
         );
 
         let mut plan = translator.presented(take(&mut response.plan), request.prior);
-        zeros::match_proposal(&translator.blocks,
-            &proposed,
-            &mut plan,
-        );
+        zeros::match_proposal(&translator.blocks, &proposed, &mut plan);
         response.plan = plan;
         for path in &mut response.requires_replace {
             *path = translator.blocks.presented_path(path);
@@ -145,10 +142,7 @@ impl Resource for LaidOut {
             let mut state = translator.presented(state, request.prior);
             // A refresh from `""` to null would be reported as a change outside Terraform.
             if translator.stores_zeros() {
-                zeros::keep_empty_values(&translator.blocks,
-                    request.prior,
-                    &mut state,
-                );
+                zeros::keep_empty_values(&translator.blocks, request.prior, &mut state);
             }
             response.state = Some(state);
         }
@@ -159,10 +153,7 @@ impl Resource for LaidOut {
         let translator = &self.translator;
         // A computed block is planned with null for the members that it omits, which the update must not clear.
         let mut plan = request.plan.clone();
-        zeros::fill_omitted_members(&translator.blocks,
-            request.prior,
-            &mut plan,
-        );
+        zeros::fill_omitted_members(&translator.blocks, request.prior, &mut plan);
         let [config, mut plan, mut prior] =
             [request.config, &plan, request.prior].map(|value| translator.declared(value));
         if translator.stores_zeros() {
