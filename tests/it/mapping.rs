@@ -297,6 +297,7 @@ fn the_examples_of_the_guide_are_valid() {
         "guides/live",
         "guides/mapping",
         "guides/regenerate",
+        "guides/secrets",
         "reference/inference",
         "reference/mapping",
         "reference/regeneration",
