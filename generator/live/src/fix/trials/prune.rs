@@ -8,6 +8,7 @@
 //! 3. Each remaining line is left out alone, such as one for the whole object.
 //!
 //! `Scope::UntilWorse` is a whole lifecycle that stops at the first failure of a check which the best trial has proven.
+//! `a.gains(b)` lists the checks that are better in the outcome `a` than in `b`.
 
 use super::describe::{describe, describe_loss};
 use super::effect::{Effect, LeftOut};
@@ -45,7 +46,8 @@ impl ResourceTest<'_, '_> {
 
     /// The lines whose need a trial must still show.
     pub(super) fn unproven(&self, routes: Routes) -> Vec<Fix> {
-        // A baseline has run without the routes already, so one more such trial adds no risk.
+        // A trial without a route, such as the line for `delete`, may leave its object on the server. The baseline, the
+        // trial before any proposed line, has run without the routes already, so after it one more adds no risk.
         let are_routes_exempt = routes == Routes::Exempt && self.baseline.is_none();
         let is_exempt = |line: &Line| are_routes_exempt && self.is_route(line);
         let lines = self.best.lines.iter();
@@ -178,6 +180,7 @@ fn only_clears(fix: &Fix) -> bool {
         .iter()
         .all(|(keys, value)| match keys.last().map(String::as_str) {
             Some("clear") => true,
+            // A removal sends a constant default. `default: server` names no value, and hides drift as well.
             Some("default") => value != "server",
             _ => false,
         })

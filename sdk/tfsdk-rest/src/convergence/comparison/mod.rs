@@ -8,9 +8,11 @@
 //! | --- | --- | --- |
 //! | `Same` | The expected value | |
 //! | `Normalised`: proven equal, or filled in by the server | The sent value | A record in the memory |
-//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record and a warning. Plans repeat that of a scalar, and reads show added elements |
+//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record, and a warning by the grade below |
 //! | `Chosen`: the plan was unknown | The stored value | |
-//! | `Subset`, `Rekeyed`, `ByParts` | The result of comparing the parts | |
+//! | `ByParts` | The result of comparing the members or elements | |
+//! | `Subset`: only a part of the stored document counts | The result of comparing that part | |
+//! | `Rekeyed`: a map's keys differ in letter case | The result of comparing under the configured keys | |
 //! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
 //!
 //! A rewrite has a *grade* (`Resemblance`). From worst to best, so that `min` picks the worse of two:
@@ -19,8 +21,8 @@
 //! | --- | --- | --- | --- |
 //! | `Different` | `"Tea"` | `"Coffee"` | Drift |
 //! | `Extended` | `[443]` | `[22, 443]` | A warning, and the next plan shows the added element |
-//! | `Similar` | `"main"` | `"refs/heads/main"` | A warning in every plan |
-//! | `Rearranged` | `[b, a]` | `[a, b]` | One warning. Rules give this grade to anything that needs just that |
+//! | `Similar` | `"main"` | `"refs/heads/main"` | A warning, which every plan repeats for a scalar |
+//! | `Rearranged` | `[b, a]` | `[a, b]` | One warning. Also the grade of other rewrites that need only one |
 //! | `Equal` | `"Tea "` | `"Tea"` | No warning |
 //!
 //! | Question | Modules |
@@ -138,6 +140,7 @@ pub(crate) fn compare_refresh(
     stored: &Value,
 ) -> (Value, Moves) {
     let mut root = Node::root(state, stored);
+    // Only a node with memory keys consults the memory, which is of no use while that has nothing on any attribute.
     if memory.has_values() {
         root = root.with_memory_keys();
     }
@@ -161,7 +164,7 @@ pub(crate) fn compare_write(
     };
     let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
     comparison.carried = carried;
-    // This fact is about the server and not about one value, so it outlasts the write.
+    // That partial updates blank what they omit is a fact about the server, not one value, so it outlasts the write.
     if memory.blanks_omitted() {
         comparison.result.learned.mark_blanks_omitted();
     }

@@ -6,6 +6,9 @@
 //!                     Remove ──remove──▶ Nothing
 //! ```
 //!
+//! `Raced` and `Conflict` are errors without a request: the server has an element with the key that the plan did not
+//! expect.
+//!
 //! An update follows an addition only if the configuration has a member that the addition does not take:
 //!
 //! ```text
@@ -64,6 +67,7 @@ impl Session<'_> {
             .send(slot, &list.add, &mut body, SentEdit::added(&state))
             .await?;
         self.slots[slot].state = state;
+        // `None` means that the response to an earlier attempt was lost, and a read has shown the element.
         if let Some(accepted) = &accepted {
             let returned = self.element_in_response(accepted, planned);
             fill_unknown_inside(&mut self.slots[slot].state, &returned);
@@ -136,6 +140,7 @@ impl Session<'_> {
             let text = "The API no longer returns the element.";
             return Err(Failure::new(text).or_advise("Plan and apply again.").into());
         };
+        // `decided` is the planned element as it is sent: a removed argument is null, even if the plan has it unknown.
         let (decided, state) = (self.decided_of(slot), self.slots[slot].state.clone());
         let changes_of_others = self.changes_of_others(slot);
         let update = ElementUpdate {
@@ -150,11 +155,13 @@ impl Session<'_> {
             decided,
         );
         let accepted = self.send(slot, request, &mut bodies, edit).await?;
+        // In a shared list, the update may have overwritten someone else's element, which gets a warning.
         self.note_takeover(slot);
         self.confirm(slot, accepted).await?;
 
         self.slots[slot].state = decided.clone();
         fill_unknown_inside(&mut self.slots[slot].state, &state);
+        // The other bodies only clear removed values in other ways.
         let planned_body = &bodies.ways[0];
         self.note_reset_secrets(slot, planned_body, &stored.value)
             .await?;

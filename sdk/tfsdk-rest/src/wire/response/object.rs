@@ -11,6 +11,9 @@
 //!
 //! A *misfit* is a value that does not fit its attribute's type. A *constant* is an attribute with a fixed value that
 //! is not in Terraform's schema, such as the discriminator of the one variant that a resource manages.
+//!
+//! A *condition* is a property that reports anything but success, such as the `status` above. A *notice* is a body with
+//! a condition and no data.
 
 use super::{Response, has_condition, is_deleted, is_notice, parse_quietly, reports_error};
 use crate::declaration::{Attribute, Presence, SoftDelete};
@@ -32,7 +35,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
     let mut misfits = Vec::new();
     let root = AttributePath::root();
     let value = decode::object(attributes, json, &root, base, &mut misfits);
-    // If the object is a `oneOf`, a response that matches none of its variants is a misfit too.
+    // If the object is a `oneOf`, a response that matches none of its variants is a misfit too, which this adds.
     if attributes.iter().any(Attribute::is_form) {
         decode::knows_variant(attributes, json, &root, base, &mut misfits);
     }
@@ -80,7 +83,8 @@ pub(crate) fn is_error_body(
     let expected = Vec::from_iter(
         (attributes.iter()).filter(|attribute| is_in_responses(attribute) && !attribute.inline),
     );
-    // An object of only variants or additional properties could have almost any content.
+    // An object of only variants or additional properties could have almost any content. So it takes both
+    // a reported error, and that one of those inline attributes is missing.
     if expected.is_empty() {
         return !decoded.lacks.is_empty() && reports_error(&json);
     }

@@ -16,7 +16,8 @@ use tfsdk_conventions::{id, is_listed};
 /// A larger object is taken for a copy of one that exists independently.
 const MOST_PROPERTIES: usize = 6;
 
-/// Keeps a small expanded object whose values no other type shows. `original` is its row before that was reduced to the id.
+/// Adds a computed field for a small object that responses have where requests send only its id, unless another
+/// resource or data source could show its values. `original` is the field's row before it was reduced to the id.
 pub fn keep_object(table: &mut Table<'_>, original: &Row) {
     let Some(object) = original
         .read
@@ -40,6 +41,7 @@ pub fn keep_object(table: &mut Table<'_>, original: &Row) {
         .iter()
         .any(|property| is_content(table.api, object, property))
     {
+        // A copy of the row that is only in responses.
         let mut kept = original.selection(table.api, &original.name, WHOLE_VALUE);
         kept.note(
             "field.kept",
@@ -69,7 +71,8 @@ fn is_content(api: &Api, object: &Schema, property: &Property) -> bool {
 }
 
 /// Lets the server fill in an optional URL or host address of a schema that requests share with responses, if that
-/// schema does not even mark its `id` as read-only. It then specifies nothing about who sets a value.
+/// schema does not even mark its `id` as read-only. Such a schema does not distinguish the server's values from the
+/// user's, so a `url` without `readOnly` may still be the server's.
 pub fn derive_addresses(table: &mut Table<'_>) {
     let api = table.api;
     let id = table

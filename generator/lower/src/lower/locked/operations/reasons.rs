@@ -6,6 +6,8 @@
 //! restored    create: PUT /keys/{id}    Fact::PutOnItem, "the lock keeps `PUT /keys/{id}`"
 //! ```
 //!
+//! A *restored* proposal is the inferred one with the operations that its resource has in the lock.
+//!
 //! A `Topic` groups the reasons and doubts about one operation. A proposal's `form` says whether the resource is an
 //! item of a collection or a singleton.
 
@@ -56,11 +58,13 @@ pub(super) fn restore(locked: LockedResource<'_>, restored: &mut Proposal, infer
         // A locked resource that has a read, and no id in a path parameter (`FillsId`), is a singleton.
         let is_item = restored.read.is_none() || Fact::FillsId.is_among(locked_reasons);
         restored.form = if is_item { Form::Item } else { Form::Singleton };
+        // Reasons such as "the path can only be read" explain a proposal that is only a data source.
         restored
             .reasons
             .retain(|reason| !reason.is_about(Topic::DATA_SOURCE));
     }
     // `WholeSet` says that the create writes a whole list at once, which need not hold for the locked create.
+    // `replace` has left it, because its rule's id is of the topic `singleton`, not `create`.
     if restored.create != inferred.create && !Fact::WholeSet.is_among(locked_reasons) {
         restored.reasons.retain(|reason| !reason.is(Fact::WholeSet));
     }

@@ -27,7 +27,8 @@ pub(super) struct Collection {
     pub element: &'static Element,
 }
 
-/// The parent as it was read for a write, with the edits of this run that the read lacked.
+/// The parent as it was read for a write. Reads may lag, so it also gets the edits that this run has just made to it,
+/// such as another resource's new element. Otherwise writing it back would undo them.
 pub(super) struct Parent {
     pub collection: Collection,
     pub read: Accepted,
@@ -177,6 +178,7 @@ impl Collection {
                 .json(self.read, accepted, write.resource.declaration.attributes)?;
         // A 200 such as `{"message": "busy"}` must not be written back as an empty parent. So a body without the
         // collection must at least look like a parent that has no elements.
+        // The read's `unwraps` is the path to the collection.
         if let Some(body) = &body
             && unwrap(body, self.read.unwraps).is_none()
             && !parent_omits_collection(self.read, body)

@@ -46,7 +46,8 @@ pub struct Pair<'a> {
 pub fn merge(pair: Pair<'_>, renames: &mut Renames) -> Attribute {
     let Pair { merge, locked, .. } = pair;
     let address = pair.address();
-    if merge.misfits.contains(&address) || pair.is_unchanged() {
+    let has_failed_to_fit_document = merge.misfits.contains(&address);
+    if has_failed_to_fit_document || pair.is_unchanged() {
         return pair.explained(pair.inferred.clone());
     }
 
@@ -81,7 +82,8 @@ impl Pair<'_> {
         self.scope.inferred_address(self.inferred_name)
     }
 
-    /// An equal member of a newly read object still needs the merge, because the first refresh will find a value for it.
+    /// An object is *newly read* if the merged type reads it back, and the locked type did not. An equal member of it
+    /// still needs the merge, because the first refresh will find a value for it.
     fn is_unchanged(self) -> bool {
         !self.scope.is_newly_read && equivalence::attribute(self.locked, self.inferred)
     }
@@ -102,8 +104,8 @@ impl Pair<'_> {
         if !self.mapped.location {
             return false;
         }
-        // `to` also counts as a mapped location, but it only specifies where requests have the value. That makes no
-        // difference if the mapping decides the presence too, which the lock then leaves alone.
+        // `to` also counts as a mapped location, but it only specifies where requests have the value. So `to` without
+        // `from` or `read` counts only if the mapping decides the presence too, which the lock then leaves alone.
         let has_only_to = [self.locked, self.inferred].iter().all(|attribute| {
             attribute.has_mapped("to")
                 && !attribute.has_mapped("from")
