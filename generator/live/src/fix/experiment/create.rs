@@ -42,6 +42,7 @@ impl Experiment<'_> {
             (self.table.create_wrap, self.table.refused_id) = (None, None);
             return None;
         };
+        // The optional arguments that the server's errors have asked for.
         self.table.demanded = self.demanded_arguments();
         let started = Instant::now();
         let test_object = self.identify(&instance, &exchange).await;
@@ -59,7 +60,7 @@ impl Experiment<'_> {
                 .as_ref()
                 .map(|object| object.read.clone())
                 .unwrap_or_default(),
-            // The wait for a busy object is no lag of the read.
+            // With `settling`, the server was still at work on the object. That wait is no lag of the read.
             lag: if self.table.settling.is_some() {
                 0
             } else {
@@ -67,6 +68,7 @@ impl Experiment<'_> {
             },
         });
         self.object = test_object?;
+        // A singleton that existed before is *borrowed*: its values are not defaults.
         self.table.is_borrowed =
             self.context.server.object(self.object.index).stage == Stage::Borrowed;
         Some(())
@@ -80,7 +82,7 @@ impl Experiment<'_> {
                 Ok(exchange) => return Some(exchange),
                 Err(rejected) => rejected,
             };
-            // A create that has failed but left an object must not be repeated.
+            // A failed create is repeated only if it has left no object, or `is_rejected` could delete that.
             let may_repeat = !rejected.is_unsent() && self.fixture.is_rejected(instance).await;
             if !may_repeat || !self.adjust_to_error(instance, &rejected) {
                 break;
@@ -232,7 +234,7 @@ impl Experiment<'_> {
                 .await
                 .ok_or(CreateError::NoResult),
             Err(rejected) => {
-                // This looks for an object that the failed create may have left.
+                // Called for its effect: it deletes an object that the failed create has left.
                 self.fixture.is_rejected(&instance).await;
                 if rejected.is_unsent() {
                     Err(CreateError::NoResult)

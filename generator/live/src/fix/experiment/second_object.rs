@@ -59,10 +59,10 @@ impl Experiment<'_> {
     /// group. One object gets another user, and one another group, because a value such as a position may be counted
     /// within either. The read that differs most from the first object's is kept.
     async fn compare_with_other_links(&mut self) -> Deletes {
-        let (test_plan, paths) = (self.test_plan, candidates(self.test_plan));
+        let (test_plan, changeable_paths) = (self.test_plan, candidates(self.test_plan));
         let mut links = Vec::from_iter(&test_plan.references);
         links.retain(|(_, reference)| reference.is_needed && !reference.is_parent);
-        if links.len() < 2 || paths.is_empty() {
+        if links.len() < 2 || changeable_paths.is_empty() {
             return Deletes::Untried;
         }
         let mut reads = Vec::new();
@@ -80,7 +80,7 @@ impl Experiment<'_> {
         }
         let differences = |read: &Json| {
             let [first, other] = [&self.object.read, read].map(|read| self.decoded_read(read));
-            paths
+            changeable_paths
                 .iter()
                 .filter(|path| body::get(&first, path) != body::get(&other, path))
                 .count()
@@ -104,7 +104,9 @@ impl Experiment<'_> {
             return false;
         }
         let write = self.update(&self.encoding(), path, value).await;
+        // Later updates are built from the test object's configuration, which did not have this argument.
         self.assume_configured(path, Json::Null);
+        // `At` means that the read after the update has the value unaltered.
         matches!(
             self.tracer(path, value).in_update(&write),
             Some(Trace::At(_))

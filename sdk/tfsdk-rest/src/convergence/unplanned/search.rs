@@ -10,7 +10,7 @@
 //!
 //! `before` and `after` are the reads around the write. `refreshed` is the state that `before` would give, so it differs
 //! from `prior` where someone else has changed the object since the plan. A `chain` is the list of attributes that leads
-//! to a value.
+//! to a value. A create has a `before` if, for example, it writes a singleton that always exists.
 
 use super::overwritten::{loses_their_element, loses_their_part};
 use super::{Sides, Unplanned, counterparts, has_alternative, is_compared, record};
@@ -218,13 +218,14 @@ impl Search {
         if !sides.plan.is_null() {
             return false;
         }
-        !self.is_filled_in_again(attribute, sides)
+        !self.is_explained_by_planned_change(attribute, sides)
     }
 
     /// Whether the server had a reason to change a value that it had filled in. A slug or a link of a changed argument
     /// may change or vanish. A value that only mentions such an argument, or is inside an edited one, may change but
-    /// must not be emptied.
-    fn is_filled_in_again(&self, attribute: &Attribute, sides: Sides<'_>) -> bool {
+    /// must not be emptied. If `name` was `My Shop`, then `my-shop` is a slug and `Welcome to My Shop` a mention. A
+    /// link points to the old target of a reference, as `shelf_name` does when `shelf_id` changes.
+    fn is_explained_by_planned_change(&self, attribute: &Attribute, sides: Sides<'_>) -> bool {
         let has_value = !is_zero(sides.after);
         match self.planned.tie_of(attribute, sides.before) {
             Some(Tie::Slug | Tie::Link) => true,

@@ -13,7 +13,7 @@
 //! | --- | --- |
 //! | Withheld properties | `withheld`, against a read after the writes |
 //! | Masked secrets | `masked`, against the same read |
-//! | The values that the write of an element or a sub-object has lost | That write, which has recorded their paths |
+//! | Secrets in elements, and properties of a sub-object | The write itself, which records them in `omitted_secrets` |
 //! | The parts that a conversion hides | `hidden_losses` |
 
 use super::intended::forget_removed;
@@ -31,7 +31,8 @@ use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
 
-/// Runs after the writes of an RPC. Gives one warning with all erased values, and then those of `losses`.
+/// Runs after the writes of an RPC. Gives one warning with all erased values. `losses` then warns of what else has
+/// changed outside the arguments.
 pub(crate) async fn warn_of_erased(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -50,8 +51,8 @@ pub(crate) async fn warn_of_erased(
     exchange.warn_of_rehashed(diagnostics);
     let paths = erased_paths(rpc).await;
     warn(exchange, &paths.join("`, `"), diagnostics);
-    let named = BTreeSet::from_iter(paths);
-    Box::pin(losses::warn_of_losses(rpc, &named, diagnostics)).await;
+    let already_named = BTreeSet::from_iter(paths);
+    Box::pin(losses::warn_of_losses(rpc, &already_named, diagnostics)).await;
 }
 
 /// The paths of the erased values.
@@ -89,6 +90,7 @@ async fn lost_withheld_and_secrets(rpc: AfterWrites<'_>) -> Lost {
     let mut withheld = rpc.exchange.pre_read().take_withheld();
     // `owner` is meant to change if the plan changes `owner_id`.
     withheld.retain(|property| !property.expands_changed(attributes, content));
+    // The third source needs no read: the writes have checked these paths, or no read can.
     let mut others = rpc.exchange.omitted_secrets().take_paths();
     let masked = Masked::take_unchecked(rpc);
 
@@ -98,6 +100,7 @@ async fn lost_withheld_and_secrets(rpc: AfterWrites<'_>) -> Lost {
         if let Some(masked) = &masked {
             others.extend(masked.lost_in(&after, rpc));
         }
+        // The properties that a further request would send back.
         let unmanaged_after = kept::of(attributes, content, &after);
         withheld.retain(|property| is_lost(rpc, property, &after, &unmanaged_after));
     }

@@ -80,12 +80,13 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
         let was_masked = is_secret && imported != value && is_unread(attribute, imported, value);
         let was_not_returned =
             step.prior.is_null() && chain.iter().any(|enclosing| !enclosing.returned);
-        let was_unknown = was_masked || was_not_returned;
+        let was_hidden_from_state = was_masked || was_not_returned;
         // The ids must be right, since the read found the object by them.
-        if !was_unknown || wire::identity(declaration).contains(&address.as_str()) {
+        if !was_hidden_from_state || wire::identity(declaration).contains(&address.as_str()) {
             return SKIP_MEMBERS;
         }
         let is_unsent = if is_secret {
+            // After an import, configuring a create-only secret does not replace the object, and no update can set it.
             let is_create_only = chain.iter().any(|enclosing| enclosing.replaces);
             is_create_only && written.resource.private.get().was_imported()
         } else {
@@ -106,8 +107,8 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
     unsent
 }
 
-/// Whether an accepted request has set the value. A full body may have a create-only argument, but the server does not
-/// change that.
+/// Whether an accepted request had the last attribute of `chain` in its body or parameters. A create-only argument does
+/// not count: a full body may have it, but the server does not change it.
 fn was_sent(written: Written<'_>, ledger: &Ledger, chain: &[&Attribute]) -> bool {
     let is_create_only = chain[chain.len() - 1].replaces;
     !is_create_only

@@ -6,6 +6,9 @@
 //! first object    {"name": "a", "tier": "basic", "position": 1}   `tier` is initially "basic", and constant
 //! second object   {"name": "b", "tier": "basic", "position": 2}   `position` is initially 1, and varies
 //! ```
+//!
+//! The run's *token* is a text in its generated test values. A value that has it comes from the test, so it is no
+//! default of the server.
 
 use super::keyword::{is_account_specific, is_keyword, is_no_id};
 use super::optional_argument::OptionalArgument;
@@ -120,6 +123,7 @@ fn optional_arguments<'a>(
         }
 
         let lacks_default = attribute.presence != Presence::Required && attribute.default.is_none();
+        // A `oneOf` variant has no property of its own in requests, so only its members can be candidates.
         if has_own_property(attribute) && lacks_default && !attribute.sensitive {
             candidates.push(Candidate {
                 path,
@@ -206,7 +210,7 @@ fn observe<'a>(
             && is_keyword(&path, attribute, first),
         is_account_specific: has_new_rules && is_account_specific(&path, first),
         is_time: has_new_rules && is_time(&path, attribute),
-        // Removals are tried only after an update has stored the test value.
+        // The server has stored a generated text: removals are tried only after an update has stored the test value.
         is_free_text: argument.is_some_and(|argument| {
             facts.has_token(&argument.value) && !argument.removals.is_empty()
         }),

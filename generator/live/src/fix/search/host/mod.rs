@@ -28,6 +28,7 @@ const NOT_SENT: u16 = 0;
 
 pub struct Host<'a> {
     fixture: Fixture<'a>,
+    /// The candidate operations for each step of the resource's lifecycle.
     family: &'a Family,
     /// The model's create, which has the server and the constant headers.
     base: Route,
@@ -42,7 +43,8 @@ pub struct Host<'a> {
     accepted_deletes: Vec<usize>,
     /// The adjustments of the sample values before the search.
     initial_adjustments: Adjustments,
-    /// Whether the resource exists only through a temporary entry, so that its create may not be one.
+    /// Whether the run has added the resource to the mapping in memory, to test a create that the provider does not
+    /// use. Its operations are then guesses: even the create may create nothing.
     is_assumed: bool,
     /// Why there is no sample, or why the ownership check refused it.
     obstacle: Option<String>,
@@ -177,6 +179,8 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn update(&mut self, call: &Call, proof: &Proof) -> Response {
+        // Skips an operation that can store nothing beyond the model's working update. For an `Err`, `send` sends
+        // nothing, and returns a `NOT_SENT` response.
         if !self.is_assumed && self.modelled_update.makes_needless(call) {
             return self
                 .send(Err("the update works without it".to_owned()))

@@ -22,6 +22,7 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
     if plan_with_nulls == *content.plan {
         return Vec::new();
     }
+    // The server's object as the next refresh will store it, with the plan's spelling of each normalised value.
     let next_state = next_refresh(declaration, content.plan, observed);
     let mut differences = compare(
         declaration.attributes,
@@ -30,12 +31,12 @@ pub(super) fn not_reset(written: Written<'_>, observed: &Observed) -> Vec<Differ
         Against::Plan,
     )
     .differences;
-    // The old value is the prior one, or one that someone else has set since the plan. Their state is null unless a read
-    // before the write has recorded it.
-    let their_state = written.exchange.concurrent_changes().state().clone();
+    // The old value is the prior one, or one that someone else has set since the plan. `changed_by_others` is null
+    // unless a read before the write has recorded it.
+    let changed_by_others = written.exchange.concurrent_changes().state().clone();
     let mut old_states = vec![content.prior];
-    if !their_state.is_null() {
-        old_states.push(&their_state);
+    if !changed_by_others.is_null() {
+        old_states.push(&changed_by_others);
     }
     // The server may have the prior `Web` as `web`, which is still the old value.
     let in_prior_spelling = refreshed(written.resource, content.prior, observed.stored.clone());
@@ -65,7 +66,7 @@ fn is_at_default(declaration: &'static Resource, path: &AttributePath, stored: &
         || attribute.is_some_and(|attribute| has_defaults(attribute.kind.members(), stored))
 }
 
-/// Whether an object differs from the old one, but not because the server has reset it.
+/// Whether the server has not reset an object, even if it does not equal the old one.
 fn is_mostly_kept(stored: Option<&Value>, before: Option<&Value>) -> bool {
     let (Some(stored), Some(before)) = (stored, before) else {
         return false;

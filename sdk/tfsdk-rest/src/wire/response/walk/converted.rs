@@ -47,7 +47,9 @@ impl Walk {
         };
         let has_cursor = self.put_cursor_last(received, &page.items);
         let envelope = match &page.unconverted_envelope {
-            // The expression may have dropped a wrong total on purpose, so that must not end the list.
+            // A page number, an offset or the last item leads to the next page, without the envelope. The expression
+            // may have dropped a wrong total on purpose, so the original metadata must not end the list. It is kept
+            // apart, since it may still show that objects are missing.
             Some(unconverted) if self.is_positional() => {
                 self.unconverted_metadata = Metadata::of(self.paging, response, unconverted);
                 &page.envelope
@@ -66,7 +68,8 @@ impl Walk {
         Ok(next)
     }
 
-    /// Like [`Self::prepend`], for a page that may have passed an expression.
+    /// Like [`Self::prepend`], for a page that may have passed an expression. `page` is the server's default page,
+    /// which is read after page 1 in case the numbers start at 0.
     pub(crate) fn prepend_page(&mut self, page: &mut Page) {
         let Some(received) = &mut page.received else {
             return self.prepend(&mut page.items);
