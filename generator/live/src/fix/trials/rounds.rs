@@ -9,6 +9,9 @@
 //! try the lines that save retries
 //! ```
 //!
+//! *Derived* lines follow from the experiment's observations, and are tried together. *Candidates* may fix a check that
+//! is still not proven, and are tried one at a time.
+//!
 //! The *record* is the saved result of an earlier run. The experiment skips the arguments that it has proven. The tests
 //! of child resources wait until this one can create and destroy an object, and `release_children` lets them start.
 
@@ -66,18 +69,18 @@ impl ResourceTest<'_, '_> {
         Ok(())
     }
 
-    /// Runs the experiment, and then the baseline, unless that is unsafe or can be saved.
-    async fn begin(&mut self, is_searched: bool) -> Result<Next, String> {
+    /// Runs the experiment, and then the baseline, unless that is unsafe or not needed yet.
+    async fn begin(&mut self, has_searched: bool) -> Result<Next, String> {
         let has_search_lines = !self.best.lines.is_empty();
         self.run_experiment().await?;
         // The baseline would lack the search's lines, and so could lose objects.
         if has_search_lines {
             return Ok(Next::TryLines);
         }
-        // With no earlier proof to confirm, the first lifecycle can already have the derived lines. `derived` then runs
-        // one without them only after a failure.
-        let is_first_test = is_searched && self.recorded.checks.is_empty();
-        if is_first_test && self.derives_only_argument_lines() {
+        // With no earlier proof to confirm, the first lifecycle can already have the derived lines. The module
+        // `derived` then runs one without them only after a failure.
+        let is_searched_without_record = has_searched && self.recorded.checks.is_empty();
+        if is_searched_without_record && self.derives_only_argument_lines() {
             return Ok(Next::TryLines);
         }
         self.run_baseline().await?;
@@ -100,6 +103,7 @@ impl ResourceTest<'_, '_> {
                 self.release_children(&self.best.outcome);
                 return Ok(());
             }
+            // Any outcome confirms an empty record, so the second pass is the last.
             self.recorded = Recorded::default();
             self.run_experiment().await?;
         }

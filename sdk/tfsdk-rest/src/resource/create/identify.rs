@@ -10,6 +10,9 @@
 //!
 //! The `evidence` has the values of the response that may be the id. It is `None` if the request's path has determined
 //! the id, or if the resource has no read with which to try them.
+//!
+//! A *namesake* is an object that had the same name before the create. `refuse_namesake` fails if an id is that of the
+//! namesake, so that the state does not take over someone else's object.
 
 use super::conflict::{self, Before};
 use super::creation::{Creation, NewObject};
@@ -121,6 +124,7 @@ async fn verify_id(
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
     conflict::refuse_namesake(creation, &object.state)?;
+    // The response may have another value for a configured id. The planned id must then read that same object.
     let changed = changed_id::changed_ids(creation, object);
     if !changed.is_empty() {
         conflict::refuse_namesake(
@@ -131,6 +135,7 @@ async fn verify_id(
     }
     // An object that is still being created is searched for after its wait, in `complete`.
     let is_readable = !object.underway.has_operations();
+    // `confirm_or_find` is true if a read confirms the id, or if the `find` operation shows the right one.
     if is_readable && Box::pin(find::confirm_or_find(creation, object)).await {
         return Ok(());
     }
@@ -165,6 +170,7 @@ async fn discover_id(
         && lacks_id(object)
         && creation.operation.told.is_none()
     {
+        // These values are only hints, because they may belong to the task and not to the object.
         for operation in &finished_operations {
             evidence.add_body(operation, WHOLE_BODY, Source::Hint);
         }
@@ -202,7 +208,8 @@ async fn take_candidate(creation: &Creation<'_>, evidence: &Evidence, object: &m
     let declaration = creation.declaration;
     let expected = creation.expected(object);
     let mut retries = consistency::read_retries(declaration, creation.exchange);
-    // Weak candidates are not worth waiting for if `find` can still be tried.
+    // A strong candidate is a URL of the object, or a property that is named like its id. Hints and configured names
+    // are not worth waiting for if `find` can still be tried.
     let has_strong_candidate = evidence
         .candidates
         .iter()

@@ -56,7 +56,8 @@ pub(crate) fn recall_applied(
     record
         .create_only
         .extend(create_only::configured(declaration, &applied));
-    // Plans return these arguments to their default if they are removed, as `ttl` in the table above.
+    // Plans return these arguments to their default if they are removed, as `ttl` in the table above. They go
+    // by a mark for each argument in the memory, and not by the outline.
     let resets_on_removal =
         |attribute: &Attribute| is_optional_computed(attribute) && attribute.is_reset();
     if object.has(resets_on_removal) {
@@ -69,7 +70,8 @@ pub(crate) fn recall_applied(
 }
 
 /// Records the write-only arguments that have just gained a version attribute, such as `password_version`, among the
-/// attributes `added` to the schema. The value that was last sent for them is unknown.
+/// attributes `added` to the schema. The value that was last sent for them is unknown, so a plan does not take the
+/// first version for a change.
 pub(crate) fn note_untracked(resource: &RestResource, added: &[String]) {
     let is_added = |name: &str| added.iter().any(|added| added == name);
     for (secret, version) in resource.declaration.binding.versions {
@@ -96,6 +98,7 @@ fn had_write_only_value(attributes: &[Attribute], outline: &Json, state: &Value)
         };
         let members = attribute.kind.members();
         match (configured, member(state, attribute.name)) {
+            // An argument that is still write-only is always null in the state, so its null shows no change of release.
             (_, Value::Null) => attribute.replaces && !attribute.returned && !attribute.write_only,
             (Json::Array(outlines), collection) => {
                 let mut pairs = outlines.iter().zip(elements(collection));

@@ -6,7 +6,7 @@
 //! | As planned | `{"name": "b", "note": null}` |
 //! | Another way to clear | `{"name": "b", "note": ""}` |
 //! | A full body without unconfigured zero values | Lacks `"retries": 0` |
-//! | With the old values that the server derives | Also has `"slug": "a"` |
+//! | With the old values that the server has derived from `name` | Also has `"slug": "a"` |
 //! | With the unchanged values that `preserve::unchanged` has left out | Also has `"size": 1` |
 
 use super::{Write, in_body};
@@ -48,6 +48,7 @@ pub(super) fn ways_to_send(write: Write<'_>) -> Vec<Way> {
         in_body(write.resource.declaration, update)
             .any(|attribute| member(plan, attribute.name) != member(first_plan, attribute.name))
     });
+    // The last row of the table. *Spared* values are those that `spare_unchanged` has left out.
     let with_unchanged = first.decision.unsparing();
     let has_spared_values = with_unchanged.sent_by(update) != first.decision.sent_by(update)
         || with_unchanged.secrets_sent_by(update) != first.decision.secrets_sent_by(update);
@@ -81,6 +82,7 @@ fn with_values_to_preserve(write: Write<'_>, memory: &Memory) -> Way {
         for name in repeated {
             way.decision.resend(name);
         }
+        // Such a server would also reset the unconfigured values that someone else has set since the plan.
         if kind(update) == Body::Changed {
             repeat::resend_changes_of_others(
                 write.resource,
@@ -147,6 +149,7 @@ fn ways_with_other_values(
         ways.push(Way::new(without_zeros, [Adaptation::DropZeros]));
     }
 
+    // A derived value follows a changed argument, as a slug follows a name. The server may require the old one.
     let derived = decide::derived_attributes(declaration, memory, content);
     if derived.names().next().is_some() {
         let mut with_derived = first.clone();

@@ -3,6 +3,9 @@
 //!
 //! The model may delete with `DELETE /pets/{pet}` and fill in the pet's `id`, whereas only its `name` has worked. The
 //! operation is then right, but the step still needs a fix.
+//!
+//! A *step* is the create, read, update or delete. `found` is the request that has worked in the search, and `modelled`
+//! the model's operation, if it is the same one. The *key* is the value that selects the object.
 
 use super::envelopes::takes_whole_rows;
 use super::names::{key_attribute, takes_id};
@@ -64,7 +67,8 @@ impl Lines<'_> {
         let selects_object = match found.call.key() {
             Some(key) => key_attribute(found, resource, operation)
                 .is_some_and(|attribute| self.holds_key(resource, &attribute, key)),
-            // A read without a key is a list, in which the model must select the object (`among`).
+            // A read without a key is a list, in which the model must select the object (`among`). It must
+            // also look as deep as the search did: at `rows.*.entry`, and not at the whole row.
             None if step.name == "read" => {
                 !operation.among.is_empty() && !takes_whole_rows(found, operation)
             }
@@ -80,6 +84,7 @@ impl Lines<'_> {
             // The server has assigned the key.
             return takes_id(resource, attribute, key);
         };
+        // The name that a proposed line would give to the key's attribute.
         let expected_name = self.key(key);
         if attribute == expected_name {
             return true;
@@ -101,16 +106,17 @@ impl Lines<'_> {
         let Some((steps, _)) = in_body.iter().find(|(_, value)| *value == key) else {
             return true;
         };
-        let attribute = self.named(tree::name(steps));
+        let body_attribute = self.named(tree::name(steps));
         let parameters = found.call.request[PATH].as_object().into_iter().flatten();
         parameters
             .filter(|(_, value)| *value == key)
-            .all(|(parameter, _)| operation.path_parameters.get(parameter) == Some(&attribute))
+            .all(|(parameter, _)| operation.path_parameters.get(parameter) == Some(&body_attribute))
     }
 }
 
 /// Whether the search sent the object in an envelope, as in `{"pet": {…}}`, that the model would not send.
 fn lacks_request_envelope(found: &Step, resource: &Resource, operation: &Operation) -> bool {
+    // If the search has wrapped the object in `data.pet` and the model only in `data`, then `pet` is missing.
     let modelled_depth = as_pointer(&operation.wraps).matches('/').count();
     let Some(missing) = found.wrap.get(modelled_depth) else {
         return false;

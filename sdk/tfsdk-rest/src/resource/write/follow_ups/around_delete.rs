@@ -4,6 +4,8 @@
 //! | --- | --- | --- |
 //! | `before_delete` | `POST /disks/1/detach` | The object is not deleted |
 //! | `delete` | `DELETE /trash/1` | The others are still sent, because no later run retries them |
+//!
+//! `known` is the prior state with the object's ids, and fills the URLs. `content` has the values for the bodies.
 
 use super::{await_follow_up, follow_ups, requests_around};
 use crate::declaration::{Method, Step, When};
@@ -68,11 +70,12 @@ pub(crate) async fn after_delete(
 
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
+    // Only `body: echo` takes an object to send back, and none is supplied here.
     let echoed = None;
     let mut reply = current::send_with_current(write, echoed).await?;
     if resource.options.has_exact_writes {
-        // A 200 with an error in its body is a refusal, since no read can show that such a request was applied.
-        // Older mappings rely on that error being ignored.
+        // A 200 with an error in its body is a refusal, unless reads of the object have that error too. No read can
+        // show that such a request was applied. Older mappings rely on that error being ignored.
         let is_applied = |_: &Value| false;
         reply = Box::pin(reported_error::refusal_unless(
             resource, exchange, known, reply, is_applied,
@@ -93,6 +96,8 @@ async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
 
 /// Whether a 404 means that nothing is left to do. It does after the delete, for a `DELETE` request, and if the mapping
 /// lists the request's `gone` statuses. Mappings without `exact_writes` rely on every 404 being a success.
+///
+/// With such a list, a response is `Reply::Gone` only if the list has it, as `gone: [404]` has the 404.
 fn is_404_success(write: Write<'_>, when: When) -> bool {
     !write.resource.options.has_exact_writes
         || when == When::Delete

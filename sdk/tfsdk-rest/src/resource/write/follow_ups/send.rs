@@ -6,6 +6,8 @@
 //! PUT /pets/1/tags   400   the state has the prior `tags`
 //! PUT /pets/1/diet         not sent: the state has the prior `diet`
 //! ```
+//!
+//! After a create, the resource's update may be the first follow-up. It sends the arguments that were left to it.
 
 use super::{FollowUp, completion, undo, wait};
 use crate::convergence::renew_secrets;
@@ -35,7 +37,8 @@ impl States<'_> {
         [&mut self.complete, self.current]
     }
 
-    /// Copies the attributes in which the responses to a switch have made `after` differ from `before`.
+    /// Copies the attributes in which the responses to a switch have made `after` differ from `before`. Those are
+    /// secrets, since a switch takes nothing else from its responses.
     fn keep_renewed_secrets(&mut self, before: &Value, after: &Value) {
         for state in self.both() {
             for (name, value) in after.as_object().into_iter().flatten() {
@@ -63,7 +66,7 @@ pub(crate) async fn send_follow_ups(
     };
     let mut switching = Switching::new(resource, exchange, decision);
     for (index, follow_up) in due.iter().enumerate() {
-        // Until this request succeeds, the state has neither its values nor those of the later ones.
+        // Until this request succeeds, its attributes and those of the later ones have their prior values in the state.
         undo(
             declaration,
             &due[index..],
@@ -118,6 +121,7 @@ async fn send_follow_up(
     let explain = |failure| explain_incomplete(failure, content.phase, follow_up);
     let decision = match content.phase {
         Phase::Update => write.decision.clone(),
+        // The state has the planned values already, so this decision sends them as if the server had null.
         Phase::Create => completion(resource, write.decision, follow_up, &states.complete),
     };
     let write = write.with(&decision);
