@@ -2,6 +2,8 @@
 //!
 //! If updates have ignored `region` and `size`, one create has both. If the server rejects it, the group is split until
 //! each value has a result of its own. That result goes into the argument's `create` in the table.
+//!
+//! A *selection* is a query such as `?expand=owner`, with which a read shows a value that it otherwise lacks.
 
 use super::create::CreateError;
 use super::list::After;
@@ -24,8 +26,8 @@ impl Experiment<'_> {
                 unstored.push((path.clone(), argument.value.clone()));
             }
         }
-        // The cleanup finds a new object by that object's own marker, while the test values have the test object's. If
-        // they would replace every value with a marker, the arguments that carry it are left out.
+        // The cleanup finds a new object by its own marker, which no test value has. So if the test values would
+        // overwrite every argument with the marker, such as the only `name`, those arguments get no test value.
         let Instance { config, marker, .. } = &self.object.instance;
         let mut remaining_config = config.clone();
         for (path, _) in &unstored {
@@ -37,7 +39,7 @@ impl Experiment<'_> {
         [self.members_of_unset_objects(&unstored), unstored].concat()
     }
 
-    /// Whether a create sends the argument, no update has stored it, and no query has shown it.
+    /// Whether a create sends the argument, no update has stored it, and no selection has shown it.
     fn needs_create(&self, path: &str, argument: &Argument) -> bool {
         let is_in_create = self
             .test_plan
@@ -105,6 +107,7 @@ impl Experiment<'_> {
     /// Creates an object with the test values, and deletes it again. The result compares its read with that of the first
     /// object. `None` if the create was not sent, or no read has found its object.
     pub(super) async fn observe_create(&mut self, group: &[Assignment]) -> Option<Write> {
+        // `compare_with_list` follows. Announcing that lets the list be requested before the read: see `early_list`.
         self.expect_comparison();
         let created = self.create_with_values(group).await;
         self.expect_no_comparison();
@@ -115,14 +118,14 @@ impl Experiment<'_> {
         };
         self.compare_with_list(&object, After::Create).await;
         for (path, value) in group {
-            // Another search for a query is futile if the one after the update has failed, and the document does not say
-            // that reads have the value.
-            let is_unreturned = self.test_plan.is_updated(path)
+            // An accepted update is followed by a search for a selection. So an updated argument gets one here only if
+            // the document says that reads have the value.
+            let is_search_futile = self.test_plan.is_updated(path)
                 && self
                     .test_plan
                     .attribute(path)
                     .is_some_and(|attribute| !attribute.is_readable());
-            if !is_unreturned {
+            if !is_search_futile {
                 self.find_selection(&object, path, value).await;
             }
         }

@@ -189,14 +189,17 @@ impl Experiment<'_> {
         // `omit_required` creates further objects, so it needs a delete that works.
         if extent == Extent::UntilLinesAreFound && deletes == Deletes::Work {
             self.omit_required().await;
-            self.table.is_unfinished =
-                !self.table.needless.is_empty() || !self.table.selection.paths.is_empty();
+            let has_needless_arguments = !self.table.needless.is_empty();
+            let read_needs_query = !self.table.selection.paths.is_empty();
+            self.table.is_unfinished = has_needless_arguments || read_needs_query;
             if self.table.is_unfinished {
                 return;
             }
         }
         self.update_arguments().await;
+        // The error for malformed JSON is recorded, so that no `gone` line takes it for a deleted object.
         self.write_invalid().await;
+        // The test values that no update has stored. The last step tries them in creates.
         let unstored = self.unstored_values();
         self.rename().await;
         match deletes {
@@ -211,7 +214,8 @@ impl Experiment<'_> {
         self.create_with_unstored(unstored).await;
     }
 
-    /// Finds the pagination, and compares the list with the read. `allow_reuse` lets one response serve all three steps.
+    /// Finds the pagination, compares the list with the read, and looks in it for exclusive flags. Each `allow_reuse`
+    /// lets the next step take the latest response, so one request for the list can serve all three.
     async fn measure_list(&mut self) {
         self.find_pagination().await;
         self.context.server.allow_reuse();

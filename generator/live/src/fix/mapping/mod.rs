@@ -17,6 +17,9 @@
 //! | Which are the fewest fixes for the operations that a search found? | `structure` |
 //! | Can one default or rule replace equal additions of several resources? | `generalise`, `rules` |
 //!
+//! An addition is a mapping entry, or an *action* of an OpenAPI Overlay, which corrects the document itself. The keys
+//! of a resource's entry start with `resources` and its name.
+//!
 //! The mapping names a resource by its *short* name: `widget` for the type `acme_widget`.
 
 mod additions;
@@ -44,9 +47,11 @@ pub struct Fixer<'a> {
     pub additions: Vec<Addition>,
     /// Unwritten entries that turn a create into a resource, so that it can be tested. They last until its test ends.
     assumed: Vec<Addition>,
-    /// How many of the run's overlay actions are in a file that every analysis reads. A draft adds only the others.
+    /// How many of the actions in `additions` are saved in the overlay's file, which every analysis reads. A draft adds
+    /// only the others, so that none is applied twice.
     saved_actions: usize,
-    /// The short names of the resources whose test object the experiment could read.
+    /// The short names of the resources whose test object the experiment could read. A default replaces equal additions
+    /// only if all of these resources have one.
     measured: Vec<String>,
     /// Pairs of a resource type and a note for its report, which suggests a rule for resources that were not tested.
     pub suggested_rules: Vec<(String, String)>,
@@ -98,6 +103,7 @@ impl<'a> Fixer<'a> {
             return;
         }
         let additions = self.additions_with(type_name, fixes);
+        // If only this resource changes, the draft can reuse the current analysis for the rest.
         let affects_no_other = fixes.iter().all(Fix::is_local) && !is_assumed;
         let reusable = affects_no_other.then_some(&*self.analysis);
         let analysis = self.draft(type_name, &additions, reusable);

@@ -9,7 +9,8 @@
 //! | Send an update, because the create ignored a value | That update under `then`, with `when: create` |
 //! | Leave out a response property that it first sent back | `undocumented` and `computed` for that property |
 //!
-//! The line for the body comes from `derive`. This file only tells `effect` and `harmful` that it helps.
+//! The line for the body comes from `derive`. The modules `effect` and `harmful` judge it, and ask
+//! `ends_adaptation` whether it helps.
 
 use super::describe::describe;
 use super::{Kind, Line, Need, ResourceTest};
@@ -32,7 +33,8 @@ const OF_PARTIAL_BODY: &[Adaptation] = &[
 ];
 
 impl ResourceTest<'_, '_> {
-    /// Whether an adaptation that the line should avoid occurred `without` it, and not `with` it.
+    /// Whether an adaptation that the line should avoid occurred `without` it, and not `with` it. It does not count
+    /// if, with the line, the write of one argument has erased another.
     pub(super) fn ends_adaptation(&self, fix: &Fix, with: &Outcome, without: &Outcome) -> bool {
         self.fixer.borrow().may_write()
             && self.is_adapted(fix, without)
@@ -87,15 +89,17 @@ impl ResourceTest<'_, '_> {
             else {
                 return;
             };
-            if let Some(key) = trial.loss(&self.best).cloned() {
+            // A check that was proven before, and that the new lines may have lost, rejects them all.
+            if let Some(lost_check) = trial.loss(&self.best).cloned() {
                 for line in &new_lines {
-                    self.note_unhelpful(line, describe(&trial.outcome, &key));
+                    self.note_unhelpful(line, describe(&trial.outcome, &lost_check));
                 }
                 return;
             }
             fixes.retain(|fix| self.ends_adaptation(fix, &trial.outcome, &self.best.outcome));
             if fixes.len() == new_lines.len() {
                 self.best = trial;
+                // `Presumed` keeps a line although no check has failed without it.
                 for fix in &fixes {
                     self.set_need(fix, Need::Presumed);
                 }

@@ -8,6 +8,8 @@
 //! nothing       false     Lowered       no plan turns the flag on again, although its default is true
 //! ```
 //!
+//! An argument *resets* (`is_reset`) if its removal from the configuration restores the server's default.
+//!
 //! Each write builds a new memory, in which a value is at `keys.new`. Facts that still hold are copied from `keys.old`.
 
 use super::Comparison;
@@ -46,7 +48,8 @@ impl Comparison<'_> {
             return false;
         }
         // The server decides on an unconfigured variant, and on all members of an unconfigured object.
-        if node.attribute.is_form() || parent.config.is_null() {
+        let is_variant = node.attribute.is_form();
+        if is_variant || parent.config.is_null() {
             return true;
         }
         // A value that the server has filled in is null in the state, and must stay so.
@@ -57,13 +60,15 @@ impl Comparison<'_> {
 
     /// Marks an unconfigured subset or map that the state gets as the server has it. If it is configured later, the
     /// update must not take the server's own members or entries for ones that the practitioner has removed.
+    /// A *subset* is a JSON document of which only the configured members count.
     fn learn_chosen(&mut self, node: &Node<'_>, keys: &Keys) {
+        // Unless the state's value was configured earlier, it has come from the server.
         let was_read =
             node.prior.is_null() || self.memory.has_read_subset(node.attribute, &keys.old);
         if node.equality == Equality::Subset && was_read {
             self.result.learned.mark(&keys.new, Fact::Read);
         }
-        // The server may add these entries again once the map is configured.
+        // `Unexplained` says that the server may have set these entries: it may add them again to a configured map.
         let has_entries = node.stored.as_map().is_some_and(|map| !map.is_empty());
         if node.attribute.presence == Presence::OptionalComputed && has_entries {
             self.result.learned.mark(&keys.new, Fact::Unexplained);
@@ -119,7 +124,8 @@ impl Comparison<'_> {
 /// Makes the state take the value as the server has it. Without memory keys, no rewrite is recorded for it.
 fn leave_to_server(node: &mut Node<'_>) {
     node.role = Role::LeftToServer;
-    // An object has the defaults of its members below its key, and a link that repeats an id is recorded as filled in.
+    // Two values keep their keys. An object has the defaults of its members below its key. And a URL that only repeats
+    // a sibling's id, such as `/teams/7` beside `team_id = 7`, is recorded as filled in.
     let needs_keys = matches!(node.kind, Kind::Object(_)) || node.is_derived_link();
     if !needs_keys {
         node.keys = None;
@@ -128,7 +134,8 @@ fn leave_to_server(node: &mut Node<'_>) {
 
 /// Whether the write left the argument unset, and the server chose a new value for it.
 fn shows_default(parent: &Node<'_>, node: &Node<'_>) -> bool {
-    if !node.config.is_null() || node.within.omitted || node.prior == node.stored {
+    let is_outside_write = node.within.omitted;
+    if !node.config.is_null() || is_outside_write || node.prior == node.stored {
         return false;
     }
     // Only a new object or a removal leaves the choice to the server.

@@ -141,12 +141,13 @@ impl Unfound<'_> {
             shared,
         } = self;
         let wording = Some(exchange.wording(missing));
-        // While this guard is held, the other missing objects wait for the result of the check.
+        // The guard has the wording of the last 404 that passed this check, if any. While it is held, the other missing
+        // objects wait for the result. There is no guard unless the shared walk has shown that the object is unlisted.
         let verified_404 = shared.verified_404(resource.declaration, known).await;
         if verified_404.as_deref() == Some(&wording) {
             return Ok(Existence::Gone);
         }
-        // A complete list has shown already that the API responds.
+        // Otherwise it is `Listed::No`: the list was read to its end, which shows already that the API responds.
         let needs_probes = listed == Listed::Unknown;
         if needs_probes {
             proxy::reach_api(resource, exchange, read, missing, known).await?;
@@ -155,9 +156,10 @@ impl Unfound<'_> {
         if let Some(found) = self.fetch().await? {
             return Ok(Existence::Read(found));
         }
-        let is_doubtful =
+        // After a warning the wording does not count as verified, so the next object is checked too.
+        let has_warned =
             needs_probes && proxy::warn_of_web_page(resource, exchange, read, missing, diagnostics);
-        if !is_doubtful && let Some(mut verified_404) = verified_404 {
+        if !has_warned && let Some(mut verified_404) = verified_404 {
             *verified_404 = wording;
         }
         Ok(Existence::Gone)

@@ -36,7 +36,7 @@ pub(super) async fn write_sets(
         content,
         ..
     } = parent;
-    let stored = read_parent(resource.declaration, exchange, parent.object)
+    let stored_parent = read_parent(resource.declaration, exchange, parent.object)
         .await?
         .value;
     // What someone else has changed since the plan must not be mistaken for an effect of this write.
@@ -47,11 +47,11 @@ pub(super) async fn write_sets(
             exchange,
             attributes,
             content.prior,
-            stored.clone(),
+            stored_parent.clone(),
         );
     }
     for set in sets {
-        let read = elements(member(&stored, set.attribute.name));
+        let read = elements(member(&stored_parent, set.attribute.name));
         write_set(parent, set, read).await?;
     }
     Ok(())
@@ -74,6 +74,7 @@ async fn write_set(
     let is_shared = binding.owns_listed.contains(&attribute.name);
     let plan = member(parent.content.plan, attribute.name);
     let (prior, planned) = (elements(&set.state), elements(plan));
+    // The same elements as `read`, at the same positions: `Alice` where the state has that and the server `alice`.
     let stored = in_prior_spelling(attribute, prior, planned, read);
     // Only the elements that the plan showed may be removed. But a new parent whose set is not shared also loses those
     // that the server has added, such as the user who has created it.
@@ -83,6 +84,7 @@ async fn write_set(
         stored.clone()
     };
 
+    // The elements that the state shows: in the example at the top, `ann` but not `eve`.
     let mut managed = intersection(attribute, &stored, &[planned, &removable].concat());
     for (edit, element) in edits_between(attribute, &stored, planned, &removable) {
         // This is the state if the next request fails.
@@ -140,6 +142,7 @@ async fn edit_element(
     ))
     .await;
 
+    // Only an attempt that was or may have been applied leaves an outcome.
     let (may_be_applied, added_by) = (target.outcome.is_some(), target.added_by);
     let completion = async {
         let accepted = match reply? {

@@ -67,7 +67,8 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// The fixes that the model in `analysis` needs to match the structure.
+    /// The fixes that the model in `analysis` needs to match the structure. Unlike `self.analysis`, it may be a draft
+    /// that has some fixes already.
     pub fn lacking(&self, analysis: &Analysis) -> Vec<Fix> {
         self.fixes(analysis, analysis.model.resources.get(self.type_name))
     }
@@ -83,11 +84,14 @@ impl<'a> Lines<'a> {
             fixes.extend(self.request(&step));
             fixes.extend(self.envelope(&step));
         }
+        // If the fixes so far are all the same `unwrap`, one entry for the whole resource replaces them.
         if let Some(shared) = self.shared_envelope(&fixes) {
             fixes = vec![shared];
         }
+        // Where the id comes from (`id` or `find`), and `computed` for a required id that the server ignores.
         fixes.extend(self.id_entry(resource));
         fixes.extend(self.assigned_id(resource));
+        // `then` for arguments with a request of their own, and `replace` for the key that finds the object there.
         fixes.extend(self.setters(analysis, resource));
         fixes.extend(self.replacing_key(resource));
         fixes.extend(absence::fix(self.structure, resource));

@@ -44,6 +44,7 @@ impl Comparison<'_> {
         let mut pairs = self.pair_elements(list, counterparts);
         let order_counts = self.order_counts(list, counterparts, &pairs);
 
+        // `Equal`, unless the server has reordered or extended the list in a way that a write must warn of.
         let grade = match counterparts {
             Some(counterparts) => {
                 self.accept_server_changes(list, counterparts, order_counts, &mut pairs)
@@ -157,6 +158,8 @@ impl Comparison<'_> {
         if pairs.extra.is_empty() {
             return Resemblance::Equal;
         }
+        // An extra element that resembles a removed one has survived its removal, and is not the server's addition.
+        // `classify` looks for the removed elements in `prior`.
         let still_configured: BTreeSet<_> = counterparts.prior_positions.iter().flatten().collect();
         let priors = counterparts.priors.iter().enumerate();
         let removed = priors.filter(|(position, _)| !still_configured.contains(position));
@@ -174,6 +177,7 @@ impl Comparison<'_> {
             Verdict::Similar(sent, grade) => (sent, grade),
             _ => return Resemblance::Equal,
         };
+        // The memory gets the additions, and whether later plans must still show them.
         self.learn_unproven(&extra, grade);
         self.learn_normalisation(&extra, &sent);
         pairs.extra.clear();
