@@ -2,7 +2,10 @@
 //!
 //! Suppose that the model has a wrong read and a wrong delete. `read: {call: …}` alone may make inference choose the
 //! right delete too, so only that line is kept. If the differences alone give no such model, or the resource is only
-//! assumed, the starting point is a fix for every operation.
+//! *assumed* (it exists only through a temporary entry for the search), the starting point is a fix for every
+//! operation.
+//!
+//! Nothing here sends a request: `Fixer::trial` only rebuilds the model.
 
 use super::Fixer;
 use crate::fix::derive::Fix;
@@ -50,7 +53,8 @@ impl Fixer<'_> {
     ) -> Option<(Vec<Fix>, Analysis)> {
         fixes.retain(|fix| self.can_add(type_name, fix));
         for _ in 0..MOST_ROUNDS {
-            if !self.fits_files(&self.additions_with(type_name, &fixes)) {
+            let can_be_written = self.fits_files(&self.additions_with(type_name, &fixes));
+            if !can_be_written {
                 return None;
             }
             let analysis = self.trial(type_name, &fixes, None)?;

@@ -110,6 +110,7 @@ impl ResourceTest<'_, '_> {
     fn is_doubtful_replacement(&self, fix: &Fix) -> bool {
         // An advised `update.body` may list only some arguments. That the update then fails to store another one is no
         // evidence that the server cannot change it.
+        // A fix that forces replacement and is for no single attribute is such an `update.body`.
         let narrows_update = |line: &Line| {
             line.kind == Kind::Advice
                 && line.fix.forces_replacement()
@@ -148,9 +149,11 @@ impl ResourceTest<'_, '_> {
         ));
     }
 
-    /// Makes a lifecycle with only `lines` the best trial, or the baseline if that cannot run.
+    /// Makes a lifecycle with only `lines` the best trial, or the baseline if that cannot run. The *baseline* is the
+    /// trial with only the user's mapping and the observed lines.
     pub(super) async fn fall_back_to(&mut self, lines: Vec<Line>) {
-        match self.run_trial(lines, Scope::Whole, "").await {
+        let no_purpose = "";
+        match self.run_trial(lines, Scope::Whole, no_purpose).await {
             Some(trial) => self.best = trial,
             None => {
                 // Without a baseline either, the old outcome stays, but no line is written.
@@ -158,6 +161,7 @@ impl ResourceTest<'_, '_> {
                 self.best = self.baseline.clone().unwrap_or(self.best.clone());
             }
         }
+        // Drop the needless lines. The *routes*, which create, find or delete the object, get no trial without them.
         self.prune(Routes::Exempt).await
     }
 }

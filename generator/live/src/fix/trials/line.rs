@@ -59,7 +59,8 @@ impl Line {
         self.kind == Kind::Observed && keys.any(|key| key == "optional")
     }
 
-    /// Whether a new fix takes its place. An `optional` stays: a later `default` or `clear` of its argument builds on it.
+    /// Whether a new fix takes its place. An `optional` stays beside a later `default` or `clear` of its argument,
+    /// which would be required again without it.
     pub fn is_replaced_by(&self, fix: &Fix) -> bool {
         !self.makes_optional() && self.fix.overlaps(fix)
     }
@@ -103,7 +104,10 @@ pub(super) fn is_about(fix: &Fix, key: &Key) -> bool {
         // One wrong argument can fail these steps for the whole object.
         (Some(_), None) => matches!(step, Step::Create | Step::Plan | Step::Import),
         // `update.body` affects every argument, but `id` or `delete` affects none.
-        (None, Some(_)) => !fix.is_about_finding(),
+        (None, Some(_)) => {
+            let only_finds_or_deletes_object = fix.is_about_finding();
+            !only_finds_or_deletes_object
+        }
         (None, None) => true,
     }
 }

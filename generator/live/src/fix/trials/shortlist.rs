@@ -36,7 +36,8 @@ impl ResourceTest<'_, '_> {
         self.candidates(seen, 1).pop()
     }
 
-    /// The next untried line of at most `count` checks, each with the check that it should repair.
+    /// The next untried line of at most `count` checks, each with the check that it should repair. `seen` has the fixes
+    /// that the caller has already been given, whether or not they got a trial.
     fn candidates(&self, seen: &[Fix], count: usize) -> Vec<Candidate> {
         let Some(test_plan) = self.test_plan() else {
             return Vec::new();
@@ -48,7 +49,8 @@ impl ResourceTest<'_, '_> {
             outcome: &self.best.outcome,
             family: self.context.options.searches.family(self.type_name),
         };
-        // `unwritten` reports these. A trial would show nothing, because a replacement ends any failed update.
+        // `replace` for an argument that updates ignore is only reported, by the module `unwritten`. A trial would show
+        // nothing, because a replacement ends any failed update.
         let mut excluded =
             derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
         excluded.extend_from_slice(seen);
@@ -72,7 +74,8 @@ impl ResourceTest<'_, '_> {
         candidates
     }
 
-    /// The failed checks that the overrides do not accept, and then, unless the run is quick, the others.
+    /// The failed checks that the overrides do not accept, and then, unless the run is quick, the others. Those
+    /// may get lines too: an update check may be not applicable only because the model lacks the operation.
     fn checks_to_fix(&self) -> Vec<(&Key, &Cell)> {
         let accepted = self.apply_overrides(&mut self.best.outcome.clone());
         let (mut cells, others): (Vec<_>, Vec<_>) = self
@@ -144,7 +147,7 @@ impl ResourceTest<'_, '_> {
         ))?;
         let write = argument.removals.get(&removal)?;
         let keys = trace.keys()?;
-        // Without an initial value to compare with, any change counts.
+        // Without an initial value to compare with, `restores` says whether the write has changed the value at all.
         let initial = None;
         let has_changed_value = write.restores(keys, initial);
         if !has_changed_value {

@@ -55,13 +55,15 @@ impl<'a> Case<'a> {
                 .then_some(Trait::FollowsArgument),
             Mismatch::Missing => return self.find_elsewhere(),
             _ if is_masked(values?) => Some(Trait::Masked),
+            // The stored value resembles the planned one. With `Changed`, it does not.
             Mismatch::Similar => notation::other_format(attribute, values?),
             Mismatch::Changed => self.respelled(values?),
         };
         Some(self.observed(observed?))
     }
 
-    /// Explains a create-only value for which the API has `stored` instead.
+    /// Explains a create-only value for which the API has `stored` instead. The case has no plan, so the configured
+    /// value is taken from the prior state.
     pub(crate) fn of_substitute(&self, stored: &Value) -> Option<Observation> {
         let prior = self.value_in(self.prior())?;
         Some(self.observed(self.respelled([prior, stored])?))
@@ -88,6 +90,7 @@ impl<'a> Case<'a> {
             // No request has a computed value, so any type that fits will do.
             (_, Some(_)) if is_computed && is_scalar => Trait::OtherType("string"),
             _ if is_computed => Trait::OtherType("json"),
+            // Another property of the response may have the argument's planned value.
             _ => return self.find_elsewhere(),
         };
         Some(self.observed(observed))
@@ -150,7 +153,8 @@ impl<'a> Case<'a> {
     /// Whether a suggestion may contain `text`: it is short, and no secret.
     fn may_show(&self, text: &str) -> bool {
         let is_secret = self.chain().into_iter().any(may_be_secret);
-        !is_secret && self.secrets.shown(text, 80).as_str() == text
+        let masked_and_shortened = || self.secrets.shown(text, 80);
+        !is_secret && masked_and_shortened().as_str() == text
     }
 
     fn config(&self) -> &'a Value {

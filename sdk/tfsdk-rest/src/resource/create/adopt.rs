@@ -49,9 +49,12 @@ pub(super) async fn adopt_existing(
     shared_collections::remove_foreign(declaration, &[request.plan], &mut found.value);
     let mut prior = as_state(declaration, request.plan, &found);
     let memory = hide_unconfigured(declaration.attributes, request.plan, &mut prior);
+    // The private state records the omitted values as filled in by the server.
     resource.private.get().memory = memory.into();
+    // For messages, such as " (`id` = 7)".
     let shown_ids = identity::shown_ids(declaration, exchange, &prior);
     check_updatable(declaration, request.plan, &prior, &shown_ids)?;
+    // Collections whose elements have their own requests (`members`) become null, so that the update removes none.
     adoption::forget_elements(declaration, request.plan, &mut prior);
 
     let plan = with_ids_of(declaration, request.plan, &prior);
@@ -161,10 +164,11 @@ fn check_updatable(
                 let stored = look_up(prior, name).unwrap_or(&Value::Null);
                 may_be_change(*change, attribute, stored, planned).then_some(*name)
             });
+    let lists_with_element_to_replace = adoption::lists_in_conflict(declaration, plan, prior);
     let mut names: Vec<_> = create_only
         .map(|attribute| attribute.name)
         .chain(conditionally_replacing)
-        .chain(adoption::lists_in_conflict(declaration, plan, prior))
+        .chain(lists_with_element_to_replace)
         .map(|name| format!("`{name}`"))
         .collect();
     names.dedup();

@@ -9,6 +9,9 @@
 //! ```
 //!
 //! If no candidate reads the object, `other_type` searches the list for it.
+//!
+//! An id is *assigned* if the API chooses it, and not the configuration. Each call of `response.created` updates the
+//! state that Terraform keeps even if the create then fails. Null there leaves the object out of the state.
 
 use super::creation::{Creation, NewObject};
 use super::{changed_id, conflict, id_errors, other_type};
@@ -84,9 +87,10 @@ pub(super) async fn confirm_id(
             Err(failure) if is_obvious => return Err(failure),
             Err(failure) => return Err(id_errors::unreadable(creation, failure)),
             Ok(None) => {
-                if consistency::pause_for_new(declaration, exchange, &mut retries, &object.state)
-                    .await
-                {
+                let may_read_again =
+                    consistency::pause_for_new(declaration, exchange, &mut retries, &object.state)
+                        .await;
+                if may_read_again {
                     continue;
                 }
                 if check.keeps_id_after_interrupt() {
@@ -101,7 +105,8 @@ pub(super) async fn confirm_id(
 
 /// Whether the mapping says where the id is, or the id comes from a link to the object.
 fn is_id_certain(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
-    let is_mapped = creation.operation.told.is_some() && creation.is_assigned(evidence.name);
+    let has_id_location = creation.operation.told.is_some();
+    let is_mapped = has_id_location && creation.is_assigned(evidence.name);
     let is_from_link = evidence.candidates.first().is_some_and(|best| {
         best.source == Source::Link && Some(&best.text) == evidence.current_id(state).as_ref()
     });
@@ -209,6 +214,7 @@ fn switch_id(
     object: &mut NewObject,
     response: &mut CreateResponse,
 ) -> Result<(), Failure> {
+    // An object that had this name before the create is not the new one, so it must stay out of the state.
     conflict::refuse_namesake(creation, &found.state)
         .inspect_err(|_| response.created(Value::Null))?;
     if !creation.is_assigned(evidence.name) {

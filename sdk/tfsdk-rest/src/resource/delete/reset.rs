@@ -42,9 +42,11 @@ pub(super) async fn reset(
         .prior(state)
         .config(&planned)
         .plan(&planned);
+    // `keeping_originals` also keeps each object's JSON from before the hooks and expressions.
     let exchange = &resource
         .exchange(resource.client()?, request.context, known)
         .keeping_originals();
+    // If other resources write the same object, this lock makes them wait until the reset ends.
     let _turn = shared_object::take_turn_for_update(resource, exchange, state).await?;
 
     // Terraform has planned no update, so one is planned here, from the object as the server has it.
@@ -54,6 +56,7 @@ pub(super) async fn reset(
     let plan = with_values(declaration, prior, values);
     // A destroy has no configuration, so the plan serves as one.
     let content = Content::update(&plan, &plan, prior);
+    // If the update needs `If-Match`, this gets an ETag for it.
     etag::renew_etag(resource, exchange, prior, content).await?;
     let decision = &decide_reset(declaration, content, values);
     write::check::check_updatable_at_all(resource, decision)?;
@@ -159,11 +162,6 @@ fn decide_reset(
     let names = attributes.iter().map(|attribute| attribute.name);
     let others = names.filter(|name| values.iter().all(|(reset, _)| reset != name));
     let ignored = others.map(str::to_owned).collect();
-    Decision::between(
-        attributes,
-        content,
-        content.plan.clone(),
-        content.prior.clone(),
-        ignored,
-    )
+    let (plan, prior) = (content.plan.clone(), content.prior.clone());
+    Decision::between(attributes, content, plan, prior, ignored)
 }

@@ -57,6 +57,7 @@ impl Session<'_> {
                 edit: &edit,
             },
         );
+        // The attempts may withhold properties without an attribute. `bodies` gets that back, for the caller's warning.
         target.unmanaged = std::mem::take(&mut bodies.unmanaged);
         let reply = Box::pin(attempts::send_attempts(
             write,
@@ -65,9 +66,11 @@ impl Session<'_> {
         ))
         .await;
         bodies.unmanaged = std::mem::take(&mut target.unmanaged);
+        // Only an attempt that was or may have been applied leaves an outcome.
         let may_be_applied = target.outcome.is_some();
         if may_be_applied {
             self.sent.insert(slot, edit.clone());
+            // The last read of the list is outdated.
             self.snapshot = None;
         }
         match reply? {
@@ -80,6 +83,7 @@ impl Session<'_> {
             Reply::Gone(failure) => Err(failure.into()),
             Reply::Refused(failure, refusal) if refusal != Refusal::Fault => Err(ElementFailure {
                 failure,
+                // `added_by` is set if an element with the key exists already.
                 is_conflict: refusal == Refusal::Conflict && target.added_by.is_none(),
             }),
             // Either a success, or a fault of the server, which `accepted_write` turns into an error.

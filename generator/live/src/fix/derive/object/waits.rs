@@ -46,6 +46,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
 /// Proposes a longer `read_retry` if a new object could not be read for a long time.
 pub fn lag(facts: &Facts) -> Vec<Need> {
     let created = facts.table.created.as_ref();
+    // `read` is null if no read has ever found the object.
     let was_late =
         created.is_some_and(|created| !created.read.is_null() && created.lag > USUAL_LAG);
     if !was_late || facts.resource.waiting.consistency.is_some() {
@@ -79,8 +80,9 @@ fn for_delete(facts: &Facts) -> Option<Fix> {
 }
 
 fn for_status(facts: &Facts) -> Option<Fix> {
-    // `readiness` is the status too, unless that marks the end of a job: the object is usable before its job ends.
     let [busy_read, settled_read] = facts.table.settling.as_ref()?;
+    // `readiness` is like `status`, but `None` for a status that ends a job, such as `succeeded`. That needs no wait,
+    // because the object is usable before its job ends.
     let (busy, ready) = (status(busy_read)?, readiness(settled_read)?);
     let mut modelled = facts.resource.waiting.waits.iter();
     let has_ended_in_failure = is_failed(&word(&ready));
@@ -106,6 +108,7 @@ fn for_status(facts: &Facts) -> Option<Fix> {
     let wait = json!({"field": field, "done": [ready.value], "fail": fail});
     let fix = Fix::new(&["wait"], wait, &evidence);
     let read = facts.resource.operations.read.as_ref()?;
+    // If the document lacks the status property, the fix also gets an overlay action that adds it.
     Some(overlay::with_property(
         facts,
         fix,

@@ -44,8 +44,10 @@ fn counter(facts: &Facts, path: &str) -> Option<Counter> {
     let initial = facts.value_in(facts.table.first_read()?, path);
     let can_count = matches!(attribute.kind, Kind::Integer | Kind::Number | Kind::String)
         && !attribute.sensitive;
+    // A value with the run's token comes from one of the test's own values.
     let is_filled_in =
         !facts.is_configured(path) && !initial.is_null() && !facts.has_token(&initial);
+    // A key such as `default` or `computed` in the user's mapping has already decided who sets the value.
     if !can_count || !is_filled_in || is_stated(attribute, &CLEARING_KEYS) {
         return None;
     }
@@ -68,7 +70,8 @@ fn counter(facts: &Facts, path: &str) -> Option<Counter> {
         None => Some("the test had no value to send"),
     };
     let mut fix = Fix::attribute(path, "computed", true, evidence);
-    if side_effects(facts).contains(path) && !is_stated(attribute, &["volatile", "stable"]) {
+    let changes_with_other_arguments = side_effects(facts).contains(path);
+    if changes_with_other_arguments && !is_stated(attribute, &["volatile", "stable"]) {
         fix = fix.and(&["attributes", path, "volatile"], true);
     }
     Some(Counter { fix, doubt })
@@ -102,7 +105,9 @@ fn is_settable<'a>(
 ) -> bool {
     let grows = pattern == Pattern::GrowsWithWrites;
     let by_update = match in_update(facts, path, argument) {
+        // The property has changed, but not to the test value.
         Some(Trace::Altered(_)) => !grows,
+        // The read has the test value.
         Some(Trace::At(_)) if grows => !is_next_number(facts, path, argument),
         trace => trace.is_some_and(|trace| trace.is_stored()),
     };

@@ -35,6 +35,7 @@ impl Key {
         // A read that searches a list identifies the object by the properties that it matches, so an edit of those
         // changes the key.
         let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
+        // `reshapes` is true after an edit that may change any attribute, such as one of `variants`.
         // `changed` also has `id` once a merge with the locked key has failed; see `Concessions::mapping_keys`.
         if changed.reshapes() || changed.has("id") || has_new_list_match {
             return Self::Mapped;
@@ -48,7 +49,7 @@ impl Key {
     }
 }
 
-/// Whether the two find their object in a list by other properties.
+/// Whether the two find their object in a list by other properties. `among` has those that a read matches.
 fn has_other_list_match(locked: &Resource, inferred: &Resource) -> bool {
     let [locked, inferred] = [locked, inferred]
         .map(|resource| resource.operations.read.as_ref().map(|read| &read.among));
@@ -59,6 +60,7 @@ fn has_other_list_match(locked: &Resource, inferred: &Resource) -> bool {
 /// path parameter has another name only if it asks for another key.
 fn has_locked_paths(locked: &Resource, inferred: &Resource) -> bool {
     let is_same_path = |left: &Operation, right: &Operation| {
+        // `infer::key` is the path with its parameters blanked, such as `/teams/{}`.
         infer::key(&left.path) == infer::key(&right.path)
             && infer::parameters(&left.path) == infer::parameters(&right.path)
     };
@@ -90,7 +92,8 @@ pub fn unchanged_parts<'a>(
         .filter(move |part| !can_follow_inference(part, locked, inferred))
 }
 
-/// Whether the inferred key has this part too, so that it is merged like any other attribute.
+/// Whether the part is merged like any other attribute. The inferred key must have it too, and if it is a string in the
+/// path, with the same type and presence.
 fn can_follow_inference(part: &String, locked: &Resource, inferred: &Resource) -> bool {
     if !inferred.import.contains(part) {
         return false;
