@@ -7,8 +7,13 @@
 //! request    PUT {"name": "Coffee", "colour": "blue"}
 //! ```
 //!
-//! A value's *tie* says how it depends on an argument that the update changes. It may only `Mention` the old value, be
-//! a `Slug` of it, or `Link` to the old target. A link is never sent back, since it could move the object there.
+//! A value's *tie* says how it depends on an argument that the update changes. From the weakest to the strongest:
+//!
+//! | Tie | The value | Is sent back |
+//! | --- | --- | --- |
+//! | `Mention` | Has the words of the old value, perhaps by chance | Yes, like a value without a tie |
+//! | `Slug` | Is `my-shop` for the old name `My Shop` | Only if the server has emptied it |
+//! | `Link` | Points to the old target | Never, since it could move the object there |
 
 use super::memory::{Memory, entry_key};
 use super::stale::{keys_in_edited_elements, keys_of_stale_members};
@@ -32,7 +37,7 @@ pub(crate) fn restore_filled(
     restore(attributes, memory, [prior, stored], Tie::Mention, object);
 }
 
-/// Adds to `plan` only those filled-in values that `stored` has lost. That includes slugs, since the server has blanked
+/// Adds to `plan` only those filled-in values that `stored` has lost. That includes slugs, since the server has emptied
 /// them instead of deriving them again.
 pub(crate) fn restore_blanked(
     attributes: &'static [Attribute],
@@ -59,7 +64,8 @@ fn restore(
     let traversal = Traversal::new(attributes, [prior, stored]);
     traversal.visit(plan, |place, planned, [prior, stored]| {
         let attribute = place.attribute;
-        if !memory.covers(&place.key) || stale_keys.contains(&place.key) {
+        let may_have_filled_values = memory.covers(&place.key);
+        if !may_have_filled_values || stale_keys.contains(&place.key) {
             return Then::Skip;
         }
         if let Some(filled) = missing_value(

@@ -19,6 +19,8 @@
 //! - The *key* is the value that identifies the object, such as its id or name.
 //! - The *marker* is a text that is unique to one test object.
 //! - The *structure* is the result: for each of create, read, update and delete, the `Step` that has worked.
+//!
+//! An *assumed* resource exists only through a temporary mapping entry, so that an unused create can be tested.
 
 mod host;
 mod lines;
@@ -50,7 +52,7 @@ pub async fn run(
 ) -> Result<Conclusion, String> {
     let family = context.options.searches.family(type_name);
     let family = family.ok_or("the test could not try its create operation")?;
-    let (log, obstacle) = probe(context, fixer, type_name, &family)
+    let (log, obstacle) = send_requests(context, fixer, type_name, &family)
         .await
         .unwrap_or_else(|why| (Log::default(), Some(why)));
     context.add_to_log(type_name, || Observed::Search(log.entries()));
@@ -59,7 +61,7 @@ pub async fn run(
     if let Ok(structure) = &mut structure {
         siblings::forget_positions(structure);
     }
-    Ok(conclude(
+    Ok(finish_search(
         context,
         &fixer.borrow(),
         type_name,
@@ -86,11 +88,11 @@ pub fn replay(
     let log = Log::of(logged.unwrap_or(&family), entries)
         .map_err(|call| format!("the log has `{call}`, which is no operation of `{type_name}`"))?;
     let structure = gen_search::conclude(&family, &log).map_err(|miss| describe(&miss));
-    Ok(conclude(context, fixer, type_name, &family, structure).unwrap_or_default())
+    Ok(finish_search(context, fixer, type_name, &family, structure).unwrap_or_default())
 }
 
 /// Sends the search's requests. Returns their log, and why no object could be created, if so.
-async fn probe(
+async fn send_requests(
     context: &Context<'_>,
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
@@ -106,7 +108,7 @@ async fn probe(
 }
 
 /// Ends the search, and converts its result to fixes. The report lists the create of an assumed resource that gets none.
-fn conclude(
+fn finish_search(
     context: &Context,
     fixer: &Fixer,
     type_name: &str,
@@ -124,6 +126,8 @@ fn conclude(
     conclusion
 }
 
+/// The fewest fixes with which the model matches `structure`. They start from the operations that differ (`lacking`),
+/// or else from all operations (`complete`).
 fn fixes_for(fixer: &Fixer, type_name: &str, structure: &Structure) -> Conclusion {
     let lines = Lines::new(
         structure,
@@ -131,12 +135,12 @@ fn fixes_for(fixer: &Fixer, type_name: &str, structure: &Structure) -> Conclusio
         type_name,
         fixer.is_assumed(type_name),
     );
-    let fewest = fixer.structure(
+    let fewest_fixes = fixer.structure(
         type_name,
         |analysis| lines.lacking(analysis),
         || lines.complete(),
     );
-    fewest.map_err(|invalid| {
+    fewest_fixes.map_err(|invalid| {
         let additions = invalid
             .iter()
             .flat_map(|fix| fixer.additions_for(type_name, fix));

@@ -29,8 +29,9 @@ impl ResourceTest<'_, '_> {
         };
         self.report_replacements(&test_plan, outcome, remedies);
         self.report_counters(&test_plan, outcome);
-        if let Some(fix) = derive::selection(&self.table, &self.best.analysis, &test_plan) {
-            outcome.note(self.suggestion(&fix));
+        // Some responses have a property only if a query parameter of the read asks for it.
+        if let Some(read_query) = derive::selection(&self.table, &self.best.analysis, &test_plan) {
+            outcome.note(self.suggestion(&read_query));
         }
         // These notes explain decisions that only a full run with `--fix` takes.
         if self.fixer.borrow().may_write() && !self.context.effort.is_quick {
@@ -64,7 +65,8 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    /// The arguments that the server seems to count by itself, unless a check has shown that it stores them.
+    /// Suggests `computed` for each *counter*: an argument that no write has stored, and that grows with each write or
+    /// differs between objects. A check that has shown that the server stores it rules that out.
     fn report_counters(&self, test_plan: &TestPlan, outcome: &mut Outcome) {
         for mut counter in derive::counters(&self.table, &self.best.analysis, test_plan) {
             let path = counter.fix.attribute_path().unwrap_or_default();
@@ -125,9 +127,10 @@ impl ResourceTest<'_, '_> {
             } else {
                 "the mapping has other settings for it, or `required` did not help"
             };
+            // Such as "a create without `rank`".
             let rejected = adjustments.rejected(path, &format!("`{path}`"));
-            let demand = adjustments.demands.get(path);
-            let evidence = demand
+            let rejection_naming_it = adjustments.demands.get(path);
+            let evidence = rejection_naming_it
                 .map(|demand| format!(" ({})", demand.evidence))
                 .unwrap_or_default();
             format!("still optional, although the server rejects {rejected}: {reason}{evidence}")

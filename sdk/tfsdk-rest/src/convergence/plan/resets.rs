@@ -69,7 +69,8 @@ fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Valu
         if is_servers_spelling || !changed(attribute, &default, prior) {
             return None;
         }
-        // A server that merges would ignore an empty document, so this must stay a removal.
+        // A planned `{}` would be sent as an ordinary value, which a server that merges ignores. An unknown value makes
+        // the update treat the argument as removed, and clear it.
         if was_configured && default.as_str() == Some("{}") {
             return Some(Value::unknown());
         }
@@ -79,7 +80,7 @@ fn reset_value(place: &Place<'_>, memory: &Memory, prior: &Value) -> Option<Valu
         }
     }
     match prior {
-        // No response could make an unknown value known.
+        // The flag is off already. It is not planned as unknown, because no response would ever supply its value.
         Value::Bool(false) if !attribute.returned => None,
         // A flag is reset to false. A nullable one is cleared by null instead, since its default may be true.
         Value::Bool(true) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
@@ -113,6 +114,8 @@ pub(crate) fn removed_create_only<'a>(
     (attributes.iter().filter(needs_replacement)).map(|attribute| attribute.name)
 }
 
+/// Like [`is_default`], but ignores an observed default and other spellings. The zero value counts only if the
+/// declaration has no default.
 fn is_documented_default(attribute: &Attribute, value: &Value) -> bool {
     match attribute.server_default() {
         Some(default) => default == *value,

@@ -57,6 +57,7 @@ pub(crate) fn restore_unknown_secrets(
 ) {
     let traversal = Traversal::new(attributes, [prior]);
     traversal.visit(plan, |place, planned, [prior]| {
+        // A list element with another key or name may be a new one, to which the prior secret does not belong.
         let has_prior = !place.in_renamed_element && !prior.is_null();
         if planned.is_unknown() && has_prior && outlasts_updates(place.attribute) {
             planned.clone_from(prior);
@@ -76,6 +77,7 @@ fn outlasts_updates(attribute: &Attribute) -> bool {
 /// Makes the generated secrets in `plan` unknown, because a request may renew them.
 pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut Value) {
     let identity = identity(resource);
+    // The configuration comes second, because `is_guessed` describes only the second object.
     let traversal = Traversal::new(resource.attributes, [&Value::Null, config]);
     traversal.visit(plan, |place, planned, [_, config]| {
         let is_id = identity.contains(&place.address().as_str());
@@ -84,6 +86,7 @@ pub(crate) fn expect_new_secrets(resource: &Resource, config: &Value, plan: &mut
         if may_change && may_be_renewed(place, planned) {
             *planned = Value::unknown();
         }
+        // In a set or a reordered list, it is only a guess which configured element belongs to a planned one.
         descend_if(!place.is_guessed)
     });
 }

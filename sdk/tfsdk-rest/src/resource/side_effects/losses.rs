@@ -40,6 +40,7 @@ pub(super) async fn warn_of_losses(
     diagnostics: &mut Diagnostics,
 ) {
     let exchange = rpc.exchange;
+    // The losses that were noticed earlier in this RPC, as by `note_lost_foreign`.
     let mut paths = exchange.ledger().take_side_effects();
     let is_from_read = exchange.pre_read().is_read_since_write();
     let last_object = exchange.last_json().unwrap_or_default();
@@ -89,15 +90,19 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     losses.paths
 }
 
-/// Which changes of unmanaged properties count as losses; `None` if none does.
+/// Which changes of unmanaged properties count as losses:
+///
+/// - `None`: no change;
+/// - `Some(Evidence::None)`: only a value that has become empty, since nothing suggests a reset;
+/// - `Some(Evidence::MayBeReset)`: any change.
 fn evidence_of_resets(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     decision: &Decision,
 ) -> Option<Evidence> {
     let ledger = exchange.ledger();
-    // If this run's edits were applied to a lagging baseline, it has values as they were sent, and not as the server
-    // has stored them.
+    // If the read did not yet show an earlier write of this run, the provider has applied that write's edits to it. The
+    // baseline then has values as they were sent, and not as the server has stored them.
     let is_baseline_patched = ledger.has_adapted(Adaptation::RecentEdits);
     if is_new_object(declaration, decision.phase) || is_baseline_patched {
         return None;
@@ -109,7 +114,6 @@ fn evidence_of_resets(
     if may_clear_others(decision) {
         return None;
     }
-    // Only a value that has become empty counts.
     Some(Evidence::None)
 }
 

@@ -20,7 +20,8 @@ pub struct PathParameters {
     pub item: Vec<String>,
     /// Parents that only the create names, which an import can only get from the response.
     create_only: Vec<Parent>,
-    /// The segments below the object that take a `PUT`.
+    /// The segments below the object that take a `PUT`: `settings` for `PUT /repos/{id}/settings`. A wrapper with such
+    /// a name is not flattened.
     pub subpaths: Vec<String>,
     /// The path of the object, without the names of its parameters.
     pub path: String,
@@ -111,7 +112,9 @@ fn read_back(table: &mut Table<'_>, Parent { name, schema }: &Parent) {
     let Some(wanted) = Wanted::of(api, name, schema) else {
         return;
     };
-    let Some(Source { at, steps }) = wanted.in_sibling(table, &table.index(names::stem_key)) else {
+    // For `owner_id`, `at` is the index of the response-only row `owner`, and `steps` is `["id"]`.
+    let rows_by_stem = table.index(names::stem_key);
+    let Some(Source { at, steps }) = wanted.in_sibling(table, &rows_by_stem) else {
         return;
     };
     // `free_name` will rename an object with the parent's name. Any other field keeps the name.
@@ -165,7 +168,8 @@ fn is_parent_object(table: &Table<'_>, row: &Row, name: &str) -> bool {
     if row.name != name || !row.is_response_only() {
         return false;
     }
-    // If the object keeps its name, the parameter becomes `owner_in_path`. An entry under that name relies on this.
+    // If the object keeps its name, the parameter becomes `owner_in_path`. A mapping that has an entry for that
+    // attribute relies on this, so the object is not renamed.
     let parameter_has_other_name = table
         .site
         .with_entry

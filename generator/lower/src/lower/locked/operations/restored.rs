@@ -31,11 +31,11 @@ pub(super) fn proposal(
     let inferred = inferred.unwrap_or(&blank);
 
     let mut restored = locked.with_operations(inferred)?;
-    // Where a resource writes a whole list, its read returns that list. Inference may have taken the same operation for
-    // a list of objects, which the locked resource does not have.
+    // If a resource writes a whole list with `PUT /tags`, its locked read is `GET /tags`. Inference may have made that
+    // operation the `list` instead, which the locked resource does not have.
     let has_other_read = is_inferred && restored.read != inferred.read;
-    if has_other_read && restored.list == restored.read && locked.resource.operations.list.is_none()
-    {
+    let is_read_also_list = restored.list == restored.read;
+    if has_other_read && is_read_also_list && locked.resource.operations.list.is_none() {
         restored.list = None;
     }
     reasons::restore(locked, &mut restored, inferred);
@@ -92,7 +92,8 @@ impl LockedResource<'_> {
                 .or(restored.read);
             return;
         }
-        // If the mapping made the list the read, no reason says so. Only the digest of its `read` key shows it.
+        // If the mapping made the list the read, no reason about the read says so. But the lock has a digest of each
+        // key that the mapping's entry had, such as `read`.
         let was_mapped = Digests::recorded(&self.resource.reasons).has("read");
         if !was_mapped
             && let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list)
@@ -133,9 +134,9 @@ impl LockedResource<'_> {
         let is_mapped = entries
             .filter(|(name, entry)| is_its_entry(name, entry))
             .any(|(_, entry)| entry.on_destroy.is_some() || entry.delete.is_some());
-        let recorded = Digests::recorded(&self.resource.reasons);
+        let recorded_keys = Digests::recorded(&self.resource.reasons);
         // If `skip` or `ignore` removed the delete, the API had one, and removing that line must bring it back.
-        let was_excluded_by_mapping = recorded.has("skip") || recorded.has("ignore");
+        let was_excluded_by_mapping = recorded_keys.has("skip") || recorded_keys.has("ignore");
         Fact::NoDelete.is_among(&self.resource.reasons) && !is_mapped && !was_excluded_by_mapping
     }
 }
@@ -157,7 +158,7 @@ fn without_harmful_writes(api: &Api, mut restored: Proposal, inferred: &Proposal
             take_reasons(&mut restored, inferred, Topic::DELETE);
         }
     }
-    // If nothing of the lock is left, the inferred proposal is returned with all its own reasons.
+    // If the harmful writes were the only operations that differed, the inferred proposal returns with all its reasons.
     let has_replaced_write = (restored.update, restored.delete) != (update, delete);
     if has_replaced_write && have_same_operations(&restored, inferred) {
         return inferred.clone();

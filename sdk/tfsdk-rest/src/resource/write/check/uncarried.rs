@@ -8,6 +8,8 @@
 //!
 //! After a write, `state::settle` checks the values that reads show. So only the unreadable ones are checked here.
 //! `exempt` has the changes that need no request at all.
+//!
+//! `write::takes` asks whether an operation can send a value, and `write::had` whether a request really did.
 
 use super::exempt::{changes_only_state, is_for_the_api};
 use crate::declaration::{Attribute, Kind, Method, Operation, When};
@@ -99,7 +101,7 @@ fn is_checked_by_read(resource: &RestResource, ledger: &Ledger, chain: &[&Attrib
 }
 
 /// Whether a create has a *trigger*: an argument such as `rotation_month`, whose change sends `POST /keys/1/rotate`.
-/// Its first value triggers nothing, so no request needs to have it.
+/// Its first value triggers nothing, so no request needs to have it. A possible secret never counts as a trigger.
 fn is_first_value_of_trigger(resource: &RestResource, chain: &[&Attribute], phase: Phase) -> bool {
     let is_triggered = |operation: &Operation| {
         operation.method == Method::Post
@@ -130,6 +132,7 @@ fn carriers(
     let main = main
         .iter()
         .filter(|main| write::takes(declaration, main, chain, phase));
+    // A follow-up changes an object that exists, so it is judged as an update even after a create.
     let further = follow_ups(resource, when)
         .filter(|follow_up| write::takes(declaration, follow_up, chain, Phase::Update));
     main.chain(further).collect()

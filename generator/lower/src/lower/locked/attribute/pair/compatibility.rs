@@ -20,6 +20,7 @@ use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
 use crate::model::{Attribute, Presence, Returned};
 
+/// `Usage::Read` is for the results of a data source, and `Usage::Configured` for all other attributes.
 pub fn can_combine(pair: Pair<'_>, place: &Place<'_>) -> bool {
     let is_use_lost = match pair.merge.usage {
         Usage::Read => is_result_lost(pair),
@@ -91,6 +92,7 @@ fn is_configured_use_lost(pair: Pair<'_>, place: &Place<'_>) -> bool {
         (Computed, Computed) | (Constant, Constant) => false,
         // It would not be sent any more.
         (_, Computed) => true,
+        // It becomes an argument, with the constant as its default unless the API no longer accepts that value.
         (Constant, _) => would_show_change(locked, inferred),
         // It would leave the Terraform schema. That must be accepted if the create requires the constant.
         (_, Constant) => !place.is_required(),
@@ -102,6 +104,7 @@ fn is_configured_use_lost(pair: Pair<'_>, place: &Place<'_>) -> bool {
 /// value, so a refresh must supply it.
 fn would_show_change(constant: &Attribute, argument: &Attribute) -> bool {
     let becomes_default = accepts_constant(argument, constant);
+    // An added tag is a constant that an earlier run added to select a variant. The lock has it as never returned.
     let is_never_refreshed = !argument.is_readable() || is_added_tag(constant);
     becomes_default && is_never_refreshed
 }
