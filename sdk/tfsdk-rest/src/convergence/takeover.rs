@@ -8,6 +8,9 @@
 //! ```
 //!
 //! SDKv2 stores the zero value (`""`, 0, `false`, an empty collection) for an argument that is not set.
+//!
+//! The first object that a [`Traversal`] is given decides the keys of list elements in the [`Memory`]. It is null where
+//! no key is needed.
 
 use super::memory::{Memory, entry_key};
 use super::visit::{Then, Traversal};
@@ -18,7 +21,7 @@ use tfsdk::Value;
 
 /// Moves values that the predecessor's state `prior` lacks from `state` to `memory`, as filled in by the server. That
 /// applies to optional objects, and to map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Any other
-/// new value is drift.
+/// new value is drift. `memory` is saved in the private state, so later reads do not take these values for drift.
 pub(crate) fn hide_filled(
     attributes: &'static [Attribute],
     memory: &mut Memory,
@@ -94,11 +97,8 @@ fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &
         let is_optional_number = matches!(attribute.kind, Kind::Integer | Kind::Number)
             && attribute.presence == Presence::Optional;
         let is_removed = planned.is_null() && !is_zero(prior);
-        if is_optional_number
-            && is_removed
-            && attribute.clear == Clear::ByBody
-            && is_valid(attribute, &zero)
-        {
+        let has_default_clear = attribute.clear == Clear::ByBody;
+        if is_optional_number && is_removed && has_default_clear && is_valid(attribute, &zero) {
             planned.clone_from(&zero);
         }
         Then::Descend

@@ -6,6 +6,8 @@
 //! | `owner`, not configured | `"ann"` | `"bob"` | *Unconfigured*: the requests keep `"bob"` |
 //! | `color`, which the plan removes | `"red"` | `"blue"` | *Contested*: `"blue"` is not learned as the server's default |
 //!
+//! Otherwise, if the server ignored that removal, the `"blue"` in its response would look like its default.
+//!
 //! A partial update with `If-Match` is *guarded*: it fails after any such change, and so needs no read.
 
 use super::contested::{is_left_to_server, record_contested};
@@ -60,6 +62,8 @@ pub(crate) async fn read_baseline(write: Write<'_>) {
         return;
     }
     // A read that lags is repeated only if the body is built from it. A mere comparison is not worth that wait.
+    // `read_fresh` retries while the revision is older than the state's. `read_caught_up` reads once, and applies the
+    // edits of this run that the read lacks.
     let found = if needs_hidden_parts(write) {
         Box::pin(reads::read_fresh(write, Awaited::Revision)).await
     } else {
@@ -109,6 +113,7 @@ fn replaces_collection(write: Write<'_>) -> bool {
 pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
     let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
     let (attributes, content) = (resource.declaration.attributes, decision.content());
+    // `None` if there is no prior state, or if an earlier read has been compared with it.
     let Some(prior) = exchange.concurrent_changes().take_unchecked_prior() else {
         return;
     };

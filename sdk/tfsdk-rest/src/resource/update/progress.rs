@@ -26,7 +26,7 @@ pub(super) struct Progress {
     /// The main request, if one was needed.
     pub main: Option<&'static Operation>,
     pub has_follow_ups: bool,
-    /// The values for paths, queries and headers.
+    /// The values for paths, queries and headers. Its keys are the prior ones until a new id is known.
     pub arguments: Value,
     /// The object in the latest response, unless a later request has outdated it.
     pub returned: Option<Decoded>,
@@ -68,11 +68,12 @@ pub(super) async fn locate_updated(
         let has_keys_of =
             |object| identity::differing_ids(declaration, object, &returned.value).is_empty();
         // The rename may be asynchronous, so a response with the old name is no error yet. `rename::confirm_rename`
-        // checks it after the wait.
+        // checks it after the wait. `progress.arguments` still has the old name, and `plan` the new one.
         let has_old_name = has_keys_of(&progress.arguments) && !has_keys_of(plan);
         if has_old_name {
             return Ok(());
         }
+        // If the object has moved to an id that was not planned, this puts that id into `state` and fails.
         moved::check_changed_ids(declaration, exchange, plan, &returned.value, state).await?;
         // The last key is the object's own id. Those before it belong to its parents.
         let has_id = keys
@@ -155,6 +156,7 @@ pub(super) fn known_after(update: Update<'_>, progress: &Progress, state: &Value
     if progress.has_follow_ups {
         renew_secrets(declaration, [request.config, state], &mut known);
     }
+    // The generated secrets that the response hides keep their values from `state`.
     keep_secrets(declaration.attributes, state, &mut known);
     known
 }

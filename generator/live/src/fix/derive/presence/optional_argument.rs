@@ -11,6 +11,9 @@
 //! | Starts empty, and the provider's request does not clear it | The way that does, such as `clear: send_null` |
 //!
 //! A boolean never gets `clear: reset`, because the provider would then plan `false`, whatever the server fills in.
+//!
+//! A [`Removal`] is what an update sends to clear the argument: `Null`, `Empty`, its `Initial` value, or `Plain`, which
+//! is nothing in a full body, and null or an empty array in a partial one.
 
 use crate::body::{covers, is_blank};
 use crate::fix::derive::Fix;
@@ -63,7 +66,8 @@ impl OptionalArgument<'_> {
             return Vec::new();
         };
         match self.independent_default() {
-            // A constant lets plans show drift, so it is tried first.
+            // With `clear: reset` or `default: server`, plans do not show that someone has changed the unconfigured
+            // argument. With a constant default they do, so that is tried first.
             Some(default) if fix.hides_drift() => vec![default, fix],
             _ => vec![fix],
         }
@@ -83,6 +87,7 @@ impl OptionalArgument<'_> {
             return Some(reset.and(&["attributes", &self.path, "volatile"], true));
         }
         let initial = self.initial.as_ref().unwrap_or(&Json::Null);
+        // `covers` is an equality that allows for order, letter case and members that the server adds.
         let differs_from_plan = self
             .assumed_default()
             .is_some_and(|assumed| !covers(initial, &assumed));
@@ -119,7 +124,8 @@ impl OptionalArgument<'_> {
         self.is_derived && may_vary && !is_decided
     }
 
-    /// The fix for an argument whose initial value is not the one that the provider plans.
+    /// The fix for an argument whose initial value is not the one that the provider plans. That value becomes the
+    /// default if it is constant, and cannot be a reference or a derived name.
     fn for_wrong_default(&self, initial: &Json) -> Fix {
         let evidence = "a new object has another value than the documented default";
         match self.constant_default(initial) {

@@ -36,7 +36,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
             &format!("{failure} without `{mask}`"),
         ));
     }
-    // `replace: false` makes the update send a create-only argument too.
+    // The server has rejected updates without a create-only argument. `replace: false` makes them send it too.
     if let Some(needed) = &dialect.with
         && facts
             .attribute(needed)
@@ -72,12 +72,14 @@ fn body_without(facts: &Facts, update: &Operation, unwanted: &str) -> Option<Fix
     Some(Fix::new(&["update", "body"], others, &evidence))
 }
 
-/// The mapping's `body` that worked, and a description of its content; `None` if the model has it.
+/// The mapping's `body` that worked, and a description of its content; `None` if the model has it, or if it would
+/// take a template that cannot be built.
 fn working_body(facts: &Facts, update: &Operation) -> Option<(Json, &'static str)> {
     let dialect = &facts.table.dialect;
     let has_template = matches!(update.body, Body::Fixed(_));
     // The update has worked only if it repeated the object's name in an update-only argument.
     if let Some(argument) = &dialect.name_in {
+        // A template that the model already has is not replaced.
         if has_template {
             return None;
         }
@@ -115,6 +117,7 @@ fn updated_arguments<'a>(facts: &Facts<'a>) -> impl Iterator<Item = (&'a String,
 }
 
 /// Makes the update's `body` in the fix a template with all arguments, if an update erases those that it omits.
+/// In the template of a `PATCH`, `{*}` stands only for the changed arguments, so each one is spelled out instead.
 pub fn with_full_template(mut fix: Fix, table: &Table, test_plan: &TestPlan) -> Fix {
     if !table.erases_omitted || table.dialect.style != Some(Style::Full) {
         return fix;

@@ -20,6 +20,7 @@ impl Lines<'_> {
             Some((resource, operation)) => {
                 !self.finds_object(resource, operation, step.found, envelope)
             }
+            // The model does not use this operation for the step, so it has no envelope to compare.
             None => !envelope.is_empty(),
         };
         if !is_needed {
@@ -55,13 +56,14 @@ impl Lines<'_> {
     }
 
     /// Whether the provider decodes all sent strings that the response has, if it takes the object from `envelope`.
+    /// With `"Rex"` sent and returned, some argument in the state must be `"Rex"`. False if no string came back.
     fn decodes(&self, resource: &Resource, found: &Step, envelope: &str) -> bool {
         let requests = [&self.structure.create.call.request, &found.call.request];
         let sent = requests
             .map(|request| tree::leaves(&request[BODY]))
             .concat();
-        let mut returned = tree::leaves(&found.object);
-        returned.retain(|(_, value)| value.is_string() && contains(&sent, value));
+        let mut echoed = tree::leaves(&found.object);
+        echoed.retain(|(_, value)| value.is_string() && contains(&sent, value));
 
         let object = found.response.pointer(envelope).unwrap_or(&Json::Null);
         let state = self.decoded(resource, object);
@@ -71,8 +73,8 @@ impl Lines<'_> {
                 in_arguments.extend(tree::leaves(&state[name.as_str()]));
             }
         }
-        !returned.is_empty()
-            && returned
+        !echoed.is_empty()
+            && echoed
                 .iter()
                 .all(|(_, value)| contains(&in_arguments, value))
     }
@@ -93,7 +95,8 @@ impl Lines<'_> {
         }
         let is_shared = envelopes.iter().all(|envelope| *envelope == envelopes[0]);
         // An envelope that leads to a list, through one, or through the object's name stays with its operation.
-        let is_read_a_list = structure.read.call.key().is_none();
+        let key_in_request = structure.read.call.key();
+        let is_read_a_list = key_in_request.is_none();
         if !is_shared || is_read_a_list || is_opaque(&tree::pointer(envelopes[0])) {
             return None;
         }

@@ -17,6 +17,7 @@ use serde_json::json;
 
 impl Proposals<'_> {
     /// Proposes `default` and `clear`, to give an unconfigured argument the value that it has in a new object.
+    /// `step` is the one that has failed: `Plan`, `Import` or `Remove`.
     pub(super) fn removals(&self, step: Step, path: &str, failure: &Failure) -> Vec<Fix> {
         let attribute = self.test_plan.attribute(path);
         let is_stated_by_user = attribute
@@ -70,8 +71,9 @@ impl Proposals<'_> {
         fixes
     }
 
-    /// The line with which the provider no longer tries to remove the argument: `required` if even the smallest create had
-    /// it, or else `default: server` if there is no constant value to go back to.
+    /// The line with which the provider no longer tries to remove the argument: `required` if the server rejects that
+    /// and the first object, which has only the required arguments, had it. Otherwise `default: server`, if there is no
+    /// constant value to go back to.
     fn without_removal(&self, path: &str, failure: &Failure) -> Option<Fix> {
         let is_rejected = failure.rejection().is_some();
         let evidence = if is_rejected {
@@ -91,7 +93,7 @@ impl Proposals<'_> {
     }
 
     /// Leaves to the server an unconfigured attribute that has changed when `written` did, as a `hash` does with a
-    /// `password`.
+    /// `password`. `written` is empty if the failed check is about the whole object.
     pub(super) fn derived_by_server(&self, written: &str, failure: &Failure) -> Vec<Fix> {
         let path = failure.attribute.as_str();
         let is_unplanned = matches!(

@@ -46,6 +46,7 @@ struct Object {
 pub(super) fn withhold(table: &mut Table<'_>) {
     let object = Object::of(table);
     let is_optional_argument = |row: &Row| row.sent.is_some() && !row.is_required();
+    // `stays_argument` holds if the mapping keeps the property in requests, as by an entry for it.
     let may_be_computed =
         |row: &Row| is_optional_argument(row) && row.read.is_some() && !table.stays_argument(row);
     for at in table.select(may_be_computed) {
@@ -101,14 +102,16 @@ impl Object {
             }
         }
         // Mapping version 4 adds `self`, and audit values in nested objects and under more names.
-        if site.is_publishable {
+        let follows_version_4 = site.is_publishable;
+        if follows_version_4 {
             if name == "self" && self.shares_schema && self.has_id {
                 return Some(server_owned("it is the object's own URL"));
             }
             // In another object, such as a filter, `created_by` may be a setting.
             let is_stored_object = site.is_root || self.has_id;
+            let has_schema_of_response = row.is_inherited();
             if is_stored_object
-                && row.is_inherited()
+                && has_schema_of_response
                 && let Some(evidence) = audit_field(name)
             {
                 return Some(evidence);

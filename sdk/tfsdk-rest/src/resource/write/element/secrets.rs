@@ -1,5 +1,6 @@
 //! Records the secrets that the write of a parent may have erased, because the provider does not know their values.
-//! `side_effects::erased` warns of them.
+//! `side_effects::erased` warns of them. The resource is one *element* of a collection in that parent, as `bob` is
+//! below, and the other elements are its *siblings*.
 //!
 //! ```text
 //! GET       {"users": [{"name": "ann", "key": "****"}]}
@@ -32,7 +33,10 @@ pub(super) fn note_erased(
     let mut erased = match returned {
         Some(after) => masks.erased(before, after),
         // Without a response to compare, every masked secret that the body has left out may be gone.
-        None => masks.erased(before, &masks.strip(before)),
+        None => {
+            let without_secrets = masks.strip(before);
+            masks.erased(before, &without_secrets)
+        }
     };
     if replaces_siblings(write, parent, intent, body) {
         // No read shows these secrets even as masks, so nothing can prove that they remain.
@@ -47,6 +51,7 @@ pub(super) fn note_erased(
         // resource's own element, the write may have set that value on purpose.
         let mut overwritten = masks.overwritten(before, after);
         overwritten.extend(masks_sent_as_values(write, parent, after));
+        // `write.arguments` has the key of the resource's own element, so this keeps the paths into siblings.
         overwritten.retain(|path| {
             shared_collections::is_in_foreign_element(declaration, path, write.arguments)
         });
@@ -68,8 +73,8 @@ fn replaces_siblings(write: Write<'_>, parent: &Parent, intent: Intent, body: &J
         Intent::Remove => 0,
     };
     let has_siblings = parent.collection.elements(body).len() > own_elements;
-    let merges_entries =
-        is_merge_patch(write.operation) && parent.collection.read.entries.is_some();
+    let is_map = parent.collection.read.entries.is_some();
+    let merges_entries = is_merge_patch(write.operation) && is_map;
     has_siblings && !merges_entries
 }
 
