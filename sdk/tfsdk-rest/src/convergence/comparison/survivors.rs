@@ -12,6 +12,9 @@
 //!
 //! A *missed write* is one whose result the provider has not seen: the object was imported, or the response to the last
 //! update was lost. The prior state then comes from a read, and does not show what Terraform has sent.
+//!
+//! The grades here, from worst to best as `min` orders them: `Different` is drift, `Extended` shows the further
+//! elements in the next plan, `Rearranged` accepts the value with one warning, and `Equal` accepts it.
 
 use super::node::{Keys, Node};
 use super::spelling::includes;
@@ -30,10 +33,12 @@ impl Comparison<'_> {
         }
         let has_missed_write = self.memory.has_missed_write();
         let is_removed_whole = node.config.is_null();
+        // The server has kept the value despite a valid removal, so it counts as the server's own.
         if has_missed_write && is_removed_whole && has_sure_removal(node) {
             return Resemblance::Equal;
         }
-        // An earlier write has noted that the server may have set this value, or one around it.
+        // An earlier write has noted that the server may have set this value, or one around it. `keys.old` is the
+        // value's key in the memory from before this write.
         if self.memory.has_around(&keys.old, Fact::Unexplained) {
             return grade_as_create(node);
         }

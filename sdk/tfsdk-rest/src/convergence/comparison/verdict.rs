@@ -7,6 +7,10 @@
 //! in a later read            stored "Tea"     Normalised, because the memory has it
 //! in a later read            stored "tea"     Drift, because no write has shown this rewrite
 //! ```
+//!
+//! The *memory* is in the private state. It has the facts about a value under the key `keys.old`, and a node without
+//! `keys`, such as a computed attribute, has none. Only the comparison after a write adds facts (`is_learning`).
+//! `within.strict` marks a value that the mapping compares exactly, and all its parts.
 
 use super::node::{Keys, Node, Role};
 use super::{Against, Comparison};
@@ -104,7 +108,7 @@ impl Comparison<'_> {
         if node.within.list && node.expected == node.stored {
             return None;
         }
-        // Added elements stay visible until a write has tried to remove them.
+        // Elements that the server has added to a list stay visible as drift until a write has tried to remove them.
         if self.memory.has(&keys.old, Fact::Added) {
             return None;
         }

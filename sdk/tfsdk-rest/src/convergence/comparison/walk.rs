@@ -38,6 +38,7 @@ impl Comparison<'_> {
                 self.value(&node.with_stored(&sent))
             }
             Verdict::Similar(sent, resemblance) => {
+                // Later plans must still show a scalar that is only similar, or elements that the server has added.
                 self.learn_unproven(node, resemblance);
                 self.report_similar(node, resemblance);
                 self.resolve(Verdict::Normalised(sent), node)
@@ -75,8 +76,10 @@ impl Comparison<'_> {
 
     /// A read takes the stored value. A write reports it, and keeps the planned one as Terraform requires.
     fn drift(&mut self, node: &Node<'_>) -> Value {
-        // The stored value as a state would show it, without the parts that the server has filled in.
+        // The stored value as a state would show it, without the parts that the server has filled in. With an unknown
+        // expected value, this walk accepts whatever is stored.
         let stored_for_state = self.parts(&node.expecting_anything());
+        // Unlike `is_empty`, `node.is_empty` counts the tag of a variant, as in `{"type": "cash"}`, as a value.
         let has_only_filled_parts = node.is_empty(&stored_for_state) && !is_empty(node.stored);
         let shows_nothing =
             has_only_filled_parts || has_only_unknown_variants(node.kind, &stored_for_state);
@@ -87,6 +90,7 @@ impl Comparison<'_> {
         if self.against == Against::State {
             return stored_for_state;
         }
+        // If the server may have set the value itself, a mark lets the next write accept it.
         self.learn_unexplained(node);
         self.report(node, self.result.differences.len(), stored_for_state);
         resolve_unknowns(node.kind, node.expected, &Value::Null)
@@ -126,9 +130,8 @@ impl Comparison<'_> {
 
 /// Whether `found` is a list of only undeclared variants, which are read as null. A plan could not show their removal.
 pub(super) fn has_only_unknown_variants(kind: &Kind, found: &Value) -> bool {
-    kind.members().iter().any(Attribute::is_form)
-        && !elements(found).is_empty()
-        && elements(found).iter().all(Value::is_null)
+    let has_variants = kind.members().iter().any(Attribute::is_form);
+    has_variants && !elements(found).is_empty() && elements(found).iter().all(Value::is_null)
 }
 
 /// `expected`, with its unknown values taken from `stored`, or else null. Those inside collections always become null.
@@ -139,6 +142,7 @@ pub(super) fn resolve_unknowns(kind: &Kind, expected: &Value, stored: &Value) ->
         (_, Value::Unknown(_)) => Value::Null,
         (_, expected) if expected.is_wholly_known() => expected.clone(),
         (Kind::Object(attributes), expected) => {
+            // If the stored object matches several variants, only one is kept, preferably the expected one.
             let stored = chosen(attributes, expected, stored);
             let shown = attributes.iter().filter(|attribute| attribute.is_shown());
             Value::object(shown.map(|Attribute { name, kind, .. }| {

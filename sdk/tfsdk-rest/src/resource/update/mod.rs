@@ -111,9 +111,11 @@ pub(super) async fn update_locked(
     let declaration = resource.declaration;
     let (config, plan, prior) = (request.config, request.plan, request.prior);
     let known = Known::nothing().config(config).plan(plan).prior(prior);
+    // The exchange keeps the JSON from before hooks and expressions, to find losses that the state would hide.
     let exchange = &resource
         .exchange(resource.client()?, request.context, known)
         .keeping_originals();
+    // A second lock, beside the one that the mapping names: other resources of this run may write the same object.
     let _turn = shared_object::take_turn_for_update(resource, exchange, prior).await?;
     // Just after a create, the server may not find the object yet, so a write is repeated after a 404.
     exchange.set_patience(consistency::lag_left(resource, exchange));
@@ -137,6 +139,7 @@ pub(super) async fn update_locked(
     let mut members = members::changed_collections(declaration, plan, prior);
     let outcome = send_and_verify(update, &mut members, response).await;
 
+    // A response may have a new value for a generated secret. The state gets it even if the update has failed.
     let mut renewed =
         acceptance::take_renewed_secrets(declaration, exchange, config, &mut response.state);
     warn_of_risks(update, &mut response.diagnostics);
@@ -175,6 +178,7 @@ async fn send_and_verify(
 ) -> Result<(), Failure> {
     let finished = match send::send_requests(update, members, response).await? {
         send::Ending::Finished(finished) => *finished,
+        // Ctrl-C has ended the wait. The state has the planned values, and the next run resumes the wait.
         send::Ending::Interrupted => return Ok(()),
     };
     let written = Written {

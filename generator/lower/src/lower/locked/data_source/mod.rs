@@ -36,7 +36,7 @@ struct LockedSource<'a> {
     entry: Option<&'a ResourceMapping>,
     /// The keys of `entry` that have changed since the lock was written.
     changed: Changed,
-    /// See [`new_scopes`].
+    /// The provider arguments, such as `project`, that inference has added since the lock. See [`new_scopes`].
     new_scopes: &'a [String],
 }
 
@@ -58,10 +58,12 @@ pub fn keep(
         let inferred = provider.data_sources.get(&type_name);
         let is_same =
             |locked: &DataSource| inferred.is_some_and(|inferred| is_same(locked, inferred));
+        // There is nothing to keep if inference gives the same data source, or if `--update` names it.
         let Some(source) = lock.differing(name, |model| &model.data_sources, is_same) else {
             continue;
         };
         let entry = entry::of_data_source(context, proposals, name, &source.read);
+        // The lock has a digest of each key of the entry, which shows the keys that were edited since.
         let mut digests = Digests::of_data_source(context, entry);
         // A provider argument that inference has added is no edit of the mapping, so it must not change a digest.
         digests.set_parameters(context.mapping, new_scopes);
@@ -123,10 +125,12 @@ impl LockedSource<'_> {
         // If the mapping gave the data source or its hooks, the author has dropped it by removing those lines.
         let came_from_mapping =
             self.source.reasons.iter().any(Reason::is_mapped) || !self.source.hooks_of.is_empty();
+        // No inferred data source can excuse a misfit, so the locked requests must fit the document entirely.
+        let inferred = None;
         !came_from_mapping
             && !self.is_renamed_by_mapping(proposals)
             && !self.is_read_claimed_by_mapping()
-            && self.requests_work(None)
+            && self.requests_work(inferred)
     }
 
     /// Whether the mapping has renamed the resource that has this read. After `team` becomes `squad`, the data sources

@@ -80,7 +80,8 @@ fn follow_parameter(
     name: &str,
 ) {
     name.clone_into(&mut attribute.wire);
-    // The merge would drop these as newly documented, but the limits of another parameter really apply.
+    // The merge drops a validator that the lock lacks, since a configuration may fail it. But the new parameter's
+    // limits do apply, so they replace the locked ones here. Relations to siblings, such as `ConflictsWith`, stay.
     if let Some(schema) = Body::parameter(api, documented, name).schemas.first() {
         attribute.validators.retain(Validator::is_relation);
         attribute
@@ -149,7 +150,8 @@ fn takes_same_values(
         new: &new.name,
         attribute: Some(old.attribute),
     };
-    // Nothing shows which object such a parameter selects, so only the two names are compared.
+    // After `id` becomes `username`, the values in states no longer fit. Nothing shows which object such a parameter
+    // selects, so the names are compared without its properties.
     let unknown_object = Selected::default();
     has_type && !unknown_object.is_other_key(rename)
 }
