@@ -119,6 +119,7 @@ impl Experiment<'_> {
         // `Needed` marks an optional attribute that some request requires.
         let is_needed_by_model =
             attribute.presence == Presence::Required || attribute.is(Fact::Needed);
+        // `added` has the optional arguments that the server has asked for.
         let demanded = self.context.adjustments(&self.test_plan.type_name).added;
         let is_needed_by_server = demanded.iter().any(|name| name == path);
 
@@ -126,6 +127,7 @@ impl Experiment<'_> {
         // The lifecycle does not remove such a value either, unless it is free text.
         let is_given_for_create = self.test_plan.overrides["create"].get(path).is_some();
         let is_text_or_object = previous.is_string() || previous.is_object();
+        // `always` gives the argument to every test object, although it is optional.
         let is_always_set = self
             .test_plan
             .rules
@@ -168,11 +170,12 @@ fn removals(
         Removal::Empty => has_empty,
         Removal::Plain | Removal::Null => true,
     });
-    // In a partial update, the provider clears with `false` or an empty value by itself. Null then comes next, because
-    // the mapping must name it if it is the way that works.
-    let is_unset_flag = attribute.kind == Kind::Boolean && initial.is_some_and(Json::is_null);
-    let prefers_null =
-        style == Some(Style::Changed) && (is_unset_flag || usual == Some(Removal::Empty));
+    // In a partial update, the provider clears with `false` or an empty value by itself. If that fails, null is tried
+    // before the other ways, because the mapping needs `clear: send_null` if null is the way that works.
+    let is_initially_null_boolean =
+        attribute.kind == Kind::Boolean && initial.is_some_and(Json::is_null);
+    let prefers_null = style == Some(Style::Changed)
+        && (is_initially_null_boolean || usual == Some(Removal::Empty));
     ways.sort_by_key(|way| match way {
         _ if Some(*way) == usual => 0,
         Removal::Null if prefers_null => 1,

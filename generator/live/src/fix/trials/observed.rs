@@ -23,6 +23,7 @@ const MOST_REPEATS: usize = 2;
 impl ResourceTest<'_, '_> {
     /// Runs the experiment, which replaces `table`, and repeats it with the lines that let it see more.
     pub(super) async fn run_experiment(&mut self) -> Result<(), String> {
+        // No earlier experiment has created an object. Only such a run tries creates without required arguments.
         let is_first = self.table.created.is_none();
         let may_write = self.fixer.borrow().may_write();
         let extent = if may_write && is_first && !self.context.effort.is_quick {
@@ -91,6 +92,7 @@ impl ResourceTest<'_, '_> {
             return false;
         }
         let mut lines = self.best.lines.clone();
+        // An `optional` stays beside a later line for its argument, which would be required again without it.
         lines.retain(|line| {
             line.makes_optional() || !fixes.iter().any(|fix| fix.overlaps(&line.fix))
         });
@@ -124,7 +126,8 @@ impl ResourceTest<'_, '_> {
                     "the server accepts a create without it",
                 ));
             }
-            // The report uses this reason only if the argument is still required in the end.
+            // The report uses this reason only if the argument is still required in the end. It also quotes
+            // `omission`, the create that has worked without these arguments.
             let reason = obstacle.unwrap_or("`optional` could not be added to the mapping");
             self.still_required.insert(path, reason.to_owned());
             self.create_without_required
@@ -210,6 +213,7 @@ fn why_still_required(test_plan: &TestPlan, path: &str, gets_find: bool) -> Opti
     {
         Some("the provider finds the object by its required values")
     } else if test_plan.has_variants() {
+        // The test creates only one variant, and another may need the argument.
         Some(super::unwritten::ONE_VARIANT)
     } else {
         None

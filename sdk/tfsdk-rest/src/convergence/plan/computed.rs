@@ -58,10 +58,11 @@ impl Prediction<'_> {
     /// Corrects `planned`, the value of one attribute.
     fn predict(&self, place: &Place<'_>, config: &Value, prior: &Value, planned: &mut Value) {
         let attribute = place.attribute;
+        let prior_parent = place.counterpart_of_parent();
         // The attribute did not apply to the prior variant, so the server may give it its first value.
         let is_of_new_variant = planned.is_null()
             && attribute.may_be_computed()
-            && is_of_another_variant(attribute, place.counterpart_of_parent());
+            && is_of_another_variant(attribute, prior_parent);
         make_conflicting_unknown(attribute.kind.members(), config, prior, planned);
 
         let is_output = attribute.presence == Presence::Computed && attribute.returned;
@@ -83,6 +84,7 @@ impl Prediction<'_> {
             return false;
         }
         // A value that only mentions the old argument may do so by chance. It must be a slug of it, or a link to it.
+        // The ties, from weakest to strongest, are `None`, `Mention`, `Slug` and `Link`.
         if self.changes.tie_of(attribute, prior) < Some(Tie::Slug) {
             return false;
         }
@@ -90,7 +92,8 @@ impl Prediction<'_> {
         if self.identity.is_id(prior) || self.identity.is_copy_of_kept_id(attribute, prior) {
             return false;
         }
-        // The declaration may state that a value survives renames. A computed path is outdated even then.
+        // The declaration may state that a value survives renames. A computed path such as "/shops/my-shop" is outdated
+        // even then, and also if it is sensitive.
         let may_be_slug = attribute.may_follow_name() && !place.is_sensitive;
         let is_computed_path = attribute.presence == Presence::Computed
             && prior.as_str().is_some_and(|text| text.contains('/'));

@@ -121,12 +121,12 @@ impl<'a> Session<'a> {
         let list = self.list;
         let prior = elements(member(content.prior, list.attribute.name));
         let decided = self.decided();
-        let was_in_create = list.was_in_create(situation);
+        let were_sent_with_parent = list.was_in_create(situation);
 
         // Wait for a read with the elements that should exist already. One that a lagging read lacks would be added twice.
         let mut expected = Vec::new();
         for (element, in_prior) in decided.iter().zip(list.match_by_key(decided, prior)) {
-            if was_in_create || in_prior.is_some() {
+            if were_sent_with_parent || in_prior.is_some() {
                 expected.push(element);
             }
         }
@@ -151,8 +151,9 @@ impl<'a> Session<'a> {
         };
         self.slots = list.slots(lists, situation);
         if situation.origin == Origin::InState {
+            // A *race* is an element that someone else has added since the plan, under the key of a slot.
             self.mark_races();
-        } else if was_in_create {
+        } else if were_sent_with_parent {
             self.keep_secrets_from_create();
         }
         self.stored_count = snapshot.elements.len();
@@ -176,7 +177,8 @@ impl<'a> Session<'a> {
         position.map_or(&Value::Null, |at| &planned[at])
     }
 
-    /// The planned elements as they are sent: a removed argument is null, even if the plan has it as unknown.
+    /// The planned elements as they are sent: a removed argument is null, even if the plan has it as unknown, and
+    /// a secret that is planned as unknown has its prior value.
     fn decided(&self) -> &'a [Value] {
         let plan = self.parent.decision.content().plan;
         elements(member(plan, self.list.attribute.name))

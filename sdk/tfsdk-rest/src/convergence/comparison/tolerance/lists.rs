@@ -11,7 +11,8 @@
 //! ```
 //!
 //! `Rearranged` is accepted with one warning. Added elements (`Extended`) show in the next plan, and `Different` is
-//! drift.
+//! drift. From worst to best, the grades are `Different`, `Extended`, `Similar`, `Rearranged` and `Equal`, so `min`
+//! caps a grade.
 
 use super::{WrittenValue, worst};
 use crate::convergence::comparison::spelling::{folded, includes};
@@ -50,7 +51,7 @@ impl WrittenValue<'_> {
     fn keeps_removed_element(self) -> bool {
         let (sent, sent_before) = (folded_set(self.sent), folded_set(self.sent_before));
         let missing = without(self.sent, self.stored);
-        // Only a proven spelling counts, unless the mapping has `equal: similar`.
+        // A merely `Similar` element may mean something else, so it counts only if the mapping has `equal: similar`.
         let least_grade = if self.accepts_similar {
             Resemblance::Extended
         } else {
@@ -111,16 +112,17 @@ impl WrittenValue<'_> {
     }
 
     /// Grades one element. Its values from before the write are not known, so they are made up such that
-    /// `follows_request` gives the same answer for the element as for its list.
+    /// `follows_request` gives the same answer for the element as for its list. That answer says whether the stored
+    /// value is the server's reaction to the sent one, and not an old value or someone else's change.
     fn grade_element(self, sent: &Value, stored: &Value) -> Resemblance {
         let (sent_before, stored_before) = if self.follows_request() {
             // The server has acted on the write, so the element is graded as in a create.
             (&Value::Null, &Value::Null)
         } else if self.sent == self.sent_before {
-            // The list was once stored as it is sent.
+            // The same list was sent before and stored unchanged, so the server does not rewrite this element.
             (sent, sent)
         } else {
-            // The write has changed nothing on the server.
+            // A new list was sent and the stored one has not changed, so this element was there before.
             (&Value::Null, stored)
         };
         let element = WrittenValue {
