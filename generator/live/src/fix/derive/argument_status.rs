@@ -53,7 +53,8 @@ fn argument_status<'a>(
     if !is_updated && !is_stored_by_create(facts, path, argument) {
         return status_if_not_stored(facts, path, argument);
     }
-    // As a position in a list, which the server limits to the list's length.
+    // A number that differs between two objects that were created alike may be a position in a list. The server limits
+    // that to the list's length.
     let may_be_position = argument.value.is_number()
         && !facts.test_plan.is_reference(path)
         && differs_between_objects(facts, path);
@@ -76,7 +77,8 @@ fn argument_status<'a>(
         // No removal was tried, so none has failed.
         None => true,
     };
-    // `Trace::At` means that the read has the value as it was sent.
+    // `Trace::At` means that the response has the value as it was sent, and `is_read` that the provider finds it there.
+    // In the last two arms, the server has altered the value, as by hashing it, or has put it inside another.
     Some(match seen.trace {
         Trace::At(_) if !seen.is_read(facts) => ArgumentStatus::Suspect,
         Trace::At(_) if is_removed => ArgumentStatus::Verified,
@@ -86,12 +88,14 @@ fn argument_status<'a>(
     })
 }
 
-/// The status of an argument whose test value neither an update nor a create stored.
+/// The status of an argument whose test value neither an update nor a create stored. `None` if the responses allow no
+/// verdict.
 fn status_if_not_stored<'a>(
     facts: &Facts<'a>,
     path: &str,
     argument: &'a Argument,
 ) -> Option<ArgumentStatus> {
+    // `None` if no write with the value was accepted. Otherwise its property is unchanged (`Ignored`) or `Absent`.
     let trace = in_update(facts, path, argument).or_else(|| in_create(facts, path, argument));
     let mut writes = argument.update.iter().chain(&argument.create);
     if let Some(rejected) = writes.find_map(Write::rejection) {

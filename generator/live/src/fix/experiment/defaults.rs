@@ -59,10 +59,12 @@ impl Experiment<'_> {
 
     /// Whether the server has accepted two values of the argument. A key differs in each object or names its parent.
     fn has_varied(&self, argument_path: &str) -> bool {
+        // The run's `token` is part of every string that the experiment makes up.
         let is_unique = body::mentions(
             body::get(self.table.first_config(), argument_path),
             &self.table.token,
         );
+        // Only an accepted write has `reads`.
         let is_updated = self.table.arguments.iter().any(|(path, argument)| {
             body::is_related(path, argument_path)
                 && argument.update.iter().any(|write| write.reads().is_some())
@@ -108,11 +110,9 @@ impl Experiment<'_> {
                 .iter()
                 .all(|write| write.rejection().is_none());
             let is_made_up = body::mentions(&argument.value, &self.table.token);
-            if is_accepted
-                && !is_made_up
-                && argument.companions.is_empty()
-                && !self.fixture.is_withheld(path)
-            {
+            let needed_other_changes = !argument.companions.is_empty();
+            let may_block_deletion = self.fixture.is_withheld(path);
+            if is_accepted && !is_made_up && !needed_other_changes && !may_block_deletion {
                 settings.push((path.clone(), argument.value.clone()));
             }
         }

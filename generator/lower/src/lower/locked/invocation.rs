@@ -25,8 +25,8 @@ use crate::model::{
 };
 use std::collections::BTreeSet;
 
-/// Merges the locked attributes into each action and ephemeral resource that differs, and stores the version that
-/// inference gave in `lock.inferred`.
+/// Merges the locked attributes into each action and ephemeral resource that differs. `lock.inferred` records what each
+/// would be without the lock.
 pub fn keep(context: Context<'_>, lock: &Lock<'_>, provider: &mut Provider) {
     for (type_name, action) in &mut provider.actions {
         let name = without_prefix(&provider.name, type_name);
@@ -141,6 +141,7 @@ struct LockedInvocation<'a> {
     call: &'a Operation,
     attributes: &'a Attributes,
     entry: Option<&'a ResourceMapping>,
+    /// The mapping keys that are new, edited or removed, as the digests in the lock's reasons show.
     changed: Changed,
 }
 
@@ -174,6 +175,8 @@ impl LockedInvocation<'_> {
             locked_attributes: &locked,
         };
 
+        // A *misfit* is a part of the result that does not fit the document. `settle` repairs it, or *concedes* it, so
+        // that the next merge leaves it to inference. The loop ends at the latest when nothing new is conceded.
         let mut concessions = Concessions::default();
         loop {
             let merge = Merge {

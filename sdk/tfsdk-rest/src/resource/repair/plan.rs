@@ -12,9 +12,12 @@
 //! | `repeat_changed` | `name`, for the same reason |
 //! | `resend_changes_of_others` | An unconfigured `owner` that someone has set since the plan |
 //!
-//! The first two steps decide whether there is a repair. The others protect the remaining values. How far they go depends
-//! on the evidence that the server resets what a body omits: it is *proven* if a value was intact before the write, and
-//! merely *expected* if the value is empty and no read shows it intact.
+//! The first two steps decide whether there is a repair. They list the attributes whose removed values the server has
+//! `kept`, and those whose planned values it has `lost`.
+//!
+//! The others protect the remaining values. How far they go depends on the evidence that the server resets what a body
+//! omits: it is *proven* if a value was intact before the write, and merely *expected* if the value is empty and no
+//! read shows it intact.
 
 use super::causes::{self, Cause, Causes};
 use super::clear::clear_kept;
@@ -84,7 +87,8 @@ fn keep_servers_values(
     repair
         .decision
         .keep_filled(&observed.compared.learned, &goal.target);
-    // The goal already has such a flag as false. This only logs that.
+    // The server may have turned an unconfigured flag from true to false, as `verified` after a change of address. The
+    // goal already accepts that, so this only logs it.
     if goal.has_lowered_flag {
         repair.adaptations.insert(Adaptation::KeepLowered);
     }
@@ -110,7 +114,8 @@ fn resend_chosen_values(written: Written<'_>, decision: &mut Decision) {
 /// Sends the lost values with all other arguments, since the server may need them or reset them again.
 fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: &mut Repair) {
     let declaration = written.resource.declaration;
-    let expects_resets = repair.expects_resets() || written.resource.memory().blanks_omitted();
+    let is_known_to_reset_omitted = written.resource.memory().blanks_omitted();
+    let expects_resets = repair.expects_resets() || is_known_to_reset_omitted;
     if repair.lost.is_empty() && !expects_resets {
         return;
     }

@@ -26,7 +26,8 @@ use crate::model::{Resource, Sent};
 use std::collections::BTreeSet;
 
 /// Returns the inferred `resource` with the decisions of the locked one. `deferred` has the attribute entries that are
-/// applied afterwards. `None` if a new operation needs an argument that existing configurations lack.
+/// applied afterwards, and `concessions` what is left to inference because an earlier merge did not fit the document.
+/// `None` if a new operation needs an argument that existing configurations lack.
 pub fn merged(
     attempt: Attempt<'_>,
     mut resource: Resource,
@@ -54,7 +55,8 @@ pub fn merged(
             .unchanged
             .extend(key::unchanged_parts(locked, &resource).cloned());
     }
-    // After an edit of the mapping, the inferred follow-up requests stay as they are.
+    // The inferred follow-up requests stay as they are after an edit of `then` or `members`, or of a key that may
+    // reshape any attribute, such as `variants`.
     let mut follow_ups = None;
     if !changed.reshapes() && !changed.affects_follow_ups() {
         follow_ups = Some(follow_ups::choose(attempt, &resource, of_type, &mut needs));
@@ -134,6 +136,7 @@ fn force_replacement(resource: &mut Resource) {
         let is_stored_body_argument = attribute.presence.is_argument()
             && attribute.sent != Sent::Never
             && !attribute.write_only;
+        // An attribute about which the mapping has decided anything is left as it is.
         let needs_no_change =
             attribute.replaces || attribute.is_mapped() || updatable.contains(name);
         if is_stored_body_argument
@@ -148,6 +151,7 @@ fn force_replacement(resource: &mut Resource) {
 /// Whether an operation that the lock lacks has a path parameter that only a new argument can fill, as
 /// `PUT /orgs/{org}/teams/{id}` has for a team without `org`. An update that repeats the create needs nothing new.
 fn needs_new_argument(locked: &Resource, merged: &Resource) -> bool {
+    // `import` has the parts of the key, which do not count as new arguments.
     let is_new_argument =
         |name: &String| locked.attributes.find(name).is_none() && !merged.import.contains(name);
     role::calls(&merged.operations)

@@ -52,6 +52,7 @@ pub(crate) async fn decision_with_foreign_elements(
 
     // A mask such as `****` in a foreign element would overwrite its secret, so masks are left out.
     let mut masks = Masks::of(attributes, content, &current);
+    // In those elements, any attribute that reads should not return is presumed to be masked, even if it is no secret.
     masks.is_foreign = true;
     let mut decision = write.decision.clone();
     for (address, attribute) in replaced {
@@ -68,6 +69,7 @@ pub(crate) async fn decision_with_foreign_elements(
 
 /// Lets the check after the write notice if a secret that `json` shows as a mask is lost.
 fn record_masked_secrets(write: Write<'_>, masks: &Masks, json: &Json) {
+    // `unmasked` stores `json` in the exchange if it has masks. Only that effect is needed here.
     let _json_without_masks = unmanaged::unmasked(write.exchange, masks, json);
 }
 
@@ -116,11 +118,11 @@ fn sendable_foreign(
     masks: &Masks,
 ) -> Value {
     let content = write.decision.content();
-    let owned = [at(content.plan, address), at(content.prior, address)];
+    let in_plan_and_state = [at(content.plan, address), at(content.prior, address)];
     let (managed, foreign) = split(
         write.resource.declaration,
         (address, attribute),
-        &owned,
+        &in_plan_and_state,
         stored,
     );
     if resends_foreign(write.operation, &foreign) {
@@ -144,17 +146,15 @@ fn include_foreign(
 ) {
     let content = write.decision.content();
     let planned = at(content.plan, address);
-    let owned = [planned, at(content.prior, address)];
+    let in_plan_and_state = [planned, at(content.prior, address)];
     // Write-only values come from the configuration by index, so its elements must shift too.
     if attribute.kind.has(|member| member.write_only) {
-        decision.make_room(
-            address,
-            &places_of_foreign(attribute, planned, stored, owned),
-        );
+        let places = places_of_foreign(attribute, planned, stored, in_plan_and_state);
+        decision.make_room(address, &places);
     }
     let whole_collection = |object: &Value| {
         let managed = at(object, address);
-        let places = places_of_foreign(attribute, managed, stored, owned);
+        let places = places_of_foreign(attribute, managed, stored, in_plan_and_state);
         match interleaved(managed, foreign, places) {
             // The body must have this attribute even if it is unchanged, so it is sent empty.
             Value::Null if write.operation.always.contains(&address) => {

@@ -19,7 +19,7 @@ struct Member {
 }
 
 /// An object is lifted if responses return most of its members, and it evidently only groups them: it is the whole
-/// request, has the name of a section, or has enough other evidence.
+/// request, has the name of a section (such as `config` or `options`), or has enough other evidence.
 pub fn lift(table: &mut Table<'_>) {
     let api = table.api;
     let wrappers = table
@@ -37,8 +37,10 @@ pub fn lift(table: &mut Table<'_>) {
         if !can_be_lifted(table, &members) || !is_evident {
             continue;
         }
-        // A create needs the object that is its whole body, even if the schema does not require it.
+        // A create needs the object that is its whole body, even if the schema does not require it. One with the name
+        // of a section is required only if the schema says so.
         let is_implicitly_required = is_whole_request && !is_section_name(&wrapper.name);
+        // The members replace the wrapper's row and the rows that return them. `remove_merged` drops those below.
         table.rows[at].is_merged = true;
         for Member {
             mut row,
