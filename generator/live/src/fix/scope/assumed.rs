@@ -2,6 +2,7 @@
 //!
 //! If no resource uses `POST /fleet/vans`, and the document has `GET` and `DELETE /fleet/vans/{id}`, the run adds
 //! `resources: {van: {create: …, read: …, delete: …}}` in memory. Only the operations that then work are written.
+//! A *family* is one create with the reads, updates and deletes that may belong to it.
 
 use super::{Names, actions, bulk};
 use crate::draft::Addition;
@@ -28,7 +29,8 @@ pub(super) fn entries(analysis: &Analysis, name: &str, family: &Family) -> Optio
         return None;
     }
     let noun = name.rsplit('_').next()?;
-    // The first step is the part of the request: `path`, `query` or `body`.
+    // Names the attribute for an input of the create, such as `["body", "name"]`, or `id` if it has no valid name. The
+    // first step is the part of the request: `path`, `query` or `body`.
     let attribute_for =
         |steps: &[String]| match naming::root_property(tree::name(&steps[1..]), noun) {
             Ok(attribute) => attribute.name,
@@ -71,7 +73,8 @@ pub(super) fn lacks_resource(analysis: &Analysis, family: &Family) -> bool {
 }
 
 /// The resource name under which to test the family. `creates` has the index of every family's create, and `taken` the
-/// names that other families have got.
+/// names that other families have got. `None` if no name is free, or if a resource for the same objects is to keep its
+/// create.
 pub(super) fn name(
     analysis: &Analysis,
     family: &Family,
@@ -107,6 +110,7 @@ pub(super) fn name(
 /// Whether the resource's create, delete or read of a single object is in the family.
 fn shares_operation(analysis: &Analysis, resource: &Resource, family: &Family) -> bool {
     let operations = &resource.operations;
+    // A read with `among` picks the object from a list.
     let single_read = operations.read.iter().filter(|read| read.among.is_empty());
     single_read
         .chain(&operations.delete)

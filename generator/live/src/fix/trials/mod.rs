@@ -2,9 +2,10 @@
 //!
 //! The search, the experiment and the failed checks only propose fixes. A fix stays if some check is better with it (a
 //! *gain*) and no proven check is worse (a *loss*); `outcome/comparison.rs` decides that. So a new kind of fix is only a
-//! new proposal. The modules `observed`, `evident` and `adaptations` keep some fixes without that comparison. So does a
-//! search before the first lifecycle: a provider without its fixes would lose objects, so they only have to pass the
-//! create and the destroy.
+//! new proposal. The modules `observed`, `evident` and `adaptations` keep some fixes without that comparison.
+//!
+//! The fixes of a search that runs before the first lifecycle are not compared either, because a trial without them
+//! could lose objects. They only have to pass the create and the destroy.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -121,6 +122,7 @@ pub async fn run(
     fixer: &RefCell<Fixer<'_>>,
     type_name: &str,
 ) -> Result<Tested, String> {
+    // Start without the temporary entry that `scope::assumed` may have added to make the resource testable.
     let best = Trial {
         lines: Vec::new(),
         analysis: fixer.borrow().without_assumption(type_name),
@@ -149,6 +151,7 @@ pub async fn run(
         budget: budget::Budget::default(),
         fails_without_lines_too: false,
     };
+    // This runs the search, the experiment and the trials, and leaves the best trial in `test`.
     let result = Box::pin(test.improve()).await;
     if result.is_err() {
         // This writes nothing, and only removes the temporary entry with which the resource was made testable.
@@ -212,7 +215,8 @@ impl ResourceTest<'_, '_> {
     }
 
     /// Whether the line only makes an argument required, which untested variants of the resource may not need. For
-    /// example, `port` may be needed only while `protocol` is `http`.
+    /// example, `port` may be needed only while `protocol` is `http`. A *variant* is another value of a required enum,
+    /// or another choice among conflicting arguments.
     fn may_break_variants(&self, fix: &Fix) -> bool {
         let only_requires = fix.entries.len() == 1 && fix.value_of("required").is_some();
         let mut demanded = self.table.demanded_by_variants.iter();

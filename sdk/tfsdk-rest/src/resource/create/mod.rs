@@ -89,6 +89,7 @@ pub(super) async fn create_object(
         ));
     };
     let known = Known::nothing().config(request.config).plan(request.plan);
+    // The *originals* are the responses before hooks and expressions, which may hide a value that a write has lost.
     let exchange = resource
         .exchange(resource.client()?, request.context, known)
         .keeping_originals();
@@ -101,6 +102,7 @@ pub(super) async fn create_object(
     };
     let content = Content::create(request.config, request.plan);
     let decision = &write::decision(declaration, content);
+    // After a change of the provider's `endpoint`, a 404 alone must not count as the object's deletion.
     absence::endpoint::remember(resource);
 
     let before = conflict::check_for_existing(resource, &exchange, &request, response).await?;
@@ -169,6 +171,7 @@ async fn identify_and_complete(
     }
     // This warning comes last, because the completion may show that the server itself has chosen the differing values.
     if let Some(origin_warning) = origin_warning {
+        // The values that the server has kept against the plan, even after a second write.
         let enforced = completed.as_deref().unwrap_or_default();
         origin_warning.report(enforced, &mut response.diagnostics);
     }

@@ -75,6 +75,8 @@ impl RestListResource {
         }))
     }
 
+    /// The state in the layout that users see: with blocks, and with the provider's default entries, such as tags,
+    /// split from the resource's own.
     fn in_terraform_schema(&self, mut state: Value) -> Value {
         let no_previous_state = &Value::Null;
         if let Some(translator) = &self.translator {
@@ -119,8 +121,10 @@ async fn complete_id(
     if !evidence.attribute.returned {
         evidence.add_names(object);
     }
+    // A candidate is confirmed by comparing the object that it reads with the listed one.
+    let expected = &*object;
     if let Some(found) =
-        candidates::first_confirmed(declaration, exchange, &evidence, object, object).await
+        candidates::first_confirmed(declaration, exchange, &evidence, object, expected).await
     {
         *object = found.state;
     }
@@ -132,6 +136,8 @@ fn has_usable_id(evidence: &Evidence, object: &Value) -> bool {
     let Some(id) = evidence.current_id(object) else {
         return false;
     };
+    // Requests shorten `stands/north/drinks/7` to `7`, but not `drinks/7`, which could be an id with a slash.
+    // `id_in` finds an id only in a text that fits the object's path.
     let is_short_relative_link =
         !path::is_link(&id) && id.matches('/').count() <= 1 && evidence.id_in(&id).is_some();
     !is_short_relative_link

@@ -37,10 +37,10 @@ pub fn adapted(
     let inferred_address = scope.inferred_address(name);
     let is_decided_by_mapping =
         inferred.is_mapped() || merge.mapping.is_affected(&inferred_address);
-    // An earlier merge that adapted it did not fit the document.
-    let is_conceded = merge.misfits.contains(&scope.address(name));
+    // An earlier merge adapted it, and the result did not fit the document.
+    let has_failed_to_fit = merge.misfits.contains(&scope.address(name));
     // The results of a data source cannot break a configuration.
-    if merge.usage == Usage::Read || is_decided_by_mapping || is_conceded {
+    if merge.usage == Usage::Read || is_decided_by_mapping || has_failed_to_fit {
         return Some(inferred.clone());
     }
     // It would only fill a parameter or a request that the lock has discarded.
@@ -74,7 +74,8 @@ fn without_duplicates(variant: &Attribute, scope: &Scope<'_>) -> Attribute {
     added
 }
 
-/// Whether an existing attribute sends the same property, a part of it or the object around it.
+/// Whether an existing attribute sends the same property, a part of it or the object around it. An `inline`
+/// attribute, such as a variant or the map of additional properties, has no property of its own in the request.
 fn is_already_sent(attribute: &Attribute, siblings: &AttributeMap, scope: &Scope<'_>) -> bool {
     if !is_sent(attribute) || attribute.inline {
         return false;
@@ -126,8 +127,8 @@ fn with_harmless_presence(
         Presence::Required if is_implied_tag(inferred, locked_siblings, &scope.place) => {
             return None;
         }
-        // The provider plans the default of an enforced argument while it is not configured. That would overwrite the
-        // secret of an existing object.
+        // An argument is *enforced* if its `reset` makes the provider plan the default while it is not configured. That
+        // would overwrite the secret of an existing object.
         _ if added.sensitive && added.is_enforced() => added.reset = None,
         _ => {}
     }

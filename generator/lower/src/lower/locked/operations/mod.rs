@@ -65,6 +65,7 @@ pub fn restore(
         };
         let position = matching::find(locked, proposals, &locked_creates);
         if let Some(position) = position {
+            // A lookalike is another resource that only shares some operations, so it keeps its own.
             // The resources that were split from one `oneOf` share a proposal, which is restored once.
             if matching::is_lookalike(locked, &proposals[position]) || !visited.insert(position) {
                 continue;
@@ -77,8 +78,8 @@ pub fn restore(
             Some(inferred) if only_edited(context, &lock.index, resource, inferred) => None,
             _ => restored::proposal(locked, inferred),
         };
-        // The resource with this create inherits the locked names. A variant that was split from a `oneOf` shares its
-        // create with the others, so it cannot claim it.
+        // Record the resource with this create as the successor, which inherits the locked names. A variant that was
+        // split from a `oneOf` shares its create with the others, so it cannot claim it.
         if let Some(proposal) = restored.as_ref().or(inferred)
             && let Some(create) = proposal.create
             && !Fact::SplitVariant.is_among(&resource.reasons)
@@ -99,8 +100,8 @@ pub fn restore(
 }
 
 /// Whether the create of the `locked` resource only edits the object that the create of `proposal` makes, as a
-/// `PUT /teams/{id}` with the title "Update a team" does. Nothing of the lock is kept then: its key is an argument,
-/// which would address somebody else's object.
+/// `PUT /teams/{id}` with the title "Update a team" does. Nothing of the lock is kept then: the locked resource takes
+/// the id as an argument, so its create would overwrite somebody else's object.
 pub fn only_edited(
     context: Context<'_>,
     index: &Index,

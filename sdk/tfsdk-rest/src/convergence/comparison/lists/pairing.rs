@@ -5,6 +5,9 @@
 //! expected    [{name: "a", port: 80}, {name: "b", port: 443}]
 //! stored      [{name: "b", port: 443}, {name: "a", port: 81}]    in a list keyed by name, the partners are [1, 0]
 //! ```
+//!
+//! The *memory* records how the server rewrites values. A *memory key*, such as `/rules/0`, says which value a fact is
+//! about. A comparison is *learning* after a write, when it builds a new memory. A read only consults the old one.
 
 use crate::convergence::comparison::Comparison;
 use crate::convergence::comparison::node::Node;
@@ -113,8 +116,8 @@ impl Comparison<'_> {
         })
     }
 
-    /// Pairs the elements by key, position or content, as declared. If the memory applies, or the elements have subsets,
-    /// the remaining ones are then paired by similarity.
+    /// Pairs the elements by key, position or content, as declared. If there are `counterparts`, or the server may add
+    /// to a member's JSON (`Equality::Subset`), the remaining ones are then paired by similarity.
     pub(super) fn pair_elements(
         &self,
         list: &Node<'_>,
@@ -123,17 +126,17 @@ impl Comparison<'_> {
         let (expected, stored) = (elements(list.expected), elements(list.stored));
         let kind = list.element_kind();
         let mut pairing = Pairing::new(kind, list.equality, expected, stored);
-        // The last pass also pairs leftover elements by their order. With counterparts, their similarity decides below.
-        let is_last_pass = counterparts.is_none();
+        // With counterparts, the leftover elements stay unpaired here, and their similarity decides below.
+        let pairs_rest_by_order = counterparts.is_none();
         match (list.kind, list.equality) {
             (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
-                pairing.by_key(key, is_last_pass)
+                pairing.by_key(key, pairs_rest_by_order)
             }
             _ if list.is_ordered() && expected.len() == stored.len() => {
-                pairing.by_position(is_last_pass)
+                pairing.by_position(pairs_rest_by_order)
             }
             _ => {
-                pairing.by_content(is_last_pass);
+                pairing.by_content(pairs_rest_by_order);
                 if counterparts.is_some() && !self.is_learning() {
                     self.unpair_rewritten(list, &mut pairing.partners);
                 }

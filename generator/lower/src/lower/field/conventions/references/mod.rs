@@ -6,7 +6,8 @@
 //! "tags": [{"id": 1, "type": "tag"}]         tag_ids      tags.*.{type=tag}.id
 //! ```
 //!
-//! The step in braces tells the runtime to wrap each id in an object, with those constants.
+//! The step in braces tells the runtime to wrap each id in an object, with those constants. A [`Row`] is one field, with
+//! its schema and path in requests (`sent`, `sent_at`) and in responses (`read`, `read_at`).
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -34,8 +35,8 @@ pub fn collapse(table: &mut Table<'_>) {
     let (api, site) = (table.api, table.site);
     for at in table.select(|row| row.sent.is_some() && !table.has_entry(row)) {
         let mut style = Style::Plain;
-        // From mapping version 4 on, "an id or the object" becomes the id. An object that is named after another one,
-        // such as `team`, is then also a reference with a name or a link beside its id.
+        // `is_publishable` holds from mapping version 4 on. "An id or the object" then becomes the id. And if a field
+        // is named after another type of object, such as `team`, it is a reference even with an optional name or link.
         if site.is_publishable {
             id_or_object::prefer_bare_ids(api, &mut table.rows[at]);
             let noun = naming::singular(&table.rows[at].name);
@@ -121,10 +122,12 @@ fn is_returned_as_sent(api: &Api, row: &Row) -> bool {
 pub fn send_ids(api: &Api, row: &mut Row, reference: &Reference) {
     let path_to_ids = shape::path_in_each(reference.is_list, &[&reference.key]);
     row.change_requests(api, |request| {
+        // The id takes the place of its wrapper object, so it gets that object's flags and description.
         let wrapper = api.schema(&request.schema);
         let ids = api.schema(&projection::follow(api, request, &path_to_ids)?.schema);
         // The id is read-only in its own object, but not as a reference.
-        Some(request.changed(api, "id", |schema| {
+        let schema_label = "id";
+        Some(request.changed(api, schema_label, |schema| {
             *schema = Schema {
                 read_only: wrapper.read_only,
                 write_only: false,
@@ -137,9 +140,9 @@ pub fn send_ids(api: &Api, row: &mut Row, reference: &Reference) {
             };
         }))
     });
-    let wrapper = format!("{{{}}}", reference.constant);
+    let wrapping_step = format!("{{{}}}", reference.constant);
     row.sent_at.extend(shape::path_in_each(
         reference.is_list,
-        &[&wrapper, &reference.key],
+        &[&wrapping_step, &reference.key],
     ));
 }
