@@ -12,6 +12,8 @@
 //! ```
 //!
 //! Grades are ordered from `Different` (drift) up to `Equal`, so `max` picks the better of two.
+//!
+//! The *memory* records how the server has rewritten earlier writes, and `keys.old` locates this value in it.
 
 use super::Comparison;
 use super::node::{Keys, Node, Role};
@@ -27,6 +29,7 @@ impl Comparison<'_> {
         if node.within.omitted {
             return equal_or_different(self.is_unsent_value_explained(node, keys));
         }
+        // These are the stored objects of a list that pair with no configured one.
         if node.role == Role::ExtraElements {
             return self.grade_extra_elements(node, keys);
         }
@@ -36,6 +39,7 @@ impl Comparison<'_> {
         if self.is_back_at_default(node, keys) || self.is_known_rewrite(node, keys) {
             return Resemblance::Equal;
         }
+        // Any value may be or contain a survivor. This is `Different` unless the comparison accepts survivors.
         let as_survivor = self.grade_survivor(node, keys);
         if as_survivor == Resemblance::Equal || is_imported_create_only_secret(node) {
             return Resemblance::Equal;
@@ -46,7 +50,8 @@ impl Comparison<'_> {
         if let Some(grade) = self.grade_reordering(node) {
             return grade;
         }
-        // The server has ignored the change, but a comparison of the values alone would accept them.
+        // The server has ignored the change, but a comparison of the values alone would accept them. A tag is a
+        // discriminator, as in the variant `{"type": "cash"}`, which has no other value to compare.
         if keeps_removed_attribute(node) || ignores_tag(node) {
             return as_survivor;
         }
@@ -104,7 +109,8 @@ impl Comparison<'_> {
         {
             written.stored = stored;
         }
-        // With `Added`, the prior state also has elements that the server added, so the memory has what was sent.
+        // If the server has added elements (`Fact::Added`), the prior state has those too. Only the memory then has
+        // what the last write sent.
         let recorded = self.memory.value(&keys.old, Fact::Sent, node.kind);
         if let Some(sent_before) = &recorded
             && self.memory.has(&keys.old, Fact::Added)
@@ -130,7 +136,8 @@ fn may_be_withheld(node: &Node<'_>) -> bool {
     if node.within.secret && is_empty(node.stored) {
         return true;
     }
-    // Not even a replacement would make a create-only value appear.
+    // Not even a replacement would make a create-only value appear. `withheld` marks the other values that responses
+    // may lack although the API has stored them.
     node.stored.is_null() && (node.within.create_only || node.within.withheld)
 }
 

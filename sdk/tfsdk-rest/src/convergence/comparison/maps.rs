@@ -23,12 +23,14 @@ type Entries = BTreeMap<String, Value>;
 impl Comparison<'_> {
     /// Compares a map, and returns it for the state.
     ///
-    /// The state usually hides the entries that the server has filled in. But a read shows them if it is the first to
-    /// put the map into the state, or if the state has one of them already. Otherwise a configuration could match the
-    /// map although no write has warned of those entries.
+    /// The state usually hides the entries that the server has *filled in*, as `b` in the second row above. But a read
+    /// shows them if it is the first to put the map into the state, or if the state has one of them already. If it hid
+    /// `b` then, a configuration of `{"a": "1"}` would have no diff, although no write has warned of `b`.
     pub(super) fn map(&mut self, stored: &Entries, node: &Node<'_>) -> Value {
         let compared = self.entries(stored, node);
-        if self.against != Against::State || node.keys.is_none() || is_empty(&compared) {
+        // `node.keys` are not the map's keys. They locate it in the memory, which knows the filled entries.
+        let has_memory_keys = node.keys.is_some();
+        if self.against != Against::State || !has_memory_keys || is_empty(&compared) {
             return compared;
         }
         let is_hidden = |key: &String| member(&compared, key).is_null() && !stored[key].is_null();
@@ -60,13 +62,16 @@ impl Comparison<'_> {
         if is_absent(&entry, key) && !has_expected_key {
             return None;
         }
-        // A server need not store a null entry, and a map that is unknown or null has no keys to compare.
+        // Whether each side counts as having the key. The server does for an entry that is expected to be null, since
+        // it need not store that. An expected map that is unknown or null has no keys to compare, so it accepts any.
         let is_stored = stored.contains_key(key) || entry.expected.is_null();
         let is_expected = has_expected_key || expected.is_none();
         if is_expected != is_stored {
+            // A missing or extra key is a difference even if its value is empty.
             entry.role = Role::OneSidedEntry;
         }
         entry.within.omitted = self.omits(&entry);
+        // A write records if the entry first came from an import or a refresh, since it may be the server's own.
         self.learn_unknown_origin(&entry);
         let verdict = self.classify(&entry);
         let is_same = matches!(verdict, Verdict::Same);

@@ -26,17 +26,18 @@ impl Comparison<'_> {
         let has_unreturned_variant = expects_unreturned_variant(attributes, node.expected);
         let in_schema = attributes.iter().filter(|attribute| attribute.is_shown());
         Value::object(in_schema.map(|attribute| {
-            let config = self
+            let config_if_write = self
                 .is_learning()
                 .then(|| configured(attribute, node.config));
             let mut child = node.member(attribute, &stored);
-            if let Some(config) = config.as_deref() {
+            if let Some(config) = config_if_write.as_deref() {
                 // A write learns from each attribute.
                 child.config = config;
                 child.within.omitted = self.omits(&child);
                 self.learn_member(node, &mut child);
             } else {
-                // A read needs keys only where the memory has facts.
+                // `keys` locate a value in the memory, which records how the server has rewritten earlier writes. A
+                // read only looks such facts up, so it drops the keys of a value that has none.
                 child.keys.take_if(|keys| !self.memory.covers(&keys.old));
             }
 
@@ -44,7 +45,8 @@ impl Comparison<'_> {
             // if it is declared so, and an unset one must stay null.
             let is_computed_in_plain_type = node.within.plain_type && attribute.may_be_computed();
             // A variant that responses cannot show may come back as another one, which is no drift.
-            let is_misread_variant = has_unreturned_variant && attribute.is_form();
+            let is_variant = attribute.is_form();
+            let is_misread_variant = has_unreturned_variant && is_variant;
             if child.expected.is_null() && (is_computed_in_plain_type || is_misread_variant) {
                 return (attribute.name, Value::Null);
             }
@@ -141,5 +143,6 @@ fn counts_as_omitted(attribute: &Attribute, stored: &Value) -> bool {
     if is_variant || attribute.provider_default().is_some() {
         return false;
     }
+    // Variants that the document does not declare are read as null, so a list of only those counts as empty.
     is_empty_for(attribute, stored) || has_only_unknown_variants(&attribute.kind, stored)
 }

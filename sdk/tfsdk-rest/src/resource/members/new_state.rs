@@ -1,7 +1,8 @@
 //! Decides which elements of a list go into the state after its write.
 //!
-//! After a failure, each slot has the result of its last confirmed request. A *doubtful* request, such as one that has timed
-//! out, may or may not have been applied, so one more read decides:
+//! A *slot* tracks one element during the write. Its `state` is null while the element does not exist. After a failure,
+//! it is the result of the element's last confirmed request. A *doubtful* request, such as one that has timed out, may
+//! or may not have been applied, so one more read decides:
 //!
 //! | Doubtful request | The state has |
 //! | --- | --- |
@@ -26,6 +27,7 @@ impl Session<'_> {
         for slot in &self.slots {
             if let Some(element) = slot.planned.map(|index| &mut states[index]) {
                 fill_unknown_inside(element, &slot.state);
+                // Terraform allows no unknown value after an apply, and this removes any that are left.
                 *element = plan_or_prior(self.list.members(), element, &slot.state);
             }
         }
@@ -84,14 +86,11 @@ impl Session<'_> {
                 _ => Value::Null,
             };
         }
-        // No refresh could tell whether the update has replaced a value that reads hide.
+        // No refresh could tell whether the update has replaced a value that reads hide, such as a password. So
+        // the state drops the old value, and the next plan shows a diff.
         let changed = Vec::from_iter(edit.members.iter().map(|member| member.name));
-        forget_unread(
-            self.list.members(),
-            &changed,
-            self.decided_of(slot),
-            &mut state,
-        );
+        let element_as_sent = self.decided_of(slot);
+        forget_unread(self.list.members(), &changed, element_as_sent, &mut state);
         state
     }
 }

@@ -60,10 +60,12 @@ impl<'a> Switching<'a> {
     ) -> Result<(), Failure> {
         let is_first_after_create = self.decision.phase == Phase::Create && self.touched.is_empty();
         if is_first_after_create {
+            // The server may be slow to show what the create itself has set, and a switch must not set it again.
             self.take_created_values();
             self.await_created_values(object).await?;
         }
-        if !self.read_if_outdated(object).await? {
+        let exists = self.read_if_outdated(object).await?;
+        if !exists {
             return Err(not_found());
         }
         let goal = self.goal(switch);
@@ -83,7 +85,8 @@ impl<'a> Switching<'a> {
         switch: &'static Switch,
         object: &mut Value,
     ) -> Result<(), Failure> {
-        if !self.read(object).await? {
+        let exists = self.read(object).await?;
+        if !exists {
             return Ok(());
         }
         // The route may also need switches of the update, to meet the requirements of `switch`.
@@ -132,6 +135,7 @@ impl<'a> Switching<'a> {
             let before_write = baseline.as_ref().map(|read| at(&read.value, address));
             let was_reset_by_this_write = before_write == Some(&*wanted);
             if was_reset_by_this_write && self.routes.leading_to(address, wanted).is_some() {
+                // `wanted` stays in the goal, so the route restores it. This only reports the extra request.
                 self.exchange.adapt(Adaptation::RepeatFollowUp);
             } else {
                 wanted.clone_from(&self.current[address]);

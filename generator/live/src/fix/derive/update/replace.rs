@@ -42,7 +42,8 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
                     error.status
                 )
             }
-            // A log of format 1 must replay to the fix that it first gave. Other runs only suggest it.
+            // The update was accepted, but ignored. The replay of a saved log in the oldest format must give the fix
+            // that its run gave. Other runs only suggest it, in `doubtful_replacements`.
             Some(_)
                 if facts.table.is_of_format_1 && is_ignored_by_update(facts, path, argument) =>
             {
@@ -60,9 +61,11 @@ fn is_candidate<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> bo
     let is_updated_in_place = facts
         .attribute(path)
         .is_some_and(|attribute| !attribute.replaces);
+    // The control is the error of an update that changes nothing. If there is one, the argument is not to blame.
     let fails_without_change = argument.control.is_some();
     is_updated_in_place
         && !fails_without_change
+        // `At`: the read after the create has the test value unaltered.
         && matches!(in_create(facts, path, argument), Some(Trace::At(_)))
 }
 
@@ -84,7 +87,8 @@ pub fn doubtful_replacements(table: &Table, analysis: &Analysis, test_plan: &Tes
     let evidence = "a create stores it, and an update is accepted but does not; first rule out that the server limits the value, \
         applies it later, or needs another argument or operation for it";
     let ignored = table.arguments.iter().filter(|(path, argument)| {
-        // An update that stores the second object's value has only ignored an invalid test value.
+        // The twin is a second test object. If an update stores the number that the server gave the twin, such as a
+        // `position` of 2, then updates work, and only the test value was invalid.
         !test_plan.replaces(path)
             && !argument.takes_twins_value
             && is_ignored_by_update(&facts, path, argument)

@@ -5,6 +5,8 @@
 //! | A create without `colour`: "colour is required" | `default: null`; a new argument if the document lacks it |
 //! | An update of `motto` without `rank`: "rank is required" | A `default`, a larger body, and last `required` |
 //! | Every update that repeats `code`: "code cannot be changed" | An `update.body` without `code` |
+//!
+//! `path` is the argument whose check has failed, such as `motto` in the second row.
 
 use super::{Proposals, TOP_LEVEL, update_body_fixes};
 use crate::body;
@@ -29,11 +31,11 @@ impl Proposals<'_> {
         let evidence = format!("a create without it returns {}", rejection.status);
         let mut fixes = Vec::new();
         for (name, attribute) in named_arguments(self.test_plan, &rejection.body) {
-            let is_optional =
-                attribute.presence != Presence::Required && !self.test_plan.is_overridden(name);
+            let is_optional = attribute.presence != Presence::Required;
+            let has_users_test_value = self.test_plan.is_overridden(name);
             // `default: null` makes the create send null, which is of no use if that was just rejected.
             let has_refused_null = sent_value(rejection, attribute).is_some_and(Json::is_null);
-            if is_optional && !has_refused_null {
+            if is_optional && !has_users_test_value && !has_refused_null {
                 fixes.push(Fix::attribute(name, "default", Json::Null, &evidence));
             }
         }
@@ -66,7 +68,7 @@ impl Proposals<'_> {
                         .into_iter()
                         .map(|value| Fix::attribute(name, "default", value, &evidence)),
                 );
-                // The checked argument itself is not made required here: `unconfigured` decides that.
+                // The checked argument itself is not made required here: the module `unconfigured` decides that.
                 if name != path {
                     requirements.push(Fix::attribute(name, "required", true, &evidence));
                 }
@@ -87,8 +89,9 @@ impl Proposals<'_> {
         let Some(rejection) = failure.rejection() else {
             return Vec::new();
         };
-        let mut checks = self.outcome.cells.keys();
-        if checks.any(|(_, argument)| self.outcome.is_proven(Step::Update, argument)) {
+        let has_working_update = (self.outcome.cells.keys())
+            .any(|(_step, argument)| self.outcome.is_proven(Step::Update, argument));
+        if has_working_update {
             return Vec::new();
         }
         let mut updatable = arguments(&self.test_plan.resource.attributes, TOP_LEVEL);

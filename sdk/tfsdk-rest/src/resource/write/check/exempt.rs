@@ -5,6 +5,8 @@
 //! | `note` goes from `""` to null | The server's value stays empty | `changes_only_state` |
 //! | `password` is configured after an import | The object may have it already | `changes_only_state` |
 //! | `force`, a parameter of the delete | The API does not store it | `is_for_the_api` |
+//!
+//! A `chain` is the changed attribute, after those that contain it: `[login, password]` for `login.password`.
 
 use super::can_update;
 use crate::convergence;
@@ -41,8 +43,10 @@ pub(super) fn changes_only_state(
     // An imported object may already have the configured value, which the import could not read, or read only as a
     // mask.
     let record = resource.private.get();
+    // No read shows such a value, so null means "not set" only if Terraform is known to have created the object.
     let was_never_known = !record.created && prior.is_null() && is_unreadable(chain);
     let attribute = chain[chain.len() - 1];
+    // `is_unread`: the `prior` secret is empty, a mask or a hash, which cannot be compared with `wanted`.
     let was_imported_as_mask =
         record.was_imported() && convergence::is_unread(attribute, prior, wanted);
     was_never_known || was_imported_as_mask
