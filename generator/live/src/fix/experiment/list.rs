@@ -59,6 +59,7 @@ impl Experiment<'_> {
             .test_plan
             .skipped_and_empty(&test_object.read)
             .is_some();
+        // `compares_list` only steers this experiment. `is_list_incomparable` tells `derive` not to use the list.
         self.compares_list = element.is_some() && !lacks_value && !has_unseen_argument;
         self.table.is_list_incomparable |= lacks_value;
         self.table.listed.push(Listed {
@@ -99,9 +100,11 @@ impl Experiment<'_> {
                 .is_some_and(|keys| select(&comparison.read, keys) == opposite)
         };
         if !self.table.listed.iter().any(has_opposite) {
+            // While a comparison is expected, `update` requests the list before the read (see `early_list`).
             self.expect_comparison();
             let write = self.update(encoding, path, &opposite).await;
             self.expect_no_comparison();
+            // A rejected update has no reads, and leaves nothing to compare or to undo.
             write.reads()?;
             self.compare_with_list(&self.object.clone(), After::Update)
                 .await;

@@ -64,9 +64,13 @@ impl Experiment<'_> {
     /// and the read after the update.
     pub(super) async fn update(&mut self, encoding: &Encoding, path: &str, value: &Json) -> Write {
         let before = self.object.read.clone();
-        let original_object = (self.table.first_config(), &*self.object.instance.marker);
-        // The changes include the argument's companions, which it needs or excludes.
-        let changes = self.fixture.changes(original_object, path, value).await;
+        let first_config_and_marker = (self.table.first_config(), &*self.object.instance.marker);
+        // The changes include the argument's companions, which it needs or excludes. An update that removes the
+        // argument or restores its first value also gives them their values from the first configuration.
+        let changes = self
+            .fixture
+            .changes(first_config_and_marker, path, value)
+            .await;
         let sent = match self.update_request(encoding, &changes) {
             Ok(request) => self.send_write(&request).await,
             Err(why) => Err(Response::unsent(why)),
@@ -93,6 +97,7 @@ impl Experiment<'_> {
             body::set(&mut self.object.instance.config, &path, value);
         }
         self.follow_id(&exchange, path).await;
+        // If the list is going to be compared with the read, requesting it first saves a request.
         self.list_early(self.object.index).await;
         self.await_change(&exchange, &before, value).await;
         Write::Accepted {
@@ -143,6 +148,7 @@ impl Experiment<'_> {
             }
             if !pauses.next().await {
                 // The server has probably ignored the value, and may ignore many more, so later waits are short.
+                // A removal (a null `value`) that changes nothing does not shorten them.
                 if is_lag_unmeasured && !value.is_null() {
                     self.longest_read_lag = FIRST_READ_LAG / 8;
                 }

@@ -54,8 +54,8 @@ impl ResourceTest<'_, '_> {
             return Ok(());
         }
         self.add_derived(&earlier.outcome);
-        let is_unchanged = self.best.has_run();
-        if is_unchanged {
+        // Adding a line clears the outcome. If there still is one, nothing was added, and nothing is left to run.
+        if self.best.has_run() {
             return Ok(());
         }
         self.best.outcome = self
@@ -65,6 +65,7 @@ impl ResourceTest<'_, '_> {
         if self.best.outcome.is_finished {
             self.learn_routes().await;
         }
+        // The tests of child resources wait until this one, their parent, can be created and destroyed.
         self.release_children(&self.best.outcome);
 
         self.before_derived = self.trial_to_beat(earlier).await;
@@ -91,8 +92,8 @@ impl ResourceTest<'_, '_> {
         Ok(())
     }
 
-    /// If the baseline was skipped, a trial takes its place that has only observed lines, which raw requests have
-    /// proven.
+    /// If the baseline was skipped, `before_derived` or else the best trial stands in for it. That trial may have only
+    /// lines of `Kind::Observed`, which raw requests have proven.
     fn adopt_baseline(&mut self) {
         if self.baseline.is_none() {
             let mut trials = self.before_derived.iter().chain([&self.best]);
@@ -107,8 +108,11 @@ impl ResourceTest<'_, '_> {
         let earlier = self.before_derived.clone();
         if let Some(earlier) = &earlier {
             self.drop_harmful(earlier).await;
+            // If the new lines together repair nothing, they go at once.
             self.drop_if_useless(earlier).await;
         }
+        // `prune` tests each line by leaving it out. It skips the *evident* ones, whose need the experiment has shown.
+        // Until a baseline has run, it also skips the *routes*, such as `delete`, without which objects would remain.
         self.keep_evident_lines();
         self.prune(Routes::Exempt).await;
         if let Some(earlier) = earlier {

@@ -1,6 +1,6 @@
 //! Builds a list of objects for a full update of its parent, such as `PUT /clusters/7`, which would delete the elements that
 //! it omits. They go back as they were read, since their own requests make the changes. But a read hides secrets and may
-//! lag, so those values come from the plan. No IO.
+//! lag, so secrets come from the plan, and so do unchanged arguments for which the read has an outdated value. No IO.
 //!
 //! ```text
 //! read:          {"name": "web", "size": 1, "token": "****"}
@@ -66,6 +66,7 @@ pub(crate) fn list_to_send_back(
     let masks = Masks::of(resource.declaration.attributes, content, no_decoded_read);
     let mut json = masks.strip_value(read, attribute);
     let update = resource.declaration.binding.update.as_ref();
+    // A full body erases what it omits. So does a partial one, if the private state has noted that of this server.
     let erases_omitted = update.is_some_and(|update| View::of(update) == View::Whole)
         || resource.memory().blanks_omitted();
     let had_masks = json != *read;
@@ -76,6 +77,7 @@ pub(crate) fn list_to_send_back(
     let Json::Array(json_elements) = &mut json else {
         return Some(json);
     };
+    // `wanted` is the plan together with the configuration's write-only values.
     let [config_list, wanted_list, prior_list] =
         [content.config, decision.wanted(), content.prior].map(|parent| Snapshot::of(list, parent));
     let mut has_foreign = false;

@@ -46,6 +46,7 @@ pub(crate) async fn warn_of_foreign_secrets(
     let (attributes, binding) = (declaration.attributes, declaration.binding);
     let mut shared =
         (binding.owns_listed.iter()).filter_map(|address| declared(attributes, address));
+    // A plan that replaces the object sends no update, and is not checked.
     let is_replacement = !response.requires_replace.is_empty();
     if !shared.any(holds_secrets) || is_replacement {
         return;
@@ -180,10 +181,12 @@ fn missing_secrets(
     let owned = [at(content.plan, address), at(content.prior, address)];
     let stored = at(current, address);
     let (_, foreign) = shared_collections::split(declaration, (address, attribute), &owned, stored);
+    // Nothing is at risk if there are no foreign elements, or if they are map entries that a merge patch leaves out.
     if !shared_collections::resends_foreign(operation, &foreign) {
         return Vec::new();
     }
     let mut masks = Masks::of(declaration.attributes, content, current);
+    // In foreign elements, any attribute that reads should not return is presumed to be masked, secret or not.
     masks.is_foreign = true;
     let [stored_json, foreign_json] =
         [stored, &foreign].map(|value| untyped::json(value).unwrap_or_default());

@@ -31,6 +31,7 @@ pub(crate) fn warn_of_unplanned(
     let (exchange, content) = (written.exchange, written.content);
     let declaration = written.resource.declaration;
     let compared = &observed.compared;
+    // Both depart from the plan: `similar` has the values that the server has only changed to a similar one.
     for difference in compared.differences.iter().chain(&compared.similar) {
         named.insert(observations::address(declaration, &difference.path));
     }
@@ -52,6 +53,8 @@ pub(crate) fn warn_of_unplanned(
 fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     let (resource, exchange, content) = (written.resource, written.exchange, written.content);
     let (declaration, attributes) = (resource.declaration, resource.declaration.attributes);
+    // `before.stored` is the object as the server returned it, and `before.state` the state that a refresh would have
+    // made of it. Both are only valid for the arguments that are named in `before.read`.
     let before = before::before_writes(resource, exchange);
     let mut arguments = Vec::from_iter(before::readable_arguments(declaration));
     arguments.retain(|argument| before.read.contains(argument.name));
@@ -134,7 +137,8 @@ pub(super) fn hidden_by_conversions(
     };
     let mut changes = compare(before.raw(), raw_after);
     // The mapping may also give an operation an expression for its whole response. That runs before the conversions of
-    // attributes, and may hide a change too.
+    // attributes, and may hide a change too. So its inputs are compared as well. Each is `None` if the operation has no
+    // such expression.
     let [received_before, received_after] = exchange.pre_read().as_received();
     if let Some(received_before) = &received_before {
         changes.extend(compare(

@@ -76,8 +76,9 @@ impl<'a> Attempt<'a> {
             inferred.outcome.doubts.clone_from(&as_inferred.doubts);
         }
         let mut deferred = ResourceMapping::at(&entry.position);
-        // Lowering rejects an entry for `title` if only the lock has that name. Such entries are taken out, and applied
-        // after the merge. If there are none, the errors are real and the attempt fails.
+        // If the lock has an attribute `title` that inference calls `name`, lowering rejects the mapping's entry for
+        // `title`. Such entries are taken out, and applied after the merge. If there are none, the errors are real and
+        // the attempt fails.
         if inferred.sink.has_errors() {
             deferred.attributes = deferred::take(self, &mut entry)?;
             inferred = self.lower_with(Some(&entry))?;
@@ -107,12 +108,14 @@ impl<'a> Attempt<'a> {
         ))
     }
 
-    /// The changed keys of the entry, and those whose decisions the lock has had to give up.
+    /// The keys of the mapping entry that have changed since the lock recorded their digests, and those whose decisions
+    /// the lock has had to give up.
     fn changed_keys(self, concessions: &Concessions) -> Changed {
         let context = self.subject.context;
-        let entry = entry::of_resource(context, &self.subject.proposal.name, self.locked);
+        let entry_in_mapping =
+            entry::of_resource(context, &self.subject.proposal.name, self.locked);
         // Only what the author wrote counts. `subject.entry` may also have keys that inference has found.
-        let entry = entry.or(self.subject.user_entry());
+        let entry = entry_in_mapping.or(self.subject.user_entry());
         let digests = Digests::of_resource(context, entry, self.locked);
         let mut changed = digests.changed_since(&self.locked.reasons);
         for key in concessions.mapping_keys() {
@@ -125,6 +128,7 @@ impl<'a> Attempt<'a> {
     pub fn lower_with(self, entry: Option<&ResourceMapping>) -> Option<Trial<Resource>> {
         let Trial { outcome, sink } = try_lower(self.subject.with_entry(entry), self.variant);
         let mut outcome = outcome.ok()?;
+        // An unchanged `from` or `undocumented` keeps the meaning that it had in the release that wrote the lock.
         keep_literal_lines(self.locked, &mut outcome);
         Some(Trial { outcome, sink })
     }

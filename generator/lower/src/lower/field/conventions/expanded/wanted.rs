@@ -7,8 +7,11 @@
 //! | `owner_id: 7` | `owner_name: "ann"` | No |
 //! | `owner_id: "u7"` | `owner: "ann"` | No: that string may be a name |
 //!
-//! The *stem* of `owner_id` is `owner`; see `names`. A row's `sent` and `read` are its schemas in requests and
-//! responses.
+//! A *key* is a property that selects another object, such as its `id` or `name`. The name `owner_id` has the *stem*
+//! `owner`, and *names a key* by its suffix, while `owner` names none. `KeyedName::keys` has the properties that the
+//! suffix may mean, such as `id` and `uuid`; see `names`.
+//!
+//! A row's `sent` and `read` are its schemas in requests and responses.
 
 use super::names::{self, KeyedName};
 use super::path;
@@ -128,7 +131,7 @@ impl<'a> Wanted<'a> {
             (false, true) => {
                 returned.means_id() || self.hinted_keys().any(|key| returned.keys.contains(&key))
             }
-            // The lists `tag` and `tags`
+            // The lists `tag` and `tags`, but not `tag_details`, whose suffix stands for copies of whole objects.
             (false, false) => self.is_list && names::stem_of_copy(&row.name).is_none(),
         }
     }

@@ -7,7 +7,7 @@
 //! | A natural key | `tags: [{name, slug}]`, beside `GET /tags/{id}` | `name` |
 //!
 //! The *target* is the selected object, and `target` finds its collection in the API. A *natural key* is one that
-//! users choose, such as a name.
+//! users choose, such as a name. A [`Row`] is one field, with its schemas in requests (`sent`) and responses (`read`).
 
 use crate::lower::field::conventions::nouns::is_same_noun;
 use crate::lower::field::conventions::{Row, Table, references, shape};
@@ -94,7 +94,9 @@ impl Candidate<'_> {
     fn id_in_target_schema(&self) -> Option<Key> {
         let api = self.table.api;
         let returned = shape::element(api, self.row.read.as_ref()?);
-        if self.ids().next().is_none() || returned.position != self.object.position {
+        // A schema's position in the document identifies it.
+        let is_same_schema = returned.position == self.object.position;
+        if self.ids().next().is_none() || !is_same_schema {
             return None;
         }
         let target = self.target()?.response;
@@ -154,11 +156,12 @@ impl Candidate<'_> {
         let target = self.target()?;
         let noun = naming::singular(&self.row.name);
         let is_named_after_target = noun.ends_with(&target.noun) || target.noun.ends_with(&noun);
-        // If the target has no more than the lone key, the object is no excerpt of it.
+        // `{name}` refers to a tag that is `{id, name}`. If the tag is only `{name}` too, requests have all of it.
         let is_whole_target = self.has_lone_property()
             && self.object.properties().len() >= target.response.properties().len();
         let has_id = self.ids().next().is_some();
-        if !is_named_after_target || is_whole_target || has_id || self.row.read.is_none() {
+        let is_read_back = self.row.read.is_some();
+        if !is_named_after_target || is_whole_target || has_id || !is_read_back {
             return None;
         }
         Some(Key {
