@@ -21,7 +21,7 @@ impl Experiment<'_> {
     /// Sends a write and waits for the task that it may start. A failed task counts as a rejection. The error has the
     /// status 0 if nothing was sent.
     pub(super) async fn send_write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
-        // The recorded traffic starts afresh with each write.
+        // The recorded traffic starts afresh with each write, and a list that was fetched before it is outdated.
         self.context.server.take_traffic();
         self.discard_early_list();
         let exchange = self
@@ -72,12 +72,14 @@ impl Experiment<'_> {
     ) -> Option<()> {
         let server = &self.context.server;
         test_object.read = server.look_up(test_object.index).await.found()?;
+        // A busy status may show in either of the two. `settled` gives `None` if it does not, or if it never ends.
         for response in [test_object.read.clone(), write_response.clone()] {
             // The write's response may be a task, whose status is not the object's.
             let is_same_object = crate::body::is_marked(&response, &test_object.instance.marker);
             if is_same_object
                 && let Some(settled) = self.fixture.settled(test_object.index, &response).await
             {
+                // The table keeps the first example of the object while it is busy, and afterwards.
                 self.table
                     .settling
                     .get_or_insert([response, settled.clone()]);

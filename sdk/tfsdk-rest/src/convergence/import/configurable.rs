@@ -81,7 +81,8 @@ fn implied_zero(attribute: &Attribute) -> Option<Value> {
     match (attribute.presence, attribute.kind) {
         (Presence::Required, Kind::Boolean) => Some(Value::Bool(false)),
         (Presence::Required, Kind::Integer | Kind::Number) => Some(Value::from(0_i64)),
-        // The state gets a default that is zero. A validator other than a range might make it conflict with a sibling.
+        // An optional argument gets its declared default, if that is zero. Not so with a validator other than a range,
+        // which might make the value conflict with a sibling.
         (Presence::OptionalComputed, _) if attribute.validators.iter().all(is_bound) => {
             literal_value(&attribute.kind, attribute.default?).filter(is_zero)
         }
@@ -136,15 +137,16 @@ fn is_redundant(
     if value.is_null() || attribute.presence == Presence::Required {
         return false;
     }
-    // Hiding the create-only value that the practitioner chose to configure would replace the object.
+    // A create-only value stays: if the state had null and the user configured it, the plan would replace the object.
     if attribute.replaces && !is_zero(value) {
         return false;
     }
-    let is_derived_from_id = attribute.presence == Presence::Optional
+    // As `owner_url = "/users/7"` beside `owner_id = 7`.
+    let is_url_of_sibling_id = attribute.presence == Presence::Optional
         && is_link_of_reference(siblings, attribute, object);
     // The server returns a zero value for an unset argument, but a configuration may set it only with a sibling.
     let is_stray_zero = is_zero(value) && lacks_required_sibling(attribute, object);
-    is_derived_from_id
+    is_url_of_sibling_id
         || is_stray_zero
         || is_of_another_variant(attribute, object)
         || loses_conflict(siblings, attribute, object)

@@ -9,6 +9,9 @@
 //! | Nothing restores it | `default: server` |
 //!
 //! There is no fix if the model already has the argument as optional and computed, and removes it in a way that works.
+//!
+//! `working_removals` has the ways of clearing the argument that the test has seen to work, and is `None` if it tried
+//! none. `usual_removal` is the way that the provider tries first.
 
 use super::optional_argument::OptionalArgument;
 use crate::fix::derive::Fix;
@@ -60,10 +63,12 @@ impl OptionalArgument<'_> {
 
     /// Whether only a request with the initial value itself is known to restore it.
     fn must_send(&self, initial: &Json) -> bool {
+        // A boolean cannot have `clear: reset`, which plans `false` whatever the server fills in.
         if self.is_boolean() {
             return true;
         }
-        if self.working_removals.is_some() {
+        let has_tried_removals = self.working_removals.is_some();
+        if has_tried_removals {
             return self.works(Removal::Initial) && !self.can_reset();
         }
         // No removal was tried, so the value decides. A setting, such as a number or a member of an enum, is safe to
@@ -103,7 +108,8 @@ impl OptionalArgument<'_> {
         let has_changing_member = members
             .values()
             .any(|member| member.plan == PlanRule::ChangesOnUpdate);
-        // The provider cannot distinguish values that a removal left from values that the server filled in.
+        // Removing the object sends a reset. Values in its optional members may then be left over or filled in by the
+        // server, and the provider cannot distinguish the two.
         let is_partly_emptied =
             self.attribute.effective_reset().is_some() && has_member(Presence::Optional);
         keeps_prior_value && (has_changing_member || is_partly_emptied)

@@ -1,4 +1,5 @@
-//! Repairs a misfit of a merged type in place, where the document leaves only one fix.
+//! Repairs a misfit of a merged type in place, where the document leaves only one fix. A *merged* type combines the
+//! lock with inference, and a *misfit* is something that it sends or expects and the document does not allow.
 //!
 //! | The document now | Repair |
 //! | --- | --- |
@@ -53,10 +54,11 @@ fn repair(
             let object = merged.find_mut(address)?.kind.object_mut()?;
             add_constant(object, property, value, role)?;
         }
-        // The request requires a value that it may lack: in the body of an update, or anywhere else.
+        // The document requires a value that the provider may omit. An update's body then always has it. For any other
+        // request or a parameter, the user must configure it.
         (Fault::Optional, Role::Update) if is_in_body => update?.always.push(address.to_owned()),
         (Fault::Optional, _) => make_required(merged.find_mut(address)?),
-        // Responses lack a computed attribute or have it in another type, and inference has no substitute.
+        // Responses lack a computed attribute or have it in another type (`Refused`), and inference has no substitute.
         (Fault::Absent | Fault::Refused, Role::Read)
             if inferred.is_none() && merged.find(address)?.presence == Presence::Computed =>
         {
@@ -92,6 +94,7 @@ fn add_constant(
         return Some(name.clone());
     }
     let mut name = naming::property(property).ok()?;
+    // An attribute that does not send this property may have the name, such as a computed `type`.
     while object.contains_key(&name) {
         name.insert_str(0, "sent_");
     }

@@ -5,6 +5,9 @@
 //! If `size = 2` was planned and the server has 1 even after the repair, the state gets 2, as Terraform demands, the apply
 //! warns, and the next refresh shows the 1.
 //!
+//! A *survivor* is a value that the configuration lacks and no request has removed, and that the server may have set.
+//! The *findings* are the differences that remain after the write.
+//!
 //! | Question | Module |
 //! | --- | --- |
 //! | Which state results from a read? | `refresh` |
@@ -86,7 +89,8 @@ pub(crate) async fn settle(
     let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
 
     if survivors::needs_another_apply(written, &repairs) {
-        // With this mark, the next apply accepts the values that it cannot remove either.
+        // One failed repair does not show that the server insists on the survivors. With this mark, the next apply
+        // accepts those that it cannot remove either.
         observed.compared.learned.mark_missed_write();
     } else {
         observed = survivors::accept_survivors(written, observed, diagnostics);
@@ -107,6 +111,7 @@ pub(crate) async fn settle(
     warned.extend(lowered::warn_of_lowered(written, &observed, diagnostics));
     unplanned::warn_of_unplanned(written, &observed, warned, diagnostics);
     record_substitutes(written, &mut observed);
+    // A sent value that the response lacks altogether may be stored all the same, so it is recorded as unconfirmed.
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
     Settled {
         state: warn_and_save(written, observed, diagnostics),

@@ -87,6 +87,7 @@ impl Resource for LaidOut {
         let proposed = take(&mut response.plan);
         let declared_proposal = translator.declared(&proposed);
         response.plan = declared_proposal.clone();
+        // The engine has already listed the replacements that the schema demands, by their presented paths.
         translator.declare_replacements(&prior, response);
         let declared = ModifyPlanRequest {
             config: &config,
@@ -131,6 +132,7 @@ impl Resource for LaidOut {
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let translator = &self.translator;
         let prior = &translator.declared(request.prior);
+        // A state may have the ids only inside a derived attribute, such as `id = "north/7"`. That must be parsable.
         if let Err(failure) = translator.check_derived(request.prior, prior) {
             let summary = format!("Cannot read {}", translator.resource.type_name);
             return failure.report(summary, &mut response.diagnostics);
@@ -212,6 +214,7 @@ impl Resource for LaidOut {
         mut request: UpgradeIdentityRequest<'_>,
         response: &mut UpgradeIdentityResponse,
     ) {
+        // With a predecessor, `identity_schema` adds this offset to the declared version.
         if self.translator.layout.predecessor.is_some() {
             request.version -= FOREIGN_IDENTITIES;
         }

@@ -49,6 +49,7 @@ fn declared_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp>
             operation,
         ));
         let sets_nothing = attributes.is_empty();
+        // With `exact_writes`, a follow-up that sends only `limits.cpu` is not due for a configured `limits.memory`.
         attributes.retain(|attribute| {
             is_configured(attribute, config)
                 && unchanged::has_changed_part(resource, operation, attribute, &decision)
@@ -74,6 +75,7 @@ fn left_to_update(
     let decision = write::decision(declaration, Content::of_arguments(config));
     decision.walk(&mut |attribute, chain, step| {
         let is_top_level = chain.len() == 1;
+        // `step.wanted` is the value in `config`. `is_configured` also counts the provider's default.
         let is_configured_at_top = is_top_level && is_configured(attribute, config);
         let has_value = !step.wanted.is_null() || is_configured_at_top;
         // If a read shows that a nested value is missing, a repair sends it.
@@ -102,10 +104,11 @@ fn only_update_sends(
         .map_or("", |create| create.path);
     // `PUT /pets/{name}` has set the name, and an update would rename the object to it.
     let is_in_create_path = create_path.contains(&format!("{{{}}}", attribute.name));
+    let has_element_requests = members::has_members(declaration, chain[0]);
     attribute.sent == Sent::OnUpdate
         && attribute.is_shown()
         && !is_in_create_path
-        && !members::has_members(declaration, chain[0])
+        && !has_element_requests
         && !due
             .iter()
             .any(|follow_up| carries_nested(follow_up.operation, chain, Phase::Update))
