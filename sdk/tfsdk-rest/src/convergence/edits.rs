@@ -39,7 +39,7 @@ impl Decision {
 
     /// For the update of one list element: takes its ids, versions and other values that the server assigns from
     /// `stored`, a fresh read of it. The prior state may be outdated, because a request for one element may renew those
-    /// values in all.
+    /// values in all. They go into both sides, so they count as no change.
     pub(crate) fn take_assigned(&mut self, stored: &Value) {
         for address in assigned_addresses(self.attributes, self.content(), stored) {
             self.hold(&address, at(stored, &address));
@@ -93,7 +93,8 @@ impl Decision {
         followers.restore_slugs(self.plan_mut());
     }
 
-    /// Sends null for the members of each object that `content` removes, but that the request still has.
+    /// Sends null for the members of each object that `content` removes, but that the request still has. Such an object
+    /// may have to stay because it holds a shared collection with the elements of others.
     pub(crate) fn clear_members_of_removed(&mut self, content: Content<'_>) {
         null_members(
             self.attributes,
@@ -103,7 +104,8 @@ impl Decision {
     }
 }
 
-/// The addresses of the values outside collections that the server assigns.
+/// The addresses of the values outside collections that the server assigns and returns. Those are the computed
+/// attributes, and the unconfigured arguments that are left to the server, unless they are sensitive.
 fn assigned_addresses(
     attributes: &'static [Attribute],
     content: Content<'_>,
@@ -118,6 +120,7 @@ fn assigned_addresses(
         // The plan only repeats a prior value, which the server no longer has.
         let is_dropped =
             is_chosen_by_server && stored.is_null() && planned == at(content.prior, &address);
+        // A version for optimistic locking must be the latest, even if the plan has a value for it.
         let has_version = is_version(attribute) && !planned.is_null();
         let is_left_to_server = planned.is_unknown() || is_dropped || has_version;
         let is_assigned_argument = config.is_null() && !attribute.sensitive && is_left_to_server;

@@ -6,6 +6,7 @@
 //! PUT /pets/1  {"name": "b", "owner": "ann"}                   `owner` is kept, and `pin` withheld
 //! ```
 //!
+//! A property is *unmanaged* if the resource has no argument for it, and *withheld* if requests cannot send it back.
 //! A partial body needs this too if it replaces a nested object.
 
 use super::further::needs_further_reads;
@@ -34,6 +35,7 @@ pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>,
         exchange.pre_read().mark_blanks_omitted();
     }
     if needs_further_reads(write) {
+        // The *parts* are the results of the further reads, such as `GET /pets/1/owner`.
         exchange.pre_read().require_parts();
     }
     if !may_erase_unmanaged(write) || !can_send_back(write) || is_read_by_each_attempt(write) {
@@ -157,6 +159,7 @@ pub(crate) fn keep_unmanaged(
     let (declaration, content) = (resource.declaration, decision.content());
     let attributes = declaration.attributes;
     let mut pre_read = exchange.pre_read();
+    // This forgets the properties kept from an earlier read, except those that the server has demanded.
     pre_read.renew();
     for property in kept::of(attributes, content, &without_read_only(resource, json)) {
         // A property that an earlier attempt has withheld stays withheld.

@@ -9,7 +9,7 @@
 //! | `note`, configured | `"shy"` | `""` | `"shy"` | `"shy"` |
 //! | `zone`, chosen by the server | `"a"` | `"b"` | `"b"` | `"b"` |
 //! | `region`, which the server once filled in, and the state does not show | Null | Null | Null | `"eu"` |
-//! | `verified`, an unconfigured flag that the server has *lowered* | `true` | `false` | `false` | Not `true` |
+//! | `verified`, an unconfigured flag that the server has *lowered* | `true` | `false` | `false` | `false` or null |
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::take_server_choices;
@@ -45,6 +45,7 @@ impl Goal {
         if is_as_planned && !has_servers_values {
             return None;
         }
+        // The write has compared the object with the plan. This compares it again, as the next refresh would show it.
         let refreshed = settle::next_refresh(declaration, content.plan, observed);
         // The plan may have an unknown value for a removed argument. The comparison needs null there.
         let with_removals = written.decision.with_removals(content.plan);
@@ -56,6 +57,7 @@ impl Goal {
         accept_added_elements(written, observed, &refreshed, &mut target);
         take_server_choices(attributes, [content.config, &refreshed], &mut target);
         // A repair must not set a lowered flag to true again: that could undo a check of the server.
+        // This replaces the lowered flags in `object`, and returns whether there were any.
         let replace_lowered_by = |replacement: Value, object: &mut Value| {
             let addresses = replace_lowered(
                 attributes,

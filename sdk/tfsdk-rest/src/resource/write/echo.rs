@@ -42,8 +42,11 @@ pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure>
         (Body::Echo, Some(read)) => read_and_echo(write, read).await,
         _ => {
             let mut decision = read_first::keeping_changes_of_others(write);
+            // A JSON Patch may need a read, so that it can change `/tags/a` without replacing all of `/tags`.
             unchanged::narrow_json_patch(write, &mut decision).await;
-            let reply = current::send_with_current(write.with(&decision), None).await?;
+            // If an expression of the mapping names `$current`, this reads the object for it first.
+            let no_echo = None;
+            let reply = current::send_with_current(write.with(&decision), no_echo).await?;
             Ok(explain_version_conflict(reply, write.operation))
         }
     }
@@ -107,8 +110,11 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     // The read may lag behind what other resources of this run have written to the object.
     exchange.catch_up(&shared_object::recent_edits(write), &mut object);
     exchange.note_json_before_write(&object)?;
-    let object = shared_object::without_secrets_of_elements(write, exchange.writable(&object)?);
+    // The hooks and expressions for responses convert the object, and those for requests will convert the body back.
+    let converted = exchange.writable(&object)?;
+    let object = shared_object::without_secrets_of_elements(write, converted);
     let stored = response::decode(attributes, &object, "").value;
+    // This hides secrets in messages and logs. The `masks` below are the server's own, such as `****`.
     exchange.mask_secrets_of(&stored);
     read_first::note_changes_of_others(write, &stored);
 

@@ -3,7 +3,7 @@
 //!
 //! Terraform sees the *presented* view, with the resource's own entries in `labels` and all in `labels_all`. The wrapped
 //! resource adjusts the plan in the *declared* view, with all in `labels`. A *parent* is an object around `labels`, such as
-//! `metadata`.
+//! `metadata`. `self.address` is the dotted address of `labels`, such as `metadata.labels`.
 //!
 //! ```text
 //! default_labels: {env = "test"} -> {env = "prod"}
@@ -36,8 +36,10 @@ impl Split {
     /// The planned value of `labels_all`.
     fn planned_entries(&self, proposed: &Value, config: &Value, prior: &Value) -> Value {
         let proposed_own = planned_at(proposed, self.address);
+        // Both merges take the prior entries only to keep the order of a list.
         let prior_all = self.all_entries(prior);
         let configured_own = planned_at(config, self.address);
+        // This merge is unknown if a key is, since that key may turn out to override a default.
         let configured = self
             .entries
             .merged_config(&self.defaults, configured_own, prior_all);
@@ -86,6 +88,7 @@ impl Split {
         let is_changed = prior.is_null() || all != *self.all_entries(prior);
         // Configured entries must stay as proposed. Only those that the server chooses follow from the new `labels_all`.
         let own = if is_changed && self.is_server_chosen(config) {
+            // With no earlier state to go by, every entry that does not equal a default is the resource's own.
             self.entries.own(&all, &self.defaults, Previous::NONE)
         } else {
             planned_at(proposed, self.address).clone()

@@ -97,8 +97,10 @@ fn keep_optional(pair: Pair<'_>, merged: &mut Attribute) {
     if inferred.is(Fact::ResetByFollowUp) && locked.presence == inferred.presence {
         merged.reset = merged.reset.take().or(inferred.reset.clone());
     }
-    // The first refresh will find the server's value, which must not count as drift.
-    if pair.is_newly_read(merged) && merged.default.is_none() && !merged.is_form() {
+    let is_one_of_variant = merged.is_form();
+    // If the locked attribute was never read back and this one is, the first refresh will find the server's value.
+    // That must not count as drift.
+    if pair.is_newly_read(merged) && merged.default.is_none() && !is_one_of_variant {
         leave_to_server(merged);
     }
     // The document no longer allows the locked default.
@@ -126,6 +128,7 @@ fn is_required_by_api(pair: Pair<'_>, place: &Place<'_>) -> bool {
         return false;
     }
     // No body has the locked property. Inference is trusted for a parameter, and for a value that it sends elsewhere.
+    // `Sent` speaks only of request bodies, so an argument that is never sent in one is a parameter.
     let is_parameter = inferred.sent == Sent::Never && locked.sent == Sent::Never;
     is_parameter || is_sent(inferred)
 }
