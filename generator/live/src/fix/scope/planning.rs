@@ -37,6 +37,7 @@ impl Searches {
     pub fn after_failures(analysis: &Analysis) -> Self {
         let mut searches = Self::default();
         searches.assign_families(analysis, &families(analysis));
+        // No type is `pending`, that is, searched before its first lifecycle.
         searches.pending.get_mut().clear();
         searches
     }
@@ -50,7 +51,8 @@ impl Searches {
         Self::plan_families(families(&analysis), analysis, rebuild, logged)
     }
 
-    /// Plans as the runs that wrote logs of format 1 did, which withheld no write.
+    /// Plans as the runs that wrote logs of format 1 did, which withheld no write: they tried actions and bulk
+    /// writes too.
     pub(crate) fn plan_for_format_1(
         analysis: Analysis,
         rebuild: &Rebuild,
@@ -80,7 +82,8 @@ impl Searches {
         (searches, analysis)
     }
 
-    /// Chooses a resource name for each unused create that can be tested, and reports why the others cannot.
+    /// Chooses a resource name for each unused create that can be tested, and reports why the others cannot. One that
+    /// gets no name is left out without a report: no name is free, or a resource already manages the same objects.
     fn name_unused_creates<'a>(
         &self,
         analysis: &Analysis,
@@ -163,7 +166,7 @@ impl Searches {
         if is_searchable {
             self.searchable.insert(type_name.to_owned());
         }
-        // The operations of an assumed resource are only guesses, and so get no precedence.
+        // The search tries the resource's own operations first, unless it is assumed and they are only guesses.
         if !is_assumed {
             let operations = &resource.operations;
             let modelled = [&operations.read, &operations.update, &operations.delete];

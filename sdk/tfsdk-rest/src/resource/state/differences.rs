@@ -39,6 +39,7 @@ pub(super) fn warn(
         let observation = exchange.observation_of(&misfit, plan);
         return Finding::new(address, difference.mismatch, observation.as_ref());
     }
+    // A `case` has what an observation is made from: the three values at `path`, and the last response.
     let observation = exchange.case(declaration, path, [config, prior, plan], |case| {
         case.of_difference(difference)
     });
@@ -90,7 +91,8 @@ impl<'a> Argument<'a> {
 /// Why the server has another value than the plan.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Cause {
-    /// It has stored the value in a spelling that may mean the same.
+    /// It has stored something that may mean the same: another spelling, another order or further elements.
+    /// The `resemblance` of the difference says which.
     Similar,
     /// Someone else has changed it since the plan, and the update has kept that.
     ChangedByOthers,
@@ -105,6 +107,7 @@ impl Cause {
         if difference.mismatch == Mismatch::Similar {
             return Self::Similar;
         }
+        // Changes of unconfigured values since the plan, which the requests have kept on purpose.
         let changes_of_others = written
             .exchange
             .concurrent_changes()
@@ -191,7 +194,7 @@ fn advice(difference: &Difference, argument: &Argument<'_>, cause: Cause) -> &'s
     }
     let is_configured = argument.config.is_some();
     match cause {
-        // The comparison has accepted this pair, although it could not prove that both are equal.
+        // What remains is a rearranged value, such as a list in another order. It is accepted without proof.
         Cause::Similar => {
             "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
              a value that the API keeps."

@@ -47,9 +47,11 @@ pub(super) async fn take_or_guess_ids(
     if identity::is_complete(declaration, known) {
         return;
     }
+    // `evidence` collects candidates for the id. There is none if no path parameter identifies the object.
     let Some(mut evidence) = evidence::evidence(declaration) else {
         return;
     };
+    // These values are only hints, because they may belong to something else, as the id of the task does.
     for operation in &done.finished {
         evidence.add_body(operation, WHOLE_BODY, Source::Hint);
     }
@@ -96,14 +98,15 @@ fn take_from_object(
     result: &Json,
 ) {
     // Hooks and expressions convert the result as they would a read. It need not be the object that they expect, so it
-    // is used as it is if they fail.
+    // is used as it is if they fail. `beyond_basic_points` skips the hooks of a crate with `HookPoints::Basic`.
     let transformed = exchange
         .beyond_basic_points()
         .after_hooks(result)
         .ok()
         .flatten();
     let json = transformed.as_ref().unwrap_or(result);
-    let object = response::decode(declaration.attributes, json, "").value;
+    let root_pointer = "";
+    let object = response::decode(declaration.attributes, json, root_pointer).value;
     let identity = wire::identity(declaration);
     // `fill` only replaces nulls, so unknown ids become null first.
     for name in &identity {

@@ -24,7 +24,8 @@ impl LockedSource<'_> {
     /// still work, the locked data source with what inference adds.
     pub(super) fn compatible_with(&self, inferred: &DataSource) -> DataSource {
         let merged = self.merged_into(inferred);
-        if compatibility::serves(self, &merged) || !self.requests_work(Some(inferred)) {
+        let keeps_configurations_working = compatibility::serves(self, &merged);
+        if keeps_configurations_working || !self.requests_work(Some(inferred)) {
             return merged;
         }
         self.extended_by(inferred)
@@ -101,7 +102,7 @@ impl LockedSource<'_> {
         let locked = &self.source.attributes;
         let mut requests = RequestNeeds::default();
         // The arguments of a singular data source are among its attributes. Those that inference lacks must stay,
-        // although no response may have them.
+        // even if no response has them. The merge keeps each attribute in `unchanged` exactly as it is locked.
         if result.lookup == Lookup::One {
             let only_locked = result
                 .arguments
@@ -159,7 +160,7 @@ fn mark_as_kept(source: &mut DataSource) {
     }
     if !Fact::Kept.is_among(&source.reasons) {
         let because = "the lock keeps its request, although inference would now decide otherwise";
-        // `entry::record` writes the current digests of the mapping entry afterwards.
+        // The locked digests of the mapping entry are dropped. `entry::record` appends the current ones afterwards.
         source
             .reasons
             .retain(|reason| !reason.is(Fact::EntryDigests));

@@ -6,7 +6,7 @@
 //!
 //! id, update      a digest each
 //! templates       one digest for all body templates of the entry
-//! read            none: it only names an operation, which the model shows anyway
+//! read            none: it only names an operation, and the locked model has that operation anyway
 //! ```
 
 use super::{Changed, is_ignored};
@@ -21,7 +21,8 @@ use crate::openapi::Method;
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The keys of an entry that decide something which the lock would otherwise keep, and that the model does not show.
+/// The keys of an entry that decide something which the lock would otherwise keep. They need a digest, because the
+/// locked model does not show whether the mapping or inference has decided.
 const RECORDED: [&str; 22] = [
     "cookies",
     "data_sources",
@@ -170,19 +171,22 @@ impl Digests {
                 &format!("{:?}", defaults.server_defaults),
             );
         }
-        let timeouts = Vec::from_iter(
+        // The steps are enough: the lock only supplies the timeout of a step that has none, so a new duration applies.
+        let timed_steps = Vec::from_iter(
             defaults
                 .timeouts
                 .keys()
                 .map(|step| step.as_str().to_owned()),
         );
-        self.add_all("defaults.timeouts", timeouts.iter());
+        self.add_all("defaults.timeouts", timed_steps.iter());
         if let Some(envelope) = &context.api.envelope {
             self.add("defaults.unwrap", &format!("{envelope:?}"));
         }
     }
 
-    /// Sets the digests of the parameters that all types share, `except` for some of the provider's.
+    /// Sets the digests of the parameters that all types share. `except` names provider arguments that inference has
+    /// added, which must not count as edits of the mapping.
+    ///
     /// `shared parameters` governs the queries and headers of requests, and `provider.parameters` the attributes that
     /// the provider block fills.
     pub fn set_parameters(&mut self, mapping: &Mapping, except: &[String]) {

@@ -2,9 +2,11 @@
 //!
 //! ```text
 //! locked      DELETE /disks/{id}?force=true
-//! inferred    DELETE /disks/{id}?region={region}      `region` is optional, and the lock has that attribute
+//! inferred    DELETE /disks/{id}?region={region}      `region` is optional, and configurations already set it
 //! restored    DELETE /disks/{id}?force=true
 //! ```
+//!
+//! `region` is dropped, because it would change the request of an unchanged configuration.
 //!
 //! This file restores the body style, query parameters, headers and cookies. `envelopes` decides whether a locked
 //! envelope stays, and `binding` which attributes fill the path.
@@ -75,7 +77,7 @@ impl<'a> LockedRequest<'a> {
             for (name, value) in locked {
                 let has_successor = arguments
                     .get(name)
-                    .is_some_and(|inferred| succeeds(inferred, value, attributes));
+                    .is_some_and(|inferred| supersedes(inferred, value, attributes));
                 if !has_successor && self.can_send(location, name, value, paging) {
                     arguments.insert(name.clone(), value.clone());
                 }
@@ -95,7 +97,8 @@ impl<'a> LockedRequest<'a> {
     }
 
     /// Whether the request may have a parameter that the locked one lacks. An optional one must not change what an
-    /// unchanged configuration sends, so it needs a new attribute, or must belong to the update.
+    /// unchanged configuration sends, so it needs a new attribute, which no configuration sets yet. The update may gain
+    /// a parameter for any attribute, because an unchanged configuration sends no update.
     fn may_gain(self, location: Location, name: &str, value: &Argument) -> bool {
         let declared = self.documented.parameter_in(location, name);
         if declared.is_some_and(|parameter| parameter.required) {
@@ -124,7 +127,7 @@ impl<'a> LockedRequest<'a> {
 }
 
 /// Whether the `inferred` value of a parameter takes the place of the `locked` one.
-fn succeeds(inferred: &Argument, locked: &Argument, attributes: &AttributeMap) -> bool {
+fn supersedes(inferred: &Argument, locked: &Argument, attributes: &AttributeMap) -> bool {
     match (locked.attribute(), inferred.attribute()) {
         // A locked attribute that is gone was renamed.
         (Some(locked), Some(inferred)) => locked == inferred || attributes.find(locked).is_none(),

@@ -41,7 +41,8 @@ impl<'a> Object<'a> {
     fn new(table: &'a Table<'a>, rows: &[Row], is_root: bool) -> Self {
         let has_id = rows.iter().any(is_id);
         let audited = || rows.iter().filter(|row| is_audit_value(row));
-        let is_required = |row: &Row| row.is_required() && row.is_inherited();
+        // A property is *inherited* if requests have it only because they share the schema of the response.
+        let shared_schema_requires = |row: &Row| row.is_required() && row.is_inherited();
         Self {
             table,
             is_root,
@@ -49,8 +50,10 @@ impl<'a> Object<'a> {
             has_settable_id: rows.iter().any(|row| is_id(row) && row.sent.is_some()),
             is_record: is_root || has_id || audited().count() >= AUDIT_VALUES_OF_RECORD,
             required_describes_responses: is_root
-                && rows.iter().any(|row| is_id(row) && is_required(row))
-                && audited().any(is_required),
+                && rows
+                    .iter()
+                    .any(|row| is_id(row) && shared_schema_requires(row))
+                && audited().any(shared_schema_requires),
         }
     }
 
@@ -61,8 +64,8 @@ impl<'a> Object<'a> {
 
     fn evidence(&self, row: &Row) -> Option<&'static str> {
         let schema = row.sent.as_ref()?;
-        // In a nested object, an id that the server has assigned selects another object.
-        let is_key = is_id(row) || (row.name.ends_with("_id") && !self.is_root);
+        // The description of an id may say that the server assigns it, although users send it to select an object.
+        let may_select_object = is_id(row) || (row.name.ends_with("_id") && !self.is_root);
         // Users set what requests require. If `required` describes responses, only an audit value or a link overrules
         // it.
         if row.is_required() && !self.required_describes_responses {
@@ -79,7 +82,7 @@ impl<'a> Object<'a> {
             Some("it has states that only the server can enter")
         } else if self.is_root && matches!(row.name.as_str(), "etag" | "e_tag") {
             Some("the server changes it with each write")
-        } else if !is_key && is_described_as_set_by_server(row, schema) {
+        } else if !may_select_object && is_described_as_set_by_server(row, schema) {
             Some("its description says that the server sets it")
         } else {
             None
@@ -120,6 +123,7 @@ impl<'a> Object<'a> {
             return false;
         };
         let last = noun.rsplit('_').next().unwrap_or_default();
+        // `collections` has the nouns of the API's collections, such as `team` for `/teams`.
         let counts_other_objects = is_listed(last, server_values::COUNTED_ACTIVITY)
             || noise::names_other_object(self.table.site.collections, &noun);
         // The `node_count` of a node pool is its size.
