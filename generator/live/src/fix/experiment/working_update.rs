@@ -50,8 +50,9 @@ impl Experiment<'_> {
             }
             // Dialects apply only to the resource's own update.
             if follow_up.is_none() {
+                let sends_only_changes = self.is_partial();
                 self.table.erases_omitted |=
-                    self.is_partial() && self.erased_argument(&config, path, &write).is_some();
+                    sends_only_changes && self.erased_argument(&config, path, &write).is_some();
                 for dialect in self.dialects(&config, path, value, &write) {
                     alternatives.push(Encoding {
                         dialect,
@@ -115,6 +116,7 @@ impl Experiment<'_> {
             if self.has_worked(config, path, value, &write) && !may_be_counter {
                 let has_whole_body =
                     matches!(encoding.dialect.style, Some(Style::Full | Style::Echo));
+                // A whole body overwrites more, so one argument does not justify it if the update works for others.
                 self.table.needs_whole_body |= has_whole_body && !self.has_working_update();
                 self.table.dialect = encoding.dialect;
                 return Some(Update {
@@ -153,10 +155,13 @@ impl Experiment<'_> {
         // The update has removed these on purpose.
         let excluded = self.fixture.companions(path).excludes;
         let is_erased = |name: &str, value: &Json| {
-            let Trace::At(keys) = self.tracer(name, value).in_object(&Json::Null, before) else {
+            let no_earlier_read = &Json::Null;
+            let Trace::At(keys) = self.tracer(name, value).in_object(no_earlier_read, before)
+            else {
                 return false;
             };
             let current = select(after, &keys);
+            // `false` and `0` count as empty too, but may still be the value, as `0` is for `"0"`.
             !body::is_empty(value) && body::is_empty(&current) && !holds(&current, value)
         };
         for (name, value) in config.as_object()? {

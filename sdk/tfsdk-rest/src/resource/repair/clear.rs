@@ -5,6 +5,9 @@
 //! | `"note": null` | `"note": "shy"` | `"note": ""` |
 //! | `"tags": {"a": 1}` | `"tags": {"a": 1, "b": 2}` | `"tags": {"a": 1, "b": null}` |
 //! | `"tags": null` | `"tags": {"b": 2}` | `"tags": {}`, and in a second round `"tags": {"b": null}` |
+//!
+//! `observed.stored` is the object as the server has returned it, `goal.refreshed` the state that a refresh would make
+//! of it, and `goal.restored` what the object should have.
 
 use super::goal::Goal;
 use super::{Repair, Round};
@@ -43,7 +46,8 @@ pub(super) fn clear_kept(
     let removal = decide::removal_by(declaration, operation, &memory, content.prior);
     let wanted = with_emptied_shared_maps(written, goal, operation);
     // Each removed argument has a first choice of a value that clears it, such as null, and a second, such as `""`. The
-    // update has tried the first, and the first round of repairs the second.
+    // update has tried the first, and the first round of repairs the second. For an argument that the server has
+    // cleared, `second` repeats the first choice, so only a kept one can differ from `tried`.
     let second_choice = removal.second(&wanted, &goal.refreshed);
     let tried = match round {
         Round::First => removal.first(&wanted),
@@ -53,7 +57,9 @@ pub(super) fn clear_kept(
     let mut prior = content.prior.clone();
     reduce_to_managed_part(declaration.attributes, &memory, content.plan, &mut prior);
 
-    let mut repair = Repair::new(operation, written.decision.keeping(second_choice));
+    // This has the second choices as both its prior state and its plan. `clear_again` adds the changes.
+    let without_changes = written.decision.keeping(second_choice);
+    let mut repair = Repair::new(operation, without_changes);
     for attribute in write::in_body(declaration, operation).filter(|attribute| !attribute.replaces)
     {
         // With `equal: subset`, a refresh hides the keys that the plan lacks, so only the raw object shows that one was

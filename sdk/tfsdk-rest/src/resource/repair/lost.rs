@@ -7,6 +7,9 @@
 //! | `PATCH /pets/1` with the changes | The same with all values | Yes |
 //! | `PUT /pets/1` with all values | The same | No |
 //! | `PUT /pets/1`, which has erased `owner` | `PUT /pets/1/owner` | Yes, unless that was sent |
+//!
+//! A value that the request has omitted is `Reset` if it was intact before and is now empty or its default, `Replaced`
+//! if it is now another value, and `Empty` if it looks reset but was not seen intact. `causes` has examples.
 
 use super::Repair;
 use super::causes::{Cause, Causes};
@@ -38,7 +41,9 @@ pub(super) fn restore_lost(
         let Some(&cause) = causes.get(name) else {
             continue;
         };
-        let is_blank = goal.has_mismatch(name, Mismatch::Missing) || goal.has_lost_filled(name);
+        // The server may also have lost a value that it once filled in itself, and that the plan does not show.
+        let has_lost_servers_value = goal.has_lost_filled(name);
+        let is_blank = goal.has_mismatch(name, Mismatch::Missing) || has_lost_servers_value;
         let is_lost = is_blank || goal.has_mismatch(name, Mismatch::Changed);
         // Even a full body omits a derived value such as a slug, so that the server derives it again. If the server has
         // emptied it instead, a body with the old slug can help, although it is otherwise the same request.
@@ -60,7 +65,8 @@ pub(super) fn restore_lost(
         };
         repair.adaptations.insert(adaptation);
         repair.lost.push(name);
-        // If the server has certainly reset one value, it has probably replaced the others too.
+        // The apply warns of a `doubtful` value, since restoring it may undo someone else's change. But if the server
+        // has certainly reset one value, it has probably replaced the others too.
         let may_be_change_of_others = match cause {
             Cause::Empty => true,
             Cause::Replaced => !has_certain_reset,

@@ -46,13 +46,14 @@ fn refused_id(facts: &Facts) -> Option<Fix> {
 fn replaced_id(facts: &Facts) -> Option<Fix> {
     // The last attribute of the import ID is the object's own id.
     let name = facts.resource.import.last()?;
-    if facts.attribute(name)?.presence != Presence::Required || facts.test_plan.is_overridden(name)
-    {
+    let is_in_overrides_file = facts.test_plan.is_overridden(name);
+    if facts.attribute(name)?.presence != Presence::Required || is_in_overrides_file {
         return None;
     }
     let created = facts.table.created.as_ref()?;
     let sent = body::text(body::get(&created.config, name))?;
     let stored = body::text(&facts.value_in(facts.table.first_read()?, name))?;
+    // The run's token is part of each unique test value, so an id that has it derives from one.
     let is_made_from_sent = normalised(&stored) == normalised(&sent)
         || stored.to_lowercase().contains(&facts.table.token);
     let is_key_of_read = created.id.as_ref() == Some(&stored);
@@ -184,6 +185,7 @@ impl NewObject<'_> {
                 last_resorts.push(Fix::attribute(name, "from", *key, &by_pointer.evidence));
             }
             let (create, response) = (&resource.operations.create, &self.created.response.body);
+            // A mapping can name only documented properties, so the fix gets an overlay if the document lacks this one.
             fixes.push(overlay::with_property(
                 self.facts,
                 by_pointer,
@@ -226,5 +228,6 @@ fn find_by_name(facts: &Facts) -> Option<Fix> {
         find,
         "the create returns no id, and the list has the object",
     );
+    // This adds the list's query, and further required values to compare.
     Some(with_full_find(fix, facts.table, facts.test_plan))
 }

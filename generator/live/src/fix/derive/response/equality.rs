@@ -108,9 +108,12 @@ fn subset(seen: &Sighting) -> Fix {
 
 /// Proposes `computed` for a required argument that the server replaces with its own value in each new object.
 fn server_assigned(facts: &Facts, seen: &Sighting, stored: &Json) -> Option<Fix> {
+    // The `twin` is the read of a second object that was created like the first.
     let in_second_object = select(facts.table.twin.as_ref()?, seen.trace.keys()?);
+    // The run's token is part of each unique test value, so a stored value without it is not made from the sent one.
     let is_replaced =
         facts.has_token(seen.value) && !facts.has_token(stored) && in_second_object != *stored;
+    // The test makes up the value of a required argument, unless the user's overrides file has one.
     let is_made_up =
         seen.attribute.presence == Presence::Required && !facts.test_plan.is_overridden(&seen.path);
     // The second object repeats only the first create, so only that can be compared with it.

@@ -3,6 +3,9 @@
 //! The check lets a write through only if it matches a route in a test object's journal entry, and a read shows that
 //! its key is that object's. So before `POST /pets/drop {"id": 7}`, the entry gets that route, and the read
 //! `GET /pets/show?id=7` with which the search has seen the object.
+//!
+//! A resource is *assumed* if the run has added it to the mapping only to test it. Its operations in the model are then
+//! guesses.
 
 use super::Host;
 use super::requests::key_parameters;
@@ -51,6 +54,7 @@ impl Host<'_> {
         let Some(latest) = &self.latest else { return };
         let (route, key) = (self.route(call), key_parameters(call));
         let (read, list) = self.proving_routes(call, proof);
+        // `as_modelled` is the entry as the create made it, with the model's routes.
         let can_model_clean_up = latest.as_modelled.delete.is_some() && !self.is_assumed;
         self.fixture.context.server.update(latest.index, |object| {
             object.read = read;
@@ -59,6 +63,7 @@ impl Host<'_> {
             object.writes = vec![route];
             // The cleanup falls back on the model's routes until those of the search can find and delete the object.
             object.as_modelled = can_model_clean_up.then(|| Box::new(latest.as_modelled.clone()));
+            // This marks the entry's routes as those of the search.
             object.is_searched = true;
             // An id that was recognised under another key proves nothing for this one.
             object.ids.retain(|known| {
@@ -88,7 +93,8 @@ impl Host<'_> {
         (None, Some(with_envelope(&fixed)))
     }
 
-    /// Records the values in `call` that differ from the sample, in case they make the object undeletable.
+    /// Records the values in `call` that differ from the latest object's configuration. If that object then cannot be
+    /// deleted, the arguments that may have caused it are not sent to further objects.
     pub(super) fn note_changes(&self, call: &Call) {
         let Some(instance) = self.instances.last() else {
             return;
