@@ -7,8 +7,9 @@
 //! shelf_id                shelf_name = "top"               Link       unknown    always omits it
 //! ```
 //!
-//! The *tie* says how surely the value depends on the old argument. A follower's value is in the prior state if it is
-//! optional and computed, and otherwise only in the memory, as a value that the server has filled in.
+//! The *tie* says how surely the value depends on the old argument: `Mention` < `Slug` < `Link`. A follower's value is
+//! in the prior state if it is optional and computed, and otherwise only in the memory, as a value that the server has
+//! filled in.
 
 use super::memory::{Fact, Memory, top_level_key};
 use super::stale::{keys_in_edited_elements, keys_of_stale_members, stale_members};
@@ -67,7 +68,8 @@ impl<'a> Followers<'a> {
             && is_tied(member(self.prior, attribute.name))
     }
 
-    /// Gives the unknown slugs in `plan` their prior values. Links stay unknown, so the request omits them.
+    /// Gives the unknown slugs and mentions in `plan` their prior values, for a server that has rejected a request
+    /// without them. Links stay unknown, so the request omits them.
     pub(crate) fn restore_slugs(&self, plan: &mut Value) {
         self.restore(plan, Value::is_unknown);
     }
@@ -138,8 +140,9 @@ impl<'a> Followers<'a> {
             if self.has_derived_default(place, prior) {
                 keys.push(place.key.clone());
             }
-            // A nested object with another id or type has other defaults, and so has the name in an edited element.
+            // A nested object with another id or type has other defaults.
             keys.extend(keys_of_stale_members(place, config, prior));
+            // In a list or set element that the update edits, only the defaults of ids, names and URLs are outdated.
             let in_elements = keys_in_edited_elements(place, config, prior);
             keys.extend(in_elements.into_iter().filter(is_name));
             descend_if(self.memory.covers(&place.key))
@@ -147,8 +150,9 @@ impl<'a> Followers<'a> {
         keys
     }
 
-    /// Whether the recorded default was derived from an argument that changes: it is a slug or a link of that argument,
-    /// or it is a path and the prior value is such a slug or link.
+    /// Whether the recorded default was derived from an argument that changes: it is a slug or a link of that
+    /// argument, as `"my-shop"` is of `"My Shop"`. A default with a slash, such as a URL, also counts if only the
+    /// attribute's `prior` value shows that tie.
     fn has_derived_default(&self, place: &Place<'_>, prior: &Value) -> bool {
         let attribute = place.attribute;
         let Some(default) = self
@@ -157,8 +161,8 @@ impl<'a> Followers<'a> {
         else {
             return false;
         };
-        let is_derived = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
+        let is_slug_or_link = |value| self.changes.tie_of(attribute, value) >= Some(Tie::Slug);
         let is_path = default.as_str().is_some_and(|text| text.contains('/'));
-        is_derived(&default) || (is_path && is_derived(prior))
+        is_slug_or_link(&default) || (is_path && is_slug_or_link(prior))
     }
 }

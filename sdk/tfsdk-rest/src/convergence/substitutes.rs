@@ -36,8 +36,8 @@ pub(crate) struct Substitute {
 /// After a write, records a substitute in `memory` for each create-only argument outside collections that the next read
 /// would show as drift. `refreshed` is the state which that read of `stored` would make of `state`.
 ///
-/// `earlier` is the memory before an update, and `None` after a create. An update only confirms the substitutes that it
-/// has, since any other difference is a change by someone else.
+/// `earlier` is the memory before an update, and `None` after a create. An update records a substitute only if
+/// `earlier` has the same pair of sent and stored values, since any other difference is a change by someone else.
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
@@ -199,6 +199,7 @@ pub(crate) fn without_outdated(
         if substitute.is_similar {
             return configured == stored;
         }
+        // That of a create-only value ends when the two values are no longer the recorded pair.
         !memory.has_rewrite(&substitute.key, substitute.kind, [configured, stored])
     });
     if outdated.is_empty() {
@@ -228,8 +229,8 @@ pub(crate) fn is_planned(
         let attribute = place.attribute;
         let is_on_the_way = is_at_or_below(address, &place.address());
         if is_on_the_way && can_be_substituted(attribute) && planned.is_wholly_known() {
-            // The memory knows what was sent only if it has `planned` as the value that the server stored. For the
-            // digest of a secret, this tests whether the server has filled that value in.
+            // `sent` has a result only if the memory has `planned` as the value that the server stored. Of a secret, it
+            // has one digest of both values, which matches here only if null was sent and the server chose `planned`.
             let sent = memory.sent(&place.key, &attribute.kind, [&Value::Null, planned]);
             let server_has_planned = sent.is_some();
             is_substitute |= server_has_planned && !changes_unreturned(attribute, planned, prior);

@@ -137,6 +137,7 @@ impl Theirs {
             if was_set && !place.attribute.kind.members().is_empty() {
                 return Then::Descend;
             }
+            // A member of another `oneOf` variant than `object` has does not belong in it.
             if value == prior && !place.is_of_other_variant {
                 value.clone_from(theirs);
             }
@@ -149,7 +150,9 @@ impl Theirs {
 fn is_their_change(place: &Place<'_>, config: &Value, prior: &Value, current: &Value) -> bool {
     let attribute = place.attribute;
     // An element that they have added is not one of the plan, however similar the two are.
-    let is_in_their_element = place.in_list && place.counterpart_of_parent().is_null();
+    let prior_parent = place.counterpart_of_parent();
+    let is_in_their_element = place.in_list && prior_parent.is_null();
+    // In a set or a reordered list, `config` is only guessed, so the value may be configured after all.
     if is_in_their_element || place.is_guessed || !can_be_theirs(attribute) {
         return false;
     }
@@ -164,7 +167,8 @@ fn is_their_change(place: &Place<'_>, config: &Value, prior: &Value, current: &V
     changed(attribute, current, prior)
 }
 
-/// Whether a read without a value shows that someone has cleared the one that the server had chosen.
+/// Whether a read without a value shows that someone has cleared the one that the server had chosen. It
+/// does not if responses may omit (*withhold*) a value that the server has.
 fn absence_shows_clearing(attribute: &Attribute, config: &Value, prior: &Value) -> bool {
     let was_chosen = config.is_null() && attribute.may_be_computed() && !is_zero(prior);
     was_chosen && !attribute.may_be_withheld()

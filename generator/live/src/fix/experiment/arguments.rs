@@ -6,7 +6,8 @@
 //!   not stored:  ask for it in a query, and note the configuration for a later create
 //! ```
 //!
-//! Plain arguments come first, then references to other objects. Each step has its own module.
+//! Plain arguments come first, then references to other objects. Each step has its own module. The *companions* of an
+//! argument are the others that its update must set or unset too, as `width` may need `unit`.
 
 use super::Experiment;
 use super::list::After;
@@ -32,7 +33,8 @@ impl Experiment<'_> {
         }
         let references = self.test_plan.references.iter();
         let references = references.filter(|(path, reference)| {
-            // A parent is a part of the object's URL, which no update changes.
+            // A parent is a part of the object's URL, which no update changes. An argument is *withheld* if a value for
+            // it may have made an object undeletable.
             !reference.is_parent
                 && !self.is_left_to_lifecycle(path)
                 && !self.test_plan.is_skipped(path)
@@ -99,6 +101,7 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
+        // Between these two calls, a write requests the list at once, for the comparison in `measure_stored`.
         self.expect_comparison();
         let update = self.set_or_retry(path, &mut argument).await;
         self.expect_no_comparison();
@@ -150,6 +153,7 @@ impl Experiment<'_> {
             if write.rejection().is_none() {
                 self.find_selection(&self.object.clone(), path, &argument.value)
                     .await;
+                // The *twin* is the second test object. A number that the server has given it is certainly in range.
                 argument.takes_twins_value =
                     previous.is_null() && self.stores_value_of_second_object(path).await;
             }
@@ -182,6 +186,7 @@ impl Experiment<'_> {
         self.try_put_for_map(path, argument).await;
         self.try_put_for_list(path, previous, argument).await;
         argument.unsorted = self.try_unsorted(&encoding, path, &argument.value).await;
+        // For a boolean, the list is compared with the other value too.
         self.compare_opposite(&encoding, path, &argument.value)
             .await;
         self.measure_removals(path, previous, argument, &encoding)
@@ -195,7 +200,7 @@ impl Experiment<'_> {
     }
 
     /// Whether the test value may stay, which saves the request that restores the previous one. That is so if one made-up
-    /// string has replaced another, and nothing else has changed.
+    /// string has replaced another, nothing else has changed, and the user's overrides give the argument no value.
     fn may_keep_test_value(&self, path: &str, argument: &Argument) -> bool {
         let is_made_up =
             |value: &Json| value.is_string() && body::mentions(value, &self.object.instance.marker);

@@ -1,7 +1,8 @@
 //! Finds the id under which a read returns the object that a raw write has just created or moved.
 //!
 //! `POST /pets` may return `{"id": 7}`, or only a header `X-Pet-Id: 7`. Each candidate is tried with `GET /pets/7`, and
-//! for a while again, since reads may lag.
+//! for a while again, since reads may lag. An `index` is the object's position in the journal, the run's record of
+//! its creates.
 
 use super::{Experiment, TestObject};
 use crate::body;
@@ -18,7 +19,7 @@ const LONGEST_LAG: Duration = Duration::from_secs(30);
 const UNCERTAIN_LAG: Duration = Duration::from_secs(3);
 
 impl Experiment<'_> {
-    /// Tries the values of the response until a read shows the new object.
+    /// Tries the values of the response until a read shows the new object. `None` if none does in time.
     pub(super) async fn identify(
         &mut self,
         instance: &Instance,
@@ -26,10 +27,12 @@ impl Experiment<'_> {
     ) -> Option<TestObject> {
         let server = &self.context.server;
         let index = server.latest(&instance.marker)?;
+        // If the list is to be compared with the object's read, it is requested first.
         self.list_early(index).await;
         let [mut pauses_if_missing, mut pauses_if_uncertain] = [LONGEST_LAG, UNCERTAIN_LAG]
             .map(|limit| Pauses::within(limit.min(self.context.options.timeout)));
         loop {
+            // The general lookup comes first. Without a known id, it tries the name, the create's ids and the list.
             let lookup = server.look_up(index).await;
             if matches!(lookup, Lookup::Found(_))
                 || self.try_returned_ids(index, instance, creation).await

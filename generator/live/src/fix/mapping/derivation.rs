@@ -1,4 +1,5 @@
-//! Runs the rules of `derive` for one resource, and builds the drafts with which they check their fixes.
+//! Runs the rules of `derive` for one resource, and builds the drafts with which they check their fixes. A *draft*
+//! is the mapping with proposed lines, in memory only. Its *analysis* has the model that results.
 //!
 //! A rule proposes `unwrap: data`. The result is the analysis with that line, or a refusal:
 //!
@@ -69,13 +70,15 @@ impl Drafts for ResourceDrafts<'_> {
     fn analyse(&self, fixes: &[Fix]) -> Result<Analysis, Refusal> {
         let (fixer, type_name) = (self.fixer, self.type_name);
         let all_fixes = [self.earlier_fixes, fixes].concat();
-        // An earlier fix that overrides the user's entry is only suggested, and must not block the new ones.
+        // An earlier fix that overrides the user's entry is only suggested, and must not block the new ones. So the
+        // draft has all fixes, but only `to_write` must fit into the files without changing the user's lines.
         let mut to_write = all_fixes.clone();
         to_write.retain(|fix| fixes.contains(fix) || fixer.can_add(type_name, fix));
         if !fixer.fits_files(&fixer.additions_with(type_name, &to_write)) {
             return Err(Refusal::Taken);
         }
-        let reusable = fixes.iter().all(Fix::is_local).then_some(self.before);
+        let affects_only_this_resource = fixes.iter().all(Fix::is_local);
+        let reusable = affects_only_this_resource.then_some(self.before);
         match fixer.trial(type_name, &all_fixes, reusable) {
             Some(analysis) if self.keeps_resources(&analysis) => Ok(analysis),
             _ => Err(Refusal::Invalid),
@@ -89,7 +92,8 @@ impl Drafts for ResourceDrafts<'_> {
 }
 
 impl ResourceDrafts<'_> {
-    /// Whether `after` still has every resource. Only one that the run began by assuming may go, since no user has it.
+    /// Whether `after` still has every resource. Only an *assumed* one may go, since no user has it: the run has made
+    /// it up, with a temporary entry, for a create that had no resource.
     fn keeps_resources(&self, after: &Analysis) -> bool {
         let assumed = &self.fixer.context.options.searches.assumed;
         self.before.model.resources.keys().all(|type_name| {

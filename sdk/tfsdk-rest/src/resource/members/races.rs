@@ -6,6 +6,9 @@
 //! | Add `web` | none | `web`, with other values | Error: plan again |
 //! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, unless the server may only have renewed the id |
 //! | Add `web` to a list that others share | none | someone else's `web` | The update overwrites it, with a warning |
+//!
+//! A *slot* is one element that Terraform manages. Its `state` is the element as the state has it so far, and `stored`
+//! as the latest read has it.
 
 use super::session::Session;
 use super::slots::{Need, Slot};
@@ -74,7 +77,8 @@ impl Session<'_> {
     fn is_replaced(&self, slot: &Slot, prior: &Snapshot, first_read: &Snapshot) -> bool {
         let list = self.list;
         let ids_differ = |old: &Value, new: &Value| {
-            has_another_id(list.members(), &list.remove.named, [old, new])
+            let members_in_remove_request = &list.remove.named;
+            has_another_id(list.members(), members_in_remove_request, [old, new])
         };
         let Some(current) = first_read.find(list, &slot.state) else {
             return false;
@@ -92,6 +96,7 @@ impl Session<'_> {
                 .into_iter()
                 .any(|new| !ids_differ(old, new))
         });
+        // A single element has no other to compare with. Its new id counts if this apply has not written yet.
         let no_write_explains_it =
             prior.elements.len() == 1 && !self.parent.exchange.ledger().has_written();
         has_new_values || another_kept_its_id || no_write_explains_it

@@ -8,6 +8,8 @@
 //!
 //! `state::settle` and `repair` also ask [`carried_by`] which attributes the requests have sent, since the comparison
 //! learns the server's normalisations only from those.
+//!
+//! `known` is the state so far, with the secrets from the responses to the writes. `stored` is the object as read.
 
 use super::progress::Progress;
 use super::{aliases, decide, read_back, unsent};
@@ -57,6 +59,7 @@ pub(super) async fn verify(
         ));
     }
     check::warn_of_uncarried(resource, exchange, decision, &mut response.diagnostics);
+    // Fails if the wait after a repair has failed.
     exchange.ledger().check_waits()?;
     acceptance::check_not_renewed(resource.declaration, &problems.renewed_secrets)
 }
@@ -90,6 +93,7 @@ async fn compare_with_plan(
         response.state = plan_or_prior(attributes, content.plan, last_known);
         return Ok(Problems::default());
     };
+    // A property that the main request has sent back, such as `disabled`, may have undone a change of `enabled`.
     if let Some(main) = main {
         let write = Write::new(resource, exchange, main, known, decision);
         stored = Box::pin(aliases::retry_without_aliases(write, stored)).await;
@@ -119,6 +123,7 @@ async fn compare_with_plan(
 fn plan_with_unreturned_values(written: Written<'_>, last_known: &Value) -> Value {
     let declaration = written.resource.declaration;
     let mut plan = settle::fill_unreturned(declaration, written.content.plan, last_known);
+    // Terraform's plan may have an unknown value for a removed argument, where that of the decision has null.
     let decided = written.decision.content().plan;
     for attribute in declaration.attributes {
         if !attribute.returned && member(decided, attribute.name).is_null() {
@@ -186,11 +191,13 @@ pub(crate) fn carried_by(written: Written<'_>) -> Carried {
 
     let update = declaration.binding.update.as_ref();
     let body = update.map_or(Body::Changed, kind);
+    let unchanged_before_update = before::before_writes(resource, exchange).intact;
     Carried::Update {
         names,
         contested,
-        intact: before::before_writes(resource, exchange).intact,
+        intact: unchanged_before_update,
         is_partial: matches!(body, Body::Changed | Body::JsonPatch),
+        // An echo is a whole object, but its unchanged values come from the last read, and not from the plan.
         has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
     }
 }

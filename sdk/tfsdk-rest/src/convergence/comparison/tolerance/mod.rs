@@ -9,7 +9,12 @@
 //! "red"          "red"            none      "red"                Different: the removal was ignored
 //! ```
 //!
-//! Between these, `Similar` warns in every plan, and `Rearranged` only once. A *document* is free-form JSON.
+//! From best to worst, the grades are `Equal`, `Rearranged` (another order, or further keys), `Similar`, `Extended` (a
+//! list with elements that were not sent) and `Different`. `Similar` warns in every plan, and `Rearranged` only once.
+//!
+//! A *document* is free-form JSON. Two scalars are *proven* equal if they are certainly the same value, as `"Tea "` and
+//! `"Tea"` are.
+//!
 //! An object, map or document gets the worst grade of its parts. `lists` grades lists and sets.
 
 mod lists;
@@ -100,6 +105,7 @@ impl<'a> WrittenValue<'a> {
     /// should have cleared it, and if it is not at its default.
     fn grade_unsent_object(self, members: &[Attribute]) -> Resemblance {
         let counted = members.iter().filter(|attribute| {
+            // An *enforced* member must be at its default while it is not configured.
             let is_cleared = matches!(attribute.presence, Presence::Required | Presence::Optional)
                 || attribute.is_enforced();
             let stored = member(self.stored, attribute.name);
@@ -226,6 +232,7 @@ impl<'a> WrittenValue<'a> {
             return Resemblance::Equal;
         }
         // A partial update keeps what someone else has added since the plan, so a new member need not be the server's.
+        // It is therefore not tolerated as a default.
         let is_merging_update = self.may_merge && !self.sent_before.is_null();
         if is_merging_update && part.has_appeared_unsent() {
             return Resemblance::Different;
