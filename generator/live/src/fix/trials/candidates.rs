@@ -21,6 +21,7 @@ impl ResourceTest<'_, '_> {
         let mut seen = Vec::new();
         let mut has_object_line_helped = false;
         // The last trial that a whole lifecycle has checked, to go back to. `None` while that is `self.best`.
+        // `try_batch` first tries several lines at once, and returns the trial before them if it keeps any.
         let mut fallback = self.try_batch().await;
         while !self.is_stopped() {
             let Some(Candidate { check: key, line }) = self.next_candidate(&seen) else {
@@ -56,7 +57,7 @@ impl ResourceTest<'_, '_> {
     }
 
     /// Repeats all checks, and goes back to `earlier` if a proven one is lost. Returns whether the new lines stay.
-    /// `earlier` is `None` if no line has been added since the last whole lifecycle.
+    /// `earlier` is `None` if no line has been added since the last whole lifecycle. The result is then false.
     async fn recheck_all(&mut self, earlier: Option<Trial>) -> bool {
         let Some(earlier) = earlier else { return false };
         let trial = match self.context.effort.is_quick {
@@ -82,6 +83,8 @@ impl ResourceTest<'_, '_> {
                 }
             }
         }
+        // Needless lines are dropped. A *route* changes how the object is created, read or deleted, and may stay
+        // untested, because a trial without it could leave its object on the server.
         self.prune(Routes::Exempt).await;
         let stays = self.keep_unless_worse(earlier);
         // The cleanup gets the operations of the lines that stay.
@@ -147,8 +150,8 @@ impl ResourceTest<'_, '_> {
         if gains.contains(&key) {
             return Some(key.clone());
         }
-        // A `default` or `clear` that has not helped its own check must end some other fault. It is not enough that a
-        // further check could be tried.
+        // A `default` or `clear` that has not helped its own check must end some other fault. A check that goes from
+        // "not tried" to proven does not count.
         if fix.value_of("default").or(fix.value_of("clear")).is_some() {
             gains.retain(|gain| !matches!(self.best.outcome.cells[*gain], Cell::NotTried(_)));
         }

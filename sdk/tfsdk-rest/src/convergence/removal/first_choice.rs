@@ -37,6 +37,7 @@ impl Removed<'_> {
             if let Some(default) = self.default() {
                 return Choice::Explicit(default);
             }
+            // Only objects and JSON documents need a prior value to be emptied, and `prefers_empty` excludes those.
             if self.prefers_empty()
                 && let Some(empty) = empty(attribute, &Value::Null)
             {
@@ -49,7 +50,8 @@ impl Removed<'_> {
         Choice::Implicit
     }
 
-    /// The default that a write has shown, or else the documented one. An attribute of another variant has none.
+    /// The default that a write has shown, or else the documented one. An attribute has none if it belongs to another
+    /// `oneOf` variant than the planned object.
     fn default(&self) -> Option<Value> {
         if self.place.is_of_other_variant {
             return None;
@@ -103,7 +105,8 @@ impl Removed<'_> {
         may_merge && is_in_nested_object && self.is_unverifiable()
     }
 
-    /// Whether no read can show that the value is cleared.
+    /// Whether no read can show that the value is cleared. `prior` is unknown if the server may have any value, as
+    /// after a failed update (see `Decision::doubt`).
     fn is_unverifiable(&self) -> bool {
         !self.attribute.returned || self.prior.is_unknown()
     }

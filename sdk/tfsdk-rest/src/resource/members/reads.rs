@@ -28,6 +28,7 @@ impl Session<'_> {
         let declaration = self.parent.resource.declaration;
         let parent = Box::pin(read_parent(declaration, &reader, self.parent.object)).await?;
         let captured = reader.into_captured();
+        // If nothing has been written yet, this read may serve as the update's baseline.
         exchange.note_read_of_members(&parent.value, &captured);
         exchange.mask_secrets_of(&parent.value);
         let list_json = projection::read(list.attribute, &captured.json);
@@ -63,9 +64,11 @@ impl Session<'_> {
 
     /// Reads until the list shows all requests so far. Does nothing if no request was sent since the last read.
     pub(crate) async fn await_sent_edits(&mut self) -> Result<(), Failure> {
+        // A request that may have changed the list discards the snapshot.
         if self.snapshot.is_some() {
             return Ok(());
         }
+        // An edit is *visible* if a read can show it at all. An update of only a secret is not.
         let can_be_awaited = |edit: &&SentEdit| edit.is_visible() && !self.is_key_reused(edit);
         let awaited = Vec::from_iter(self.sent.values().filter(can_be_awaited));
         let list = self.list;

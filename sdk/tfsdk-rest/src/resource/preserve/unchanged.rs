@@ -26,8 +26,8 @@ use tfsdk_conventions::placeholder;
 pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
     let names = attributes_to_spare(write.with(decision));
     if !names.is_empty() && kind(write.operation) == Body::Changed {
-        // If a changed argument shares an object with these, the body still has them. It then has their values as just
-        // read.
+        // If a changed argument shares an object with these, the body has them although they are spared. `hold` gives
+        // them the values that were just read, in place of the planned ones.
         let before = before::before_writes(write.resource, write.exchange);
         for name in &names {
             decision.hold(name, member(&before.state, name));
@@ -43,8 +43,8 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
     if !body_can_omit_values(write) {
         return Vec::new();
     }
-    let (changed, mut unchanged): (Vec<_>, Vec<_>) = decision
-        .replaced_by(operation)
+    let overwritten_by_body = decision.replaced_by(operation);
+    let (changed, mut unchanged): (Vec<_>, Vec<_>) = overwritten_by_body
         .into_iter()
         .partition(|attribute| decision.effect(attribute).is_change());
     unchanged.retain(|attribute| is_optional_in_body(resource.declaration, operation, attribute));
@@ -87,8 +87,9 @@ fn is_optional_in_body(
     operation: &Operation,
     attribute: &Attribute,
 ) -> bool {
+    let is_constant = !attribute.is_shown();
     attribute.is_argument()
-        && attribute.is_shown()
+        && !is_constant
         && !attribute.replaces
         && !operation.always.contains(&attribute.name)
         && !wire::identity(declaration).contains(&attribute.name)
@@ -133,13 +134,15 @@ pub(crate) fn has_changed_part(
         return true;
     }
     let mut has_change = false;
-    decision.walk(&mut |part, chain, step| {
+    // `chain` leads from a top-level attribute to `part`. `transition` has the prior and the wanted value of `part`.
+    decision.walk(&mut |part, chain, transition| {
         let is_sent =
             chain[0].name == attribute.name && carries_nested(follow_up, chain, Phase::Update);
-        if !is_sent || !step.effect(part).is_change() {
+        if !is_sent || !transition.effect(part).is_change() {
             return SKIP_MEMBERS;
         }
-        if matches!(part.kind, Kind::Object(_)) && step.wanted.as_object().is_some() {
+        // The change of an object that stays may be in a member that is not sent.
+        if matches!(part.kind, Kind::Object(_)) && transition.wanted.as_object().is_some() {
             return DESCEND;
         }
         has_change = true;

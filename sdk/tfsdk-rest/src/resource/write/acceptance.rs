@@ -60,12 +60,13 @@ pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<
         let Some(object) = response::unwrap(&json, operation.unwraps) else {
             continue;
         };
-        // The response hooks convert the object if the crate runs them on such responses. Their errors are ignored,
-        // because this response need not have the shape of a read.
+        // The response hooks convert the object unless the crate has only `HookPoints::Basic`. Their errors are
+        // ignored, because this response need not have the shape of a read.
         let exchange = write.exchange.beyond_basic_points();
         let transformed = exchange.after_hooks(object).ok().flatten();
         let object = transformed.as_ref().unwrap_or(object);
-        objects.push(response::decode(declaration.attributes, object, "").value);
+        let root_pointer = "";
+        objects.push(response::decode(declaration.attributes, object, root_pointer).value);
     }
     objects
 }
@@ -76,6 +77,7 @@ pub(crate) fn awaits_status(declaration: &'static Resource) -> bool {
 }
 
 /// Reads the object again, for a limited time, while it `lacks_writes`. Returns the last read, starting from `found`.
+/// `known` is the state so far, whose ids locate the object.
 ///
 /// A server may still report the status `ready` before it begins to apply a write. The wait has then ended too early,
 /// so it runs again before each of these reads.
@@ -98,6 +100,7 @@ pub(crate) async fn read_until_shown(
         let wait = waiting::wait(resource, exchange, &underway, known, no_earlier_state);
         let polled = match Box::pin(wait).await {
             Ok(done) => done.object,
+            // An interrupted wait is no error here: the read below takes its place.
             Err(WaitFailure::Stopped) => None,
             Err(error) => return Err(error),
         };

@@ -8,7 +8,7 @@
 //! ```
 //!
 //! `wanted` finds the row that has the value, `path` the way into it, and `key` the property at its end. `names` splits a
-//! name such as `owner_id` into its parts.
+//! name such as `owner_id` into its *stem* `owner` and a suffix.
 
 mod key;
 pub mod names;
@@ -40,7 +40,8 @@ pub fn read_back(table: &mut Table<'_>) {
         // The value is in the response property of the same name, or else in a sibling with the same stem.
         if let Some(steps) = wanted.path_in(api, &original) {
             read_from_itself(table, at, &wanted, steps);
-            // The row now has only the id, which may hide useful values of the object.
+            // The row now has only the id. Where the mapping's version has `ReadableValues`, a computed attribute may
+            // keep the rest of the object.
             if table.site.shows_server_values {
                 readable::keep_object(table, &original);
             }
@@ -84,7 +85,8 @@ fn correct_to_list(api: &Api, row: &mut Row) {
         && let Some(read) = &mut row.field.bodies.read
     {
         let element = Some(read.schema.clone());
-        *read = read.changed(api, "many", |list| list.shape = Shape::Array(element));
+        let copy_label = "many";
+        *read = read.changed(api, copy_label, |list| list.shape = Shape::Array(element));
         row.refresh(api);
     }
 }
@@ -108,7 +110,8 @@ fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps
 fn read_from_sibling(table: &mut Table<'_>, at: usize, source: Source) {
     let sibling = table.rows[source.at].clone();
     let steps = without_recursion(table, &sibling, source.steps);
-    table.rows[source.at].is_merged = steps.is_empty() && table.may_merge(&sibling);
+    let is_bare_value = steps.is_empty();
+    table.rows[source.at].is_merged = is_bare_value && table.may_merge(&sibling);
     read_from(table.api, &mut table.rows[at], &sibling, &steps);
 }
 
@@ -143,7 +146,8 @@ fn read_from(api: &Api, row: &mut Row, source: &Row, steps: &[String]) {
         if !api.schema(&request.schema).write_only {
             return Some(request.clone());
         }
-        Some(request.changed(api, "returned", |schema| schema.write_only = false))
+        let copy_label = "returned";
+        Some(request.changed(api, copy_label, |schema| schema.write_only = false))
     });
     explain(row);
 }
