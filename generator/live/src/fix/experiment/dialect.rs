@@ -130,11 +130,11 @@ impl Experiment<'_> {
     fn other_styles(&self, update: &Operation) -> &'static [Style] {
         let current = &self.table.dialect;
         match self.style() {
-            // An update without a style has a body template. If that has only the changed arguments, it can get all of
-            // them.
+            // An update without a style has a body template. If the server has erased an argument that the template
+            // omitted as unchanged, the template can get all arguments.
             None if self.table.erases_omitted => &[Style::Full],
-            // Any other style would lose what the mapping's body template adds, such as the id. The dialect that
-            // repeats the name (`name_in`) has replaced the template already.
+            // Any other style would lose what the mapping's body template (`Body::Fixed`) adds, such as the id. The
+            // dialect that repeats the name (`name_in`) has replaced the template already.
             _ if matches!(update.body, Body::Fixed(_)) && current.name_in.is_none() => &[],
             Some(Style::Changed) => &[Style::Full, Style::Echo],
             // A smaller body is worth a try only if the full one is the model's, and not a result of the experiment.
@@ -155,10 +155,12 @@ impl Experiment<'_> {
         self.table.dialect.style.or(Style::of(update))
     }
 
-    /// Whether the updates so far have only the changed arguments, by their style or by a body template with `{*}`.
+    /// Whether the updates so far have only the changed arguments, by their style or by a body template with `{*}`,
+    /// which stands for the changed arguments in a `PATCH`.
     pub(super) fn is_partial(&self) -> bool {
         match self.style() {
             Some(style) => style == Style::Changed,
+            // `full_template` spells out `{*}`, so it has a result only for such a template.
             None => full_template(&self.test_plan.resource).is_some(),
         }
     }

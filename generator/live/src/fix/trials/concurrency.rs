@@ -12,7 +12,8 @@ use gen_lower::report::Analysis;
 use std::mem::discriminant;
 
 impl ResourceTest<'_, '_> {
-    /// If children wait, creates and destroys one object before the long part of the test.
+    /// If children wait, creates and destroys one object before the long part of the test. A quick run has no long
+    /// part: it takes each type only through its smallest lifecycle.
     pub(super) async fn release_children_early(&self) {
         if self.context.parents.is_awaited(self.type_name)
             && !self.context.effort.is_quick
@@ -24,7 +25,8 @@ impl ResourceTest<'_, '_> {
         }
     }
 
-    /// Lets the children start if `outcome`, which is that of the best lines, has proven the create and the destroy.
+    /// Lets the children start if `outcome` has proven the create and the destroy. It comes from a lifecycle with the
+    /// mapping lines kept so far, which `self.best` has.
     pub(super) fn release_children(&self, outcome: &Outcome) {
         let parents = &self.context.parents;
         let works = outcome.is_proven(Step::Create, "") && outcome.is_proven(Step::Destroy, "");
@@ -42,7 +44,8 @@ impl ResourceTest<'_, '_> {
     }
 }
 
-/// Whether each of `checks` has the same result in one more lifecycle.
+/// Whether each of `checks` has the same result in one more lifecycle. If not, or if that lifecycle cannot run, the
+/// caller tests the resource again, alone.
 pub async fn recurs(
     context: &Context<'_>,
     analysis: &Analysis,
@@ -74,7 +77,8 @@ pub async fn recurs(
     checks.iter().all(|key| {
         let (step, path) = key;
         if tested.remedies.contains_key(key) {
-            // `remedies` has marked this check as failed, although the lifecycle may only have left it unproven.
+            // A check that an unwritten mapping line would repair is marked as failed (see `missed_proofs`), although
+            // the lifecycle may only have left it unproven.
             return !outcome.is_proven(*step, path);
         }
         let kind_of_result = |outcome: &Outcome| outcome.cells.get(key).map(discriminant);

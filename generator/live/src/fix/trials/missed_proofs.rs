@@ -1,4 +1,5 @@
-//! Chooses the checks that the report has as failed, with an unwritten line as their remedy.
+//! Chooses the checks that the report has as failed, with an unwritten line as their remedy. An *unwritten* line is
+//! a mapping line that the test has tried, and that is not written to the mapping.
 //!
 //! These are the checks that are better with the line. One that has not failed becomes a failure if the line would
 //! prove it. For example, a replacement is no fault by itself, but it is one once `update: PUT /pets/{id}` is known to
@@ -7,7 +8,7 @@
 use crate::outcome::{Cause, Cell, Failure, Key, Outcome, Step};
 
 /// The checks that are better in `with_all` than in `outcome`, and that the report should list. Each is then a failure
-/// in `outcome`.
+/// in `outcome`. `with_all` comes from a lifecycle with the unwritten lines, and `outcome` from one without them.
 pub(super) fn mark_as_failed(with_all: &Outcome, outcome: &mut Outcome) -> Vec<Key> {
     let mut gains = Vec::from_iter(with_all.gains(outcome).into_iter().cloned());
     // Failures come first and untried checks last, because an untried check may only follow from another fault.
@@ -72,7 +73,7 @@ fn failure_for((step, path): &Key, cell: &Cell) -> Box<Failure> {
             Cause::NotDestroyed,
             "a destroy leaves the object, although an operation deletes it",
         ),
-        // An empty path stands for the whole object.
+        // An empty path stands for the whole object. Any other check of it is reported as a failure to read.
         _ if path.is_empty() => Failure::new(Cause::NotRead, reason),
         _ => Failure::new(
             Cause::NotStored,

@@ -5,6 +5,9 @@
 //! request     PATCH {"name": "Tea "}
 //! response    {"name": "Tea", "note": "new"}    name was sent, so "Tea" may be a rewrite; note may be anybody's
 //! ```
+//!
+//! A [`Node`] is one value in the comparison. Its `expected` is the planned value, and its `within` has the flags that
+//! it inherits from the values around it.
 
 use super::Comparison;
 use super::node::{Keys, Node, Role, Step};
@@ -59,11 +62,13 @@ impl Comparison<'_> {
         let Carried::Update { intact, .. } = self.carried else {
             return false;
         };
+        // The node for the elements that the server has added to a list has no configuration, even if the list has.
         let is_unset_in_terraform =
             node.config.is_null() && node.prior.is_null() && node.role != Role::ExtraElements;
         if !is_unset_in_terraform || !intact.contains(node.outermost().name) {
             return false;
         }
+        // `keys.old` finds the value in the memory from before this write, which may have moved it in a list.
         let filled = self.memory.filled(&keys.old, node.kind);
         let was_filled_in = filled.is_some_and(|value| !node.is_zero(&value));
         let is_secret = self.memory.has(&keys.old, Fact::Digest) || node.within.sensitive;
@@ -124,7 +129,8 @@ impl Comparison<'_> {
 
 /// Whether this write has created `parent`, so that nobody else can have set `node` in it.
 fn is_in_new_object(parent: &Node<'_>, node: &Node<'_>) -> bool {
-    // A further key of a new map may be someone else's, unless the mapping says that the server adds some.
+    // A further key of a new map may be someone else's, unless the mapping says that the server adds some, by
+    // accepting a similar value for the map.
     let server_adds_keys = node.within.accepts_similar && !parent.config.is_null();
     parent.prior.is_null() && (matches!(parent.kind, Kind::Object(_)) || server_adds_keys)
 }

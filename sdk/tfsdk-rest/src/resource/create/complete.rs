@@ -29,7 +29,7 @@ use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 /// Runs the steps above. Returns the values that the server has kept against the plan even after a second write, which
-/// `origin` needs for its warning.
+/// `origin` then does not take as a sign that the create has returned an existing object.
 pub(super) async fn complete_created(
     creation: &Creation<'_>,
     mut object: NewObject,
@@ -38,9 +38,10 @@ pub(super) async fn complete_created(
     let (resource, exchange) = (creation.resource, creation.exchange);
     let decision = creation.decision;
     let content = creation.content();
+    let is_asynchronous = object.underway.has_operations();
     // The response to an asynchronous create describes the task, whose properties may have other types.
     if let Some(returned) = &object.returned
-        && !object.underway.has_operations()
+        && !is_asynchronous
     {
         check_types(exchange, returned)?;
     }
@@ -53,8 +54,9 @@ pub(super) async fn complete_created(
     };
     object.read = waited.object.or(object.read);
     // An asynchronous create has left no object to read until its wait ended, so its id is checked here.
-    let is_id_unchecked = object.underway.has_operations() && object.read.is_none();
+    let is_id_unchecked = is_asynchronous && object.read.is_none();
     if is_id_unchecked && Box::pin(find::confirm_or_find(creation, &mut object)).await {
+        // The id is confirmed, or was replaced by the one that `find` shows.
         response.created(object.state.clone());
     }
 
@@ -72,6 +74,7 @@ pub(super) async fn complete_created(
     .await;
     match stored {
         Ok(Some(stored)) => enforced = save_state(creation, &object, stored, response).await?,
+        // No response has the object, as may happen without a read operation. The saved state stays.
         Ok(None) => {}
         // Ctrl-C has ended the read. All writes have succeeded, so a warning is enough.
         Err(_) if exchange.is_cut_short() => {
@@ -119,6 +122,7 @@ async fn await_created(
             creation.shown_ids(state)
         )));
     }
+    // This passes on every error but an interrupt, which must not taint the object.
     waiting::steps::keep_unfinished(resource, error, underway, state, response)?;
     Ok(None)
 }

@@ -1,6 +1,9 @@
 //! Decides for `hidden_losses` whether the writes of an RPC have caused a difference that no attribute shows. They can
 //! have caused it only in a part of the object that a body has replaced. Properties are matched by name alone.
 //!
+//! A *conversion* is a mapping's expression that computes an attribute from the response. `[.members[].name]` hides
+//! each member's `role`, so a *difference* in `role` between the object before and after the writes is in no attribute.
+//!
 //! | Difference | Example | Blamed on the writes |
 //! | --- | --- | --- |
 //! | `Rounded` | 1500 MB are 1000, and the attribute says 1 GB for both | If an update had the property |
@@ -42,6 +45,7 @@ impl Writes {
         let sent = exchange.pre_read().sent_back.take_properties();
         let has_full_body = exchange.pre_read().sent_back.has_full_body;
         let has_baseline = exchange.pre_read().baseline().is_some();
+        // Even a create writes an existing object if that always exists, as with `PUT /accounts/7/settings`.
         let is_new =
             decision.phase == Phase::Create && !adoption::always_exists(resource.declaration);
         if is_new || sent.is_empty() || !has_baseline {
@@ -99,7 +103,8 @@ impl Writes {
             // Many servers return a list in any order.
             Change::Reordered => false,
             Change::ElementRemoved => is_sent || self.has_full_body,
-            // The request has set or removed the property itself.
+            // The request has set or removed the property itself. A nested property that is gone is checked below,
+            // even if a body had its name.
             Change::Overwritten if is_sent => false,
             Change::PropertyRemoved if is_sent && is_top_level => false,
             // The property describes another object, as `owner/email` does.

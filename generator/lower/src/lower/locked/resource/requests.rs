@@ -15,7 +15,8 @@ use crate::lower::locked::role::{self, Role};
 use crate::model::{Operation, Resource};
 use std::collections::BTreeSet;
 
-/// Gives the requests of `resource` their locked form, except where the mapping has changed them.
+/// Gives the requests of `resource` their locked form, except where the mapping has changed them. `key` says
+/// whether the lock, the mapping or inference decides which attributes identify the object.
 pub fn restore(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed, key: Key) {
     for (role, call) in role::calls_mut(&mut resource.operations) {
         if !changed.affects_request(role)
@@ -44,12 +45,14 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
             } = request.call.clone();
             (call.among, call.entries, call.told) = (among, entries, told);
         }
+        // This fills the parameters from the same attributes as in the lock, also for a new operation.
         bind(call, &locked_calls);
     }
     for follow_up in &mut resource.operations.then {
         bind(&mut follow_up.call, &locked_calls);
     }
     // `find` searches an object whose id is unknown. The inferred search stays if it gives the locked key.
+    // `import` lists the attributes of the key.
     let finds_locked_key = resource.find.is_some() && resource.import == locked.import;
     if !changed.has("find") && !finds_locked_key {
         let is_documented = |call: &Operation| !attempt.lock.index.all(call).is_empty();
@@ -77,7 +80,7 @@ pub fn needs(
             .find(address)
             .is_some_and(is_only_parameter)
     });
-    // These attributes fill the create's path both before and after the restoring.
+    // These attributes fill the create's path both before and after the restoring, so they cannot be omitted.
     let in_create_path = restored.operations.create.path_parameters.values();
     let in_create_path = in_create_path.filter(|address| {
         inferred_inputs.contains(&Input {

@@ -1,5 +1,5 @@
-//! Gives a block that the server may fill in a schema that Terraform supports. Terraform has no computed blocks, but
-//! accepts block syntax for an attribute whose type is a list or set of objects ("attributes as blocks").
+//! Builds the schema of a block whose value the server may choose. Terraform has no computed blocks, but accepts block
+//! syntax for an attribute whose type is a list or set of objects ("attributes as blocks").
 //!
 //! ```text
 //! configuration: disk { size = 1 }
@@ -20,7 +20,8 @@ use tfsdk::schema::{
 };
 use tfsdk::{AttributePath, Diagnostics, Type, Value};
 
-/// Changes `attribute`, and the blocks inside it, from nested attributes to the plain type of the presented value.
+/// Changes `attribute`, and the blocks inside it, from nested attributes to the plain type that Terraform sees.
+/// `node` says whether the attribute is a block, and which of its members are.
 pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
     let AttributeKind::Nested(mode, members) = &mut attribute.kind else {
         return;
@@ -40,6 +41,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
         attributes: members,
         ..Block::default()
     });
+    // `mode` is that of the nested attribute, and `nesting` that of the block. A single block stays one object.
     let plain = match (mode, nesting) {
         (NestingMode::Map, _) => Type::Map(Box::new(object)),
         (_, Nesting::Single) => object,
@@ -55,6 +57,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
     retyped.validators = std::mem::take(&mut attribute.validators);
     if attribute.presence != Presence::Computed {
         retyped.equality = Some(Arc::new(ContainsConfigured));
+        // The resource has one object here, which Terraform sees as a list or set.
         if node.wraps_one_object {
             retyped.validators.push(Arc::new(AtMostOne));
         }
