@@ -32,6 +32,20 @@
 //!     tfsdk_rest::serve(&PROVIDER)
 //! }
 //! ```
+//!
+//! # For maintainers
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does a provider crate write? | `declaration` for static data; `hooks` and `custom` for hand-written code |
+//! | How is the provider configured, and which schemas does Terraform see? | `provider`, `schema` |
+//! | Where are the RPCs of each type implemented? | `resource`, `data_source`, `ephemeral`, `action` |
+//! | How does the next plan become empty, although the server rewrites values? | `convergence` |
+//! | What is kept between RPCs, beside the state? | `private_state` |
+//! | How are values decoded and compared? | `value` |
+//! | How is a request made? | `exchange` runs the requests of one RPC; `wire` builds and interprets the messages; `client` sends them |
+//! | How is an error reported? | `failure` |
+//! | What do the tests share? | `mock` for an API; `random` for declarations and values |
 
 // The layers. Each row uses only those above it, and the modules of one row do not use each other, except that
 // declarations name `Client` and the hook types in function pointers. Only `client` and the last three rows do IO.

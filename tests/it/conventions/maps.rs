@@ -20,6 +20,11 @@ fn modules_by_folder<'a>(
     folders
 }
 
+/// A module such as `token_tests` counts as a test: a map may name it, but need not.
+fn needs_entry(module: &str) -> bool {
+    !module.ends_with("_tests")
+}
+
 /// The names in backticks.
 fn quoted(text: &str) -> impl Iterator<Item = &str> {
     text.split('`').skip(1).step_by(2)
@@ -30,7 +35,8 @@ fn faults(file: &str, text: &str, modules: &BTreeSet<&str>) -> Vec<String> {
     let header = Vec::from_iter(header.map(str::trim));
     let rows = header.iter().filter(|line| line.starts_with('|'));
     let named = BTreeSet::from_iter(rows.flat_map(|row| quoted(row)));
-    let missing = modules.difference(&named).map(|module| {
+    let unnamed = modules.difference(&named);
+    let missing = unnamed.filter(|module| needs_entry(module)).map(|module| {
         format!("{file}:1: the map lacks `{module}`; add it to a table `| Question | Modules |`")
     });
 
@@ -51,7 +57,7 @@ fn faults(file: &str, text: &str, modules: &BTreeSet<&str>) -> Vec<String> {
 fn large_folders_have_a_map() {
     let sources = BTreeMap::from_iter(hand_written());
     let mut folders = modules_by_folder(sources.keys().map(String::as_str));
-    folders.retain(|_, modules| modules.len() >= MANY);
+    folders.retain(|_, modules| modules.iter().filter(|name| needs_entry(name)).count() >= MANY);
     assert!(folders.contains_key("generator/lower/src/infer"));
     let mut found = Vec::new();
     for (folder, modules) in folders {
@@ -69,5 +75,6 @@ fn a_missing_or_stale_module_is_found() {
     let count = |modules: &[&str]| faults("mod.rs", map, &modules.iter().copied().collect()).len();
     assert_eq!(count(&["a", "b"]), 0);
     assert_eq!(count(&["a", "b", "c"]), 1);
+    assert_eq!(count(&["a", "b", "c_tests"]), 0);
     assert_eq!(count(&["a"]), 1);
 }

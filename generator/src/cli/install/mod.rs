@@ -9,6 +9,7 @@
 //! | Where is the provider installed? | `address`, `mirror`, `home` |
 //! | Which files are installed, and how do they serve Terraform? | `package`, `serve` |
 //! | Which version does it get? | `history`, `version` |
+//! | Does the user accept breaking changes? | `consent` |
 //! | What changes in the user's project? | `edits`, `lock_file`, `required_providers` |
 //! | How do other commands find the installed model? | `project_locks` |
 //! | What is printed? | `announcement` |

@@ -2,6 +2,25 @@
 //!
 //! A [`Provider`] lists [`Resource`]s. Each has [`Attribute`]s and a [`Binding`] to API
 //! [`Operation`]s.
+//!
+//! # For maintainers
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does the provider offer? | `provider`; `custom` for hand-written types; `extensions` for additions to its declaration |
+//! | How does it reach the API? | `server`, `connection`; `parameter` for defaults of path parameters |
+//! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time |
+//! | How is each type declared? | `resource`, `data_source`, `ephemeral`, `action` |
+//! | How is an attribute declared? | `attribute`; `kind` for its type; `wire` for its location in requests and responses; `literal` for constants |
+//! | Which values are valid, and which changes force a replacement? | `validator`; `form` for formats; `change` |
+//! | How does an attribute stay small in memory? | `flags`, `compared` |
+//! | How are the schema and the stored state shaped? | `layout`; `migration` between schema versions |
+//! | Which operations manage an object? | `binding`; `element` for an object inside another; `then` for additional requests; `switch` for their effects |
+//! | What does a request contain? | `operation`; `argument` for query parameters, headers and cookies; `content` for bodies other than JSON |
+//! | What does an update send? | `update` for removed values and masks; `precondition` for optimistic locking |
+//! | How is an object found? | `identity` after a create; `search` by another argument than its ID; `paging` in a list |
+//! | When is an object ready, or gone? | `wait`, `gone` |
+//! | Where can hand-written functions run? | `hooks` |
 
 // The modules are private, so their map is not part of the documentation.
 //

@@ -6,10 +6,10 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | What happens to a request before it is sent? | `transforms` runs hooks and expressions; `gate` sees every body last; `scopes`; `conditional` and `etag` for `If-Match` |
+//! | What happens to a request before it is sent? | `transforms` runs hooks and expressions; `gate` sees every body last; `scopes`; `conditional` and `etag` for the If-Match header |
 //! | What does a write keep of the object as it was? | `pre_read`; `recent_edits` for earlier writes of this run; `echoed_secrets` |
 //! | What does a response mean? | `reply` classifies it; `parse` finds the object; `misfits` reports values of the wrong type; `capture` keeps the JSON |
-//! | Is the object gone? | `not_found`; `origin` checks that a 404 is the API's; `absence` suggests a `gone` entry |
+//! | Is the object gone, and does the mapping need a `gone` entry? | `not_found`; `origin` checks that a 404 is the API's; `absence` suggests the entry |
 //! | Why was a request refused? | `last_rejection`; `rejected` for errors about single arguments; `in_use` for dependent objects |
 //! | When is a request repeated? | `retries` for lagging replicas; `patience` for a new parent; `siblings` for concurrent writes; `checked_retries` for a write that may have been applied |
 //! | Which further requests does one result need? | `elements` for pages; `lookup` and `shared_list` for one object of a list; `further_reads`; `poll` |

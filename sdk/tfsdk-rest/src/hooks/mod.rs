@@ -3,6 +3,18 @@
 //! List the hook points under `hooks` in the mapping. `gen provider` writes a stub for each, once.
 //! A listed hook without a function, or the key of a removed attribute, is a compile error. See
 //! [`Hooks`](crate::declaration::Hooks) for an example.
+//!
+//! # For maintainers
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | What does a hook see? | `known` for the configuration, plan and prior state; `planning` for a plan; `outgoing` for a request; `attempt` for one attempt of it |
+//! | Which hooks and expressions does a type have? | `transforms`; `points` limits the hook points; `attribute` for validators and plan modifiers |
+//! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses` |
+//! | How is a jq expression evaluated? | `expression`; `evidence` for the reads before a write |
+//! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts |
+//! | Which values are derived from secrets? | `secrets` |
+//! | How does `gen test` run the hooks of a crate? | `remote` runs them in another process; `site` names the running hook |
 
 // The modules are private, so their map is not part of the documentation.
 //

@@ -3,7 +3,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Where is a value? | `address` in a Terraform value; `pointer` and `selection` in JSON; `places` in both, at any depth |
-//! | How does a response become a value? | `decode`; `variant` for a `oneOf`; `computed` for data sources; `undocumented` for the properties that no attribute covers |
+//! | How does a response become a value? | `decode`; `variant` for alternative schemas; `computed` for data sources; `undocumented` for the properties that no attribute covers |
 //! | What if the API has another shape than Terraform? | `projection`, `entries`, `wire_form`; `hidden` for the differences that a conversion hides |
 //! | Where else do values come from? | `defaults`; `parse` for an import ID or the environment; `sample` for tracing attributes through a request |
 //! | Are two values the same? | `equality` and `format` as declared; `changes` in a plan; `respelling` for a string that the server has rewritten; `pairing` for the elements of two lists |
