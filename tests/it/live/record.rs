@@ -43,6 +43,10 @@ fn a_recorded_failure_is_tolerated_and_only_an_accepted_one_is_strict() {
     shop.project
         .write("mapping.yaml", "version: 4\nignore: [/settings]");
     shop.project.overridden("van", VALUES, 1);
+    shop.project.write(FILE, "format: 1");
+    let text = printed(&shop.project.output("van -y --overrides overrides.yaml", 1));
+    assert_eq!(text.matches("worse: shop_van").count(), 1, "{text}");
+    assert!(!text.contains("    tries "), "{text}");
     shop.project.overridden("van --record", VALUES, 0);
     assert_eq!(shop.project.overridden("van", VALUES, 0)["failed"], 1);
     shop.project

@@ -131,3 +131,26 @@ fn progress_is_json_where_the_report_is() {
         );
     }
 }
+
+#[test]
+fn a_long_body_shows_the_properties_that_the_failure_is_about() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if let Some(object) = body.as_object_mut().filter(|all| all.contains_key("name")) {
+            let padding = json!({"about": "long ".repeat(200)});
+            let mut padded = padding.as_object().unwrap().clone();
+            padded.append(object);
+            padded.insert("name".to_owned(), json!("another"));
+            body = padded.into();
+        }
+        (status, body)
+    });
+    let text = printed(&shop.project.output("van --yes", 1));
+    let response = text.lines().find(|line| line.contains("response:"));
+    let response = response.unwrap_or_else(|| panic!("{text}"));
+    assert!(response.contains(r#""name":"another""#), "{text}");
+    assert!(
+        response.ends_with("(excerpt)") && !response.contains("long"),
+        "{text}"
+    );
+}

@@ -51,9 +51,15 @@ impl Forecast {
             text += &format!("fixtures: [{names}]\n\n");
         }
         text += "rules:\n";
+        let mut last_reason = "";
         for cause in &self.causes {
             let Some(rule) = cause.rule() else { continue };
-            text += &format!("\n  # {}\n", cause.summary());
+            if cause.reason() == last_reason {
+                text += &format!("  # {}: the same\n", cause.subject());
+            } else {
+                text += &format!("\n  # {}\n", cause.summary());
+            }
+            last_reason = cause.reason();
             if cause.is_everywhere && cause.types.len() > 1 {
                 text += &format!("  # In {}.\n", cause.type_list(", "));
             }
@@ -83,12 +89,20 @@ impl Forecast {
 
 impl Cause {
     fn summary(&self) -> String {
+        format!("{}: {}", self.subject(), one_line(self.reason()))
+    }
+
+    fn subject(&self) -> String {
         let place = match self.types.len() {
             1 => self.type_list(""),
             count => format!("{count} resources"),
         };
         let need = if self.is_required { ", required" } else { "" };
-        let reason = match &self.lack {
+        one_line(&format!("`{}` ({place}{need})", self.path))
+    }
+
+    fn reason(&self) -> &str {
+        match &self.lack {
             Lack::Target(reason)
             | Lack::Scope(reason)
             | Lack::Fixture { reason, .. }
@@ -102,8 +116,7 @@ impl Cause {
             Lack::Removal => {
                 "unsetting it is untested, because `always: true` sets it in every test object"
             }
-        };
-        one_line(&format!("`{}` ({place}{need}): {reason}", self.path))
+        }
     }
 
     /// `None` if `fixtures` ends the cause.
@@ -176,7 +189,8 @@ fn type_name(kind: &Kind) -> String {
         Kind::Integer | Kind::Number => "number".to_owned(),
         Kind::Boolean => "bool".to_owned(),
         Kind::Json | Kind::Dynamic => "JSON".to_owned(),
-        Kind::List(element) | Kind::Set(element) => format!("list({})", type_name(element)),
+        Kind::List(element) => format!("list({})", type_name(element)),
+        Kind::Set(element) => format!("set({})", type_name(element)),
         Kind::Map(element) => format!("map({})", type_name(element)),
         Kind::Object(members) => {
             let names = Vec::from_iter(members.keys().map(String::as_str));

@@ -3,6 +3,7 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | What is reported for one resource? | `resource` |
+//! | Which part of a long body is shown? | `excerpt` |
 //! | Where did the provider depart from its planned requests? | `adaptations` |
 //! | What do the crate's hooks mean for the result? | `hooks` |
 //! | Which findings do several resources share? | `causes` |
@@ -14,6 +15,7 @@
 mod adaptations;
 mod advice;
 mod causes;
+mod excerpt;
 mod hooks;
 mod junit;
 mod record;

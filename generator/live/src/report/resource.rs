@@ -1,5 +1,6 @@
 //! Builds the live test's report of one resource from its *cells*, the results of each check of each argument.
 
+use super::excerpt::named_properties;
 use super::{Check, Entry, Fault, Problem, ResourceReport, Status, Verdict};
 use crate::body;
 use crate::context::Context;
@@ -267,7 +268,9 @@ impl Writer<'_> {
         let exchange = failure
             .exchange()
             .filter(|_| failure.cause != Cause::Parent);
-        let wants_value = fault == Fault::Values || step == Step::Create && status >= 500;
+        // Some servers respond to an invalid create with a 500.
+        let may_be_invalid = step == Step::Create && status >= 500 && fault != Fault::Parent;
+        let wants_value = fault == Fault::Values || may_be_invalid;
         let tried = self
             .tested
             .tried
@@ -293,8 +296,8 @@ impl Writer<'_> {
             fault,
             attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
             detail: self.masked_line(&failure.message),
-            request: exchange.map(|one| self.request(one)),
-            response: exchange.map(|one| self.response(one)),
+            request: exchange.map(|one| self.request_of(failure, one)),
+            response: exchange.map(|one| self.response_of(failure, one)),
             configuration: (!failure.config.is_null())
                 .then(|| self.with_body("", &failure.config, LONGEST_BODY)),
             sent: value(0),
@@ -365,6 +368,42 @@ impl Writer<'_> {
 
     fn masked_line(&self, text: &str) -> String {
         one_line(&self.context.server.mask(text))
+    }
+
+    fn request_of(&self, failure: &Failure, exchange: &Exchange) -> String {
+        let line = self.context.server.show_request(exchange);
+        self.excerpt(&line, &exchange.sent, failure)
+            .unwrap_or_else(|| self.request(exchange))
+    }
+
+    fn response_of(&self, failure: &Failure, exchange: &Exchange) -> String {
+        if exchange.is_success()
+            && let Some(excerpt) =
+                self.excerpt(&exchange.status.to_string(), &exchange.body, failure)
+        {
+            return excerpt;
+        }
+        self.response(exchange)
+    }
+
+    /// Of a body that is too long to show, the properties that the failure's configuration, attribute or message names.
+    fn excerpt(&self, start: &str, body: &Json, failure: &Failure) -> Option<String> {
+        // Secrets are masked first, because the other properties may be what marks a value as one.
+        let masked = self.context.server.show(body);
+        if masked.len() <= LONGEST_BODY {
+            return None;
+        }
+        let configured = failure
+            .config
+            .as_object()
+            .into_iter()
+            .flat_map(|all| all.keys());
+        let mut names = Vec::from_iter(configured.map(|name| body::normalised(name)));
+        names.extend(failure.attribute.split('.').map(body::normalised));
+        names.extend(body::words(&failure.message.as_str().into()));
+        let excerpt = named_properties(&serde_json::from_str(&masked).ok()?, &names)?;
+        let text = self.shortened(&format!("{start} {excerpt}"), LONGEST_BODY);
+        Some(format!("{text} (excerpt)"))
     }
 
     fn request(&self, exchange: &Exchange) -> String {

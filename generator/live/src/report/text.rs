@@ -382,6 +382,10 @@ impl Problem {
                 "the test needs other values",
                 "give them in the `--overrides` file",
             ),
+            Fault::Server if self.r#override.is_some() => (
+                "the server failed, which some servers also do for a missing or invalid value",
+                "read its response, and give values in the `--overrides` file",
+            ),
             Fault::Server => (
                 "the server denied the request, failed or was too slow",
                 "check the credentials and the server, then run again",

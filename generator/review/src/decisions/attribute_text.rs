@@ -273,12 +273,20 @@ fn places(address: &str, attribute: &Attribute) -> Vec<String> {
     } else if has_place && fold(&attribute.wire) != fold(name) {
         details.push(format!("API property {}", word(&attribute.wire)));
     }
-    let [read, sent] = attribute
-        .encodings()
-        .map(|form| form.as_ref().map(encoding));
-    details.extend(sent.map(|encoding| format!("sent as {encoding}")));
-    details.extend(read.map(|encoding| format!("read as {encoding}")));
+    let [read, sent] = attribute.encodings();
+    details.extend(sent.map(|form| format!("sent as {}", encoding(&form))));
+    details.extend(read.as_ref().map(decoding));
     details
+}
+
+fn decoding(form: &WireForm) -> String {
+    if let WireForm::Values(pairs) = form
+        && let [(value, in_api)] = &pairs[..]
+        && in_api.is_null()
+    {
+        return format!("a response without it means {value}");
+    }
+    format!("read as {}", encoding(form))
 }
 
 /// A table of values as the mapping writes it. The model stores a list of pairs.

@@ -57,6 +57,10 @@ fn servers(model: &Provider) -> Vec<Row> {
     let urls = urls.map(|(name, url)| {
         let text = match url.as_str() {
             "" => format!("{name} has no default"),
+            path if path.starts_with('/') => format!(
+                "{name} has no default, because the document gives only the path {}",
+                word(path)
+            ),
             url => format!("{name} defaults to {}", word(&without_user(url))),
         };
         Row::new(Label::Server, name, &text).deciding(json!(url))

@@ -4,16 +4,18 @@ use super::Line;
 use super::quotes::Passage;
 use crate::behaviour::is_digest;
 use crate::record::{Change, FieldChange};
-use crate::row::heading;
+use crate::row::{Label, heading};
 use crate::spelling::word;
 use gen_lower::report::one_line;
 use serde_json::Value as Json;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 pub fn lines(changes: &[Change]) -> Vec<Line> {
     let mut lines = Vec::new();
-    for change in changes {
-        lines.extend(statements(change).into_iter().map(Line::Own));
+    for group in groups(changes) {
+        let change = group[0];
+        let statements = statements(change, &group_title(&group));
+        lines.extend(statements.into_iter().map(Line::Own));
         let sides = [
             ("- ", &change.removed_sentences),
             ("+ ", &change.added_sentences),
@@ -40,10 +42,48 @@ fn title(change: &Change) -> String {
     }
 }
 
-fn statements(change: &Change) -> Vec<String> {
-    let row = title(change);
+/// The changes in their order, except that many rows of one kind which have changed alike stand together.
+fn groups(changes: &[Change]) -> Vec<Vec<&Change>> {
+    const FEWEST_GROUPED: usize = 3;
+    let mut alike = HashMap::<_, Vec<usize>>::new();
+    for (index, change) in changes.iter().enumerate() {
+        let has_quotes = !change.removed_sentences.is_empty() || !change.added_sentences.is_empty();
+        let kind = match change.row.rsplit_once(' ') {
+            Some((kind, _)) if !has_quotes && kind.ends_with(<&str>::from(Label::Attribute)) => {
+                kind
+            }
+            _ => &change.row,
+        };
+        alike
+            .entry((kind, statements(change, "")))
+            .or_default()
+            .push(index);
+    }
+    let mut groups = Vec::new();
+    for group in alike.into_values() {
+        if group.len() >= FEWEST_GROUPED {
+            groups.push(group);
+        } else {
+            groups.extend(group.into_iter().map(|index| vec![index]));
+        }
+    }
+    groups.sort();
+    let members =
+        |group: Vec<usize>| Vec::from_iter(group.into_iter().map(|index| &changes[index]));
+    groups.into_iter().map(members).collect()
+}
+
+/// `attribute name`, or `attribute name, size, zone`.
+fn group_title(group: &[&Change]) -> String {
+    let further = group[1..]
+        .iter()
+        .filter_map(|change| change.row.rsplit(' ').next());
+    further.fold(title(group[0]), |title, name| format!("{title}, {name}"))
+}
+
+fn statements(change: &Change, row: &str) -> Vec<String> {
     let (mut lines, side) = match (&change.before, &change.now) {
-        (Some(before), Some(now)) => (modification(change, before, now), None),
+        (Some(before), Some(now)) => (modification(change, row, before, now), None),
         (None, now) => (
             vec![format!("{row}: new")],
             now.as_ref().map(|now| ('+', now)),
@@ -58,8 +98,8 @@ fn statements(change: &Change) -> Vec<String> {
     lines
 }
 
-fn modification(change: &Change, before: &str, now: &str) -> Vec<String> {
-    let row = title(change);
+fn modification(change: &Change, row: &str, before: &str, now: &str) -> Vec<String> {
+    let row = row.to_owned();
     let is_reworded = before != now && !before.is_empty() && !now.is_empty();
     if is_reworded && (change.decision || change.schema) {
         let [removed, added] = difference(before, now);
@@ -161,4 +201,36 @@ fn without_common(clauses: &[&str], other: &[&str]) -> Option<String> {
 fn with_neighbours<'t>(clauses: &[&'t str], index: usize) -> [Option<&'t str>; 3] {
     let previous = clauses[..index].last();
     [previous, clauses.get(index), clauses.get(index + 1)].map(|clause| clause.copied())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn change(row: &str, now: &str) -> Change {
+        Change {
+            row: row.to_owned(),
+            before: Some("bool".to_owned()),
+            now: Some(now.to_owned()),
+            decision: true,
+            schema: false,
+            removed_sentences: Vec::new(),
+            added_sentences: Vec::new(),
+            fields: Vec::new(),
+            is_of_evidence: false,
+        }
+    }
+
+    #[test]
+    fn attributes_that_change_alike_are_printed_once() {
+        let changes = [
+            change("attribute a", "bool; default true"),
+            change("attribute b", "string"),
+            change("attribute c", "bool; default true"),
+            change("attribute d", "string"),
+            change("attribute e", "bool; default true"),
+        ];
+        let titles = Vec::from_iter(groups(&changes).iter().map(|group| group_title(group)));
+        assert_eq!(titles, ["attribute a, c, e", "attribute b", "attribute d"]);
+    }
 }

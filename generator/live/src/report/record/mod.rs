@@ -58,7 +58,7 @@ pub struct Comparison {
     better: Vec<Difference>,
     /// The recorded resources that run only when they are named.
     unnamed: Vec<String>,
-    /// The resources that the record lacks. The text does not list their better checks.
+    /// The resources that the record lacks. The text does not list their checks.
     #[serde(skip)]
     unrecorded: BTreeSet<String>,
 }
@@ -422,8 +422,22 @@ impl fmt::Display for Comparison {
                 writeln!(f, "better: {difference}")?;
             }
         }
-        for difference in &self.worse {
-            writeln!(f, "worse: {difference}")?;
+        for differences in self
+            .worse
+            .chunk_by(|left, right| left.resource == right.resource)
+        {
+            let resource = &differences[0].resource;
+            // The report above has the failures of a resource that has no earlier results.
+            if self.unrecorded.contains(resource) {
+                writeln!(
+                    f,
+                    "worse: {resource} has failed, and no failure was recorded"
+                )?;
+                continue;
+            }
+            for difference in differences {
+                writeln!(f, "worse: {difference}")?;
+            }
         }
         for name in &self.unnamed {
             writeln!(f, "not compared: {name} runs only when it is named")?;

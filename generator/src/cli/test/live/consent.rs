@@ -158,8 +158,11 @@ pub fn confirm(
             [] => format!("  {name}\n"),
             parents => format!("  {name}, with {}\n", parents.join(", ")),
         };
-        let calls = options.searches.calls(analysis, name);
-        text += &format!("    tries {}\n", calls.join(", "));
+        // After `--yes` it is too late to object to an operation. `--dry-run` lists them in time.
+        if !arguments.live.yes || arguments.input.verbose {
+            let calls = options.searches.calls(analysis, name);
+            text += &format!("    tries {}\n", calls.join(", "));
+        }
     }
     report::err(&harmless(&text));
     if arguments.live.yes {
