@@ -61,16 +61,16 @@ fn merged_action(
     let locked = lock.differing(name, |model| &model.actions, is_same)?;
     let entry = context.mapping.actions.get(name);
     let digests = Digests::of_entry(context, entry.map(|entry| &entry.operation.position));
-    let locked = LockedInvocation {
+    let merger = Merger {
         context,
         lock,
         name,
-        call: &locked.call,
-        attributes: &locked.arguments,
+        locked: Invocation::new(&locked.call, &locked.arguments),
         entry: entry.map(|entry| &entry.about),
         changed: digests.changed_since(&locked.reasons),
     };
-    let (arguments, renames) = locked.merge(&inferred.call, &inferred.arguments)?;
+    let (arguments, renames) =
+        merger.merge(Invocation::new(&inferred.call, &inferred.arguments))?;
     let mut merged = Action {
         arguments,
         ..inferred.clone()
@@ -107,16 +107,16 @@ fn merged_ephemeral(
     let locked = lock.differing(name, |model| &model.ephemeral, is_same)?;
     let entry = context.mapping.ephemeral.get(name);
     let digests = Digests::of_entry(context, entry.map(|entry| &entry.position));
-    let locked = LockedInvocation {
+    let merger = Merger {
         context,
         lock,
         name,
-        call: &locked.open,
-        attributes: &locked.attributes,
+        locked: Invocation::new(&locked.open, &locked.attributes),
         entry: entry.map(|entry| &entry.about),
         changed: digests.changed_since(&locked.reasons),
     };
-    let (attributes, renames) = locked.merge(&inferred.open, &inferred.attributes)?;
+    let (attributes, renames) =
+        merger.merge(Invocation::new(&inferred.open, &inferred.attributes))?;
     let mut merged = Ephemeral {
         attributes,
         ..inferred.clone()
@@ -133,46 +133,30 @@ fn merged_ephemeral(
     Some(merged)
 }
 
-/// An action or ephemeral resource of the lock, with the current document and mapping.
-struct LockedInvocation<'a> {
+/// The part of the merge that actions and ephemeral resources share: one request and its attributes.
+struct Merger<'a> {
     context: Context<'a>,
     lock: &'a Lock<'a>,
     name: &'a str,
-    call: &'a Operation,
-    attributes: &'a Attributes,
+    locked: Invocation<'a>,
     entry: Option<&'a ResourceMapping>,
     /// The mapping keys that are new, edited or removed, as the digests in the lock's reasons show.
     changed: Changed,
 }
 
-impl LockedInvocation<'_> {
-    /// Merges the locked attributes with the `inferred` ones of `call`, until the result fits the document. `None` if it
-    /// never does, or if `call` has another operation or other envelopes than the lock.
-    fn merge(&self, call: &Operation, inferred: &Attributes) -> Option<(Attributes, Renames)> {
-        let has_same_envelopes = call.wraps == self.call.wraps && call.unwraps == self.call.unwraps;
-        if !has_same_envelopes || !is_same_call(self.call, call) {
+impl Merger<'_> {
+    /// Merges the locked attributes with the `inferred` ones, until the result fits the document. `None` if it never
+    /// does, or if the request is not the locked one.
+    fn merge(&self, inferred: Invocation<'_>) -> Option<(Attributes, Renames)> {
+        if !is_same_request(self.locked.call, inferred.call) {
             return None;
         }
-        let Self {
-            context: Context { api, .. },
-            lock,
-            ..
-        } = *self;
-        let documented = lock.index.operation(api, call);
-        // The merge is that of resources, so the one request counts as a create and its response as a read.
-        let place = Place {
-            create: Body::request(api, documented, &call.wraps),
-            read: Body::response(api, documented, &call.unwraps),
-            ..Place::nowhere(api)
-        };
-        let mut locked = self.attributes.clone();
-        // Only the attributes need the document's new parameter names, so the respelled copy of the request is
-        // discarded.
-        parameters::respell(api, &lock.index, &mut self.call.clone(), &mut locked);
+        let locked_attributes = &self.respelled_attributes();
+        let place = self.place(inferred.call);
         let fit = Fit {
-            api,
-            lock,
-            locked_attributes: &locked,
+            api: self.context.api,
+            lock: self.lock,
+            locked_attributes,
         };
 
         // A *misfit* is a part of the result that does not fit the document. `settle` repairs it, or *concedes* it, so
@@ -181,28 +165,20 @@ impl LockedInvocation<'_> {
         loop {
             let merge = Merge {
                 usage: Usage::Configured,
-                mapping: self.mapping_control(call, moved_properties(&locked, inferred)),
+                mapping: self.mapping_control(locked_attributes, inferred),
                 requests: RequestNeeds::default(),
                 misfits: &concessions.attributes,
                 // This keeps the locked plan rules of computed attributes; see `attribute::pair::presence`.
                 had_update: true,
                 has_update: false,
             };
-            let (mut merged, renames) = merge.attributes(&locked, inferred, &place);
-            let mut merged_call = call.clone();
-            renames.apply_to(&mut merged_call);
-            let misfits = fit.of_invocation(
-                Invocation {
-                    call: &merged_call,
-                    attributes: &merged,
-                },
-                Invocation {
-                    call,
-                    attributes: inferred,
-                },
-            );
+            let (mut merged, renames) =
+                merge.attributes(locked_attributes, inferred.attributes, &place);
+            let mut call = inferred.call.clone();
+            renames.apply_to(&mut call);
+            let misfits = fit.of_invocation(Invocation::new(&call, &merged), inferred);
             let no_update = None;
-            match concessions.settle(&misfits, &mut merged, no_update, inferred) {
+            match concessions.settle(&misfits, &mut merged, no_update, inferred.attributes) {
                 Verdict::Fits => return Some((merged, renames)),
                 Verdict::MergeAgain => {}
                 Verdict::Unfit => return None,
@@ -210,15 +186,34 @@ impl LockedInvocation<'_> {
         }
     }
 
-    fn mapping_control(
-        &self,
-        call: &Operation,
-        moved_properties: BTreeSet<String>,
-    ) -> MappingControl<'_> {
-        let mut affected = BTreeSet::new();
+    /// The locked attributes with the document's current names for their parameters.
+    fn respelled_attributes(&self) -> Attributes {
+        let (mut call, mut attributes) = (self.locked.call.clone(), self.locked.attributes.clone());
+        parameters::respell(
+            self.context.api,
+            &self.lock.index,
+            &mut call,
+            &mut attributes,
+        );
+        attributes
+    }
+
+    /// The schemas of `call` in the terms of a resource: its request counts as a create, and its response as a read.
+    fn place(&self, call: &Operation) -> Place<'_> {
+        let api = self.context.api;
+        let documented = self.lock.index.operation(api, call);
+        Place {
+            create: Body::request(api, documented, &call.wraps),
+            read: Body::response(api, documented, &call.unwraps),
+            ..Place::nowhere(api)
+        }
+    }
+
+    fn mapping_control(&self, locked: &Attributes, inferred: Invocation<'_>) -> MappingControl<'_> {
+        let mut redefined = BTreeSet::new();
         // A path parameter may have moved to the provider block, or back.
         if self.changed.has("provider.parameters") {
-            affected.extend(call.path_parameters.values().cloned());
+            redefined.extend(inferred.call.path_parameters.values().cloned());
         }
         MappingControl {
             of_type: TypeMapping {
@@ -226,10 +221,17 @@ impl LockedInvocation<'_> {
                 entry: self.entry,
                 name: self.name,
             },
-            changed: &self.changed,
-            affected,
-            moved_properties,
-            deferred: BTreeSet::new(),
+            edited_keys: &self.changed,
+            redefined,
+            moved_properties: moved_properties(locked, inferred.attributes),
+            pending_entries: BTreeSet::new(),
         }
     }
+}
+
+/// Whether the two have the same operation and the same envelopes.
+fn is_same_request(locked: &Operation, inferred: &Operation) -> bool {
+    locked.wraps == inferred.wraps
+        && locked.unwraps == inferred.unwraps
+        && is_same_call(locked, inferred)
 }

@@ -52,7 +52,7 @@ pub use place::Place;
 
 use crate::fit::{body, index, requirements};
 use crate::mapping::Mapping;
-use crate::model::{Action, DataSource, Ephemeral, Provider, Resource};
+use crate::model::{Action, AttributeMap, DataSource, Ephemeral, Operation, Provider, Resource};
 use crate::openapi::Api;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -130,6 +130,19 @@ impl<'a> Lock<'a> {
     /// Whether the type differs from its locked form, so that a mapping key may be needed to overrule the lock.
     pub fn is_contested(&self, name: &str) -> bool {
         self.contested.borrow().contains(name)
+    }
+
+    /// Whether the document's `path` asks for another key than the locked `call` did. It never does without a lock.
+    fn asks_for_other_key(
+        &self,
+        api: &Api,
+        path: &str,
+        call: &Operation,
+        attributes: &AttributeMap,
+    ) -> bool {
+        self.previous.is_some_and(|previous| {
+            !spelling::paths::other_keys(api, previous.model, call, attributes, path).is_empty()
+        })
     }
 
     /// Whether `--update` names the type, whose `name` has no prefix.

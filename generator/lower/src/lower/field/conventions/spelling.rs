@@ -31,10 +31,8 @@ fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str)
         let request = &table.rows[at];
         let partners = index.get(&key(&request.name)).filter(|other| {
             let response = &table.rows[*other];
-            // An entry for a name that both have applies to the merged row as well.
-            let may_merge = !table.has_entry(response) || response.name == request.name;
             response.is_response_only()
-                && may_merge
+                && !would_orphan_entry(table, request, response)
                 && is_same(request, response)
                 && fits(api, request, response)
         });
@@ -47,6 +45,12 @@ fn pair_by(table: &mut Table<'_>, is_same: fn(&Row, &Row) -> bool, key: fn(&str)
             row.note("field.spelling", because);
         }
     }
+}
+
+/// Whether the mapping has an entry for the response's name, such as `user_name`, which the pair would not have: it
+/// takes the request's name.
+fn would_orphan_entry(table: &Table<'_>, request: &Row, response: &Row) -> bool {
+    table.has_entry(response) && response.name != request.name
 }
 
 /// `username` for `user_name`.
@@ -74,9 +78,13 @@ pub fn fits(api: &Api, request: &Row, response: &Row) -> bool {
 }
 
 pub fn is_respelled(request: &Row, response: &Row) -> bool {
-    !request.name.is_empty()
-        && request.name.as_bytes().first() == response.name.as_bytes().first()
-        && letters(&request.name) == letters(&response.name)
+    let (sent, returned) = (&request.name, &response.name);
+    // The initials rule out most pairs before `letters` allocates.
+    let has_same_initial = sent
+        .chars()
+        .next()
+        .is_some_and(|initial| returned.starts_with(initial));
+    has_same_initial && letters(sent) == letters(returned)
 }
 
 fn is_reworded(request: &Row, response: &Row) -> bool {

@@ -35,8 +35,7 @@ pub fn adapted(
     scope: &Scope<'_>,
 ) -> Option<Attribute> {
     let inferred_address = scope.inferred_address(name);
-    let is_decided_by_mapping =
-        inferred.is_mapped() || merge.mapping.is_affected(&inferred_address);
+    let is_decided_by_mapping = inferred.is_mapped() || merge.mapping.redefines(&inferred_address);
     // An earlier merge adapted it, and the result did not fit the document.
     let has_failed_to_fit = merge.misfits.contains(&scope.address(name));
     // The results of a data source cannot break a configuration.

@@ -84,7 +84,7 @@ pub fn merge(
     // The document may have respelled properties, such as `userName` to `user_name`.
     let locked = &*properties::respelled(locked, inferred, &scope.place);
     // An object that has become a `oneOf` stays flat, unless a changed key such as `variants` decides its shape.
-    let flattened = match merge.mapping.reshapes_type() {
+    let flattened = match merge.mapping.redefines_all() {
         true => None,
         false => variants::flat::flattened(locked, inferred),
     };

@@ -15,7 +15,6 @@ use crate::lower::locked::Lock;
 use crate::lower::locked::body::Body;
 use crate::lower::locked::place::request_accepts;
 use crate::lower::locked::request::{accepts, parameters};
-use crate::lower::locked::spelling::paths;
 use crate::lower::operation::parameter::{given, is_named, is_ours};
 use crate::model::{Attribute, Kind, Operation, Presence};
 use crate::openapi::{self, Api};
@@ -29,17 +28,8 @@ pub fn check(check: &mut Check<'_>, lock: &Lock<'_>, role: Role, call: &Operatio
     let Some(documented) = lock.index.operation(api, call) else {
         return reject(check, &call.path);
     };
-    if let Some(previous) = lock.previous {
-        let other_keys = paths::other_keys(
-            api,
-            previous.model,
-            call,
-            check.attributes,
-            &documented.path,
-        );
-        if !other_keys.is_empty() {
-            reject(check, &call.path);
-        }
+    if lock.asks_for_other_key(api, &documented.path, call, check.attributes) {
+        reject(check, &call.path);
     }
     sent_parameters(check, call, documented);
     required_parameters(check, call, documented);
@@ -72,9 +62,15 @@ fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi
                 (None, Some(_)) => false,
                 (Some(parameter), None) => accepts(api, parameter, value),
                 (Some(_), Some(address)) => {
-                    let schema = Body::parameter(api, documented, name);
-                    let attribute = check.attributes.find(address);
-                    attribute.is_none_or(|attribute| takes_type(api, &schema, &attribute.kind))
+                    // Only an attribute that exists has a type to check.
+                    let Some(attribute) = check.attributes.find(address) else {
+                        continue;
+                    };
+                    takes_type(
+                        api,
+                        &Body::parameter(api, documented, name),
+                        &attribute.kind,
+                    )
                 }
             };
             if !fits {
@@ -84,16 +80,13 @@ fn sent_parameters(check: &mut Check<'_>, call: &Operation, documented: &openapi
     }
 }
 
-/// A parameter's value is text, so any scalar is a string, and one value is a list of one.
 fn takes_type(api: &Api, parameter: &Body, kind: &Kind) -> bool {
-    if !parameter.exists()
-        || *kind == Kind::String
-        || request_accepts(api, parameter, &Kind::String)
-    {
-        return true;
-    }
-    let list_or_element = parameter.clone().join(parameter.elements(api));
-    request_accepts(api, &list_or_element, kind)
+    let is_untyped = !parameter.exists();
+    // A parameter is sent as text, so a string on either side fits any type on the other.
+    let is_either_string = *kind == Kind::String || request_accepts(api, parameter, &Kind::String);
+    // `?tag=1` is also a list of one.
+    let list_or_element = || parameter.clone().join(parameter.elements(api));
+    is_untyped || is_either_string || request_accepts(api, &list_or_element(), kind)
 }
 
 /// Checks that the request always has a value for each parameter that the operation requires.

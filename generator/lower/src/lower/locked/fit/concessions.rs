@@ -20,7 +20,7 @@ pub struct Concessions {
     pub attributes: BTreeSet<String>,
     requests: BTreeSet<Role>,
     /// Whether inference decides the resource's key.
-    key: bool,
+    pub key: bool,
 }
 
 pub enum Verdict {
@@ -80,9 +80,8 @@ impl Concessions {
         }
     }
 
-    /// The mapping keys that govern the conceded requests and key. The merge treats them as changed.
+    /// The mapping keys that govern the conceded requests. The merge treats them as changed.
     pub fn mapping_keys(&self) -> impl Iterator<Item = &'static str> {
-        let requests = self.requests.iter().copied().map(role::mapping_key);
-        requests.chain(self.key.then_some("id"))
+        self.requests.iter().copied().map(role::mapping_key)
     }
 }

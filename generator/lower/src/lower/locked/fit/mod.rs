@@ -26,7 +26,7 @@ pub use concessions::{Concessions, Verdict};
 use super::place::Place;
 use super::{Lock, role};
 use crate::fit::{Check, Fault, Misfit, Role};
-use crate::model::{AttributeMap, DataSource, Operation, Resource};
+use crate::model::{AttributeMap, Attributes, DataSource, Operation, Resource};
 use crate::openapi::Api;
 
 /// Checks the merged versions of one locked type.
@@ -48,7 +48,13 @@ pub struct Baseline {
 #[derive(Clone, Copy)]
 pub struct Invocation<'a> {
     pub call: &'a Operation,
-    pub attributes: &'a AttributeMap,
+    pub attributes: &'a Attributes,
+}
+
+impl<'a> Invocation<'a> {
+    pub fn new(call: &'a Operation, attributes: &'a Attributes) -> Self {
+        Self { call, attributes }
+    }
 }
 
 impl<'a> Fit<'a> {

@@ -36,6 +36,18 @@ struct LockedResource<'a> {
     resource: &'a Resource,
 }
 
+impl LockedResource<'_> {
+    /// Lets the resource with the create of `proposal` inherit the locked names. A variant that was split from a
+    /// `oneOf` shares its create with the others, so it cannot claim it.
+    fn record_successor(self, proposal: &Proposal) {
+        if let Some(create) = proposal.create
+            && !Fact::SplitVariant.is_among(&self.resource.reasons)
+        {
+            self.context.objects.pinned.succeed(create, self.name);
+        }
+    }
+}
+
 /// Restores the locked operations. Returns the proposals that changed, as inference had them.
 pub fn restore(
     context: Context<'_>,
@@ -63,38 +75,30 @@ pub fn restore(
             name,
             resource,
         };
-        let position = matching::find(locked, proposals, &locked_creates);
-        if let Some(position) = position {
-            // A lookalike is another resource that only shares some operations, so it keeps its own.
-            // The resources that were split from one `oneOf` share a proposal, which is restored once.
-            if matching::is_lookalike(locked, &proposals[position]) || !visited.insert(position) {
-                continue;
-            }
-        }
-        let inferred = position.map(|position| &proposals[position]);
-        let restored = match inferred {
-            // `--update` accepts the inferred operations, provided that they still make a resource.
-            Some(inferred) if inferred.create.is_some() && lock.is_updated(name) => None,
-            Some(inferred) if only_edited(context, &lock.index, resource, inferred) => None,
-            _ => restored::proposal(locked, inferred),
-        };
-        // Record the resource with this create as the successor, which inherits the locked names. A variant that was
-        // split from a `oneOf` shares its create with the others, so it cannot claim it.
-        if let Some(proposal) = restored.as_ref().or(inferred)
-            && let Some(create) = proposal.create
-            && !Fact::SplitVariant.is_among(&resource.reasons)
-        {
-            context.objects.pinned.succeed(create, name);
-        }
-        let Some(restored) = restored else { continue };
-        match position {
-            Some(position) => overruled.push(std::mem::replace(&mut proposals[position], restored)),
+        let Some(position) = matching::find(locked, proposals, &locked_creates) else {
             // Inference proposes nothing for these operations any more, so the lock adds the proposal.
-            None => {
+            if let Some(added) = restored::proposal(locked, None) {
+                locked.record_successor(&added);
                 visited.insert(proposals.len());
-                proposals.push(restored);
+                proposals.push(added);
             }
+            continue;
+        };
+        let proposal = &mut proposals[position];
+        // A lookalike is another resource that only shares some operations, so it keeps its own.
+        // The resources that were split from one `oneOf` share a proposal, which is restored once.
+        if matching::is_lookalike(locked, proposal) || !visited.insert(position) {
+            continue;
         }
+        // `--update` accepts the inferred operations, provided that they still make a resource.
+        let is_accepted = proposal.create.is_some() && lock.is_updated(name);
+        if !is_accepted
+            && !only_edited(context, &lock.index, resource, proposal)
+            && let Some(restored) = restored::proposal(locked, Some(proposal))
+        {
+            overruled.push(std::mem::replace(proposal, restored));
+        }
+        locked.record_successor(proposal);
     }
     overruled
 }

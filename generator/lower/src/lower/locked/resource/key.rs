@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | Inference has come to prefer `id` to `slug` for `/teams/{team}` | [`Key::Locked`] |
 //! | The mapping has gained `id: name` | [`Key::Mapped`] |
+//! | A merge that kept `slug` did not fit the document | [`Key::Conceded`] |
 //! | `/users/{id}` has become `/users/{username}` | [`Key::Inferred`] |
 //!
 //! The key is the list of attributes in the import ID, `Resource::import`. Each of them is a *part*.
@@ -18,13 +19,19 @@ use crate::model::{Attribute, Fact, Operation, Presence, Resource, Sent};
 #[derive(Clone, Copy, PartialEq)]
 pub enum Key {
     Locked,
-    /// A changed mapping key decides it, or an earlier merge with the locked key did not fit the document.
     Mapped,
+    /// An earlier merge with the locked key did not fit the document, so inference decides.
+    Conceded,
     /// The API does not take the locked key any more.
     Inferred,
 }
 
 impl Key {
+    /// Whether the lock also gives up its decisions about the attributes of the old and the new key.
+    pub fn is_overruled(self) -> bool {
+        matches!(self, Self::Mapped | Self::Conceded)
+    }
+
     /// `root` is the inferred resource's object in the document.
     pub fn choose(
         locked: &Resource,
@@ -36,12 +43,11 @@ impl Key {
         // changes the key.
         let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
         // `reshapes` is true after an edit that may change any attribute, such as one of `variants`.
-        // `changed` also has `id` once a merge with the locked key has failed; see `Concessions::mapping_keys`.
         if changed.reshapes() || changed.has("id") || has_new_list_match {
             return Self::Mapped;
         }
-        let is_available = |part: &String| is_available(part, locked, inferred, root);
-        if has_locked_paths(locked, inferred) && locked.import.iter().all(is_available) {
+        let has_value = |part: &String| has_value(part, locked, inferred, root);
+        if has_locked_paths(locked, inferred) && locked.import.iter().all(has_value) {
             Self::Locked
         } else {
             Self::Inferred
@@ -71,17 +77,18 @@ fn has_locked_paths(locked: &Resource, inferred: &Resource) -> bool {
         })
 }
 
-/// Whether a `part` of the locked key can still get its value.
-fn is_available(part: &String, locked: &Resource, inferred: &Resource, root: &Place<'_>) -> bool {
+/// Whether a `part` of the locked key still gets a value: from a body, from the configuration, or in the same way as
+/// the inferred key gets it.
+fn has_value(part: &String, locked: &Resource, inferred: &Resource, root: &Place<'_>) -> bool {
     let Some((attribute, place)) = root.find(&locked.attributes, part) else {
         return false;
     };
     let is_in_body = place.exists();
     let is_configured = attribute.is(Fact::PathParameter) || is_only_parameter(attribute);
-    is_in_body || is_configured || can_follow_inference(part, locked, inferred)
+    is_in_body || is_configured || inferred_key_supplies(part, locked, inferred)
 }
 
-/// The parts of the locked key whose attributes the merge must leave exactly as they are.
+/// The parts of the locked key that only the lock supplies. The merge must leave their attributes exactly as they are.
 pub fn unchanged_parts<'a>(
     locked: &'a Resource,
     inferred: &Resource,
@@ -89,12 +96,11 @@ pub fn unchanged_parts<'a>(
     locked
         .import
         .iter()
-        .filter(move |part| !can_follow_inference(part, locked, inferred))
+        .filter(move |part| !inferred_key_supplies(part, locked, inferred))
 }
 
-/// Whether the part is merged like any other attribute. The inferred key must have it too, and if it is a string in the
-/// path, with the same type and presence.
-fn can_follow_inference(part: &String, locked: &Resource, inferred: &Resource) -> bool {
+/// Whether the inferred key has the same part, in an attribute that can stand for the locked one.
+fn inferred_key_supplies(part: &String, locked: &Resource, inferred: &Resource) -> bool {
     if !inferred.import.contains(part) {
         return false;
     }

@@ -47,7 +47,11 @@ pub fn merged(
     let place = Place::of_resource(subject.context.api, &attempt.lock.index, &resource);
 
     // The requests are chosen first, because the attributes must serve them.
-    let key = Key::choose(locked, &resource, changed, &place);
+    let key = if concessions.key {
+        Key::Conceded
+    } else {
+        Key::choose(locked, &resource, changed, &place)
+    };
     let mut needs = requests::needs(attempt, &resource, changed, key);
     // States hold the locked key, so the attribute merge must not change the parts for which inference differs.
     if key == Key::Locked {
@@ -66,10 +70,10 @@ pub fn merged(
         usage: Usage::Configured,
         mapping: MappingControl {
             of_type,
-            changed,
-            affected: affected_addresses([locked, &resource], changed, key),
+            edited_keys: changed,
+            redefined: redefined_addresses([locked, &resource], changed, key),
             moved_properties: moved_properties(&locked.attributes, &resource.attributes),
-            deferred: deferred.attributes.keys().cloned().collect(),
+            pending_entries: deferred.attributes.keys().cloned().collect(),
         },
         requests: needs,
         misfits: &concessions.attributes,
@@ -96,35 +100,34 @@ pub fn merged(
     if resource.operations.update.is_none() {
         force_replacement(&mut resource);
     }
-    // The caller then tries again without the new operations. A key that the mapping has changed may ask for new
-    // arguments.
-    if key != Key::Mapped && needs_new_argument(locked, &resource) {
+    // The caller then tries again without the new operations. An overruled key may ask for new arguments.
+    if !key.is_overruled() && needs_new_argument(locked, &resource) {
         return None;
     }
     Some(resource)
 }
 
-/// The addresses that the changed keys affect, in the locked and in the inferred resource.
-fn affected_addresses(resources: [&Resource; 2], changed: &Changed, key: Key) -> BTreeSet<String> {
-    let mut affected = BTreeSet::new();
+/// The addresses that the changed keys redefine, in the locked and in the inferred resource.
+fn redefined_addresses(resources: [&Resource; 2], changed: &Changed, key: Key) -> BTreeSet<String> {
+    let mut redefined = BTreeSet::new();
     for resource in resources {
-        if key == Key::Mapped {
-            affected.extend(resource.import.iter().cloned());
+        if key.is_overruled() {
+            redefined.extend(resource.import.iter().cloned());
         }
         if changed.has("provider.parameters") {
-            affected.extend(resource.from_provider.keys().cloned());
+            redefined.extend(resource.from_provider.keys().cloned());
         }
         if changed.affects_follow_ups() {
-            affected.extend(follow_ups::switched(resource));
+            redefined.extend(follow_ups::switched(resource));
             let carried = resource
                 .operations
                 .then
                 .iter()
                 .flat_map(follow_ups::attributes);
-            affected.extend(carried.map(str::to_owned));
+            redefined.extend(carried.map(str::to_owned));
         }
     }
-    affected
+    redefined
 }
 
 /// Without an update, a body argument can only change by replacement, unless a follow-up request sends it. A write-only

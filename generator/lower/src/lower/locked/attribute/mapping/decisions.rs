@@ -34,8 +34,8 @@ pub struct MappedDecisions {
 }
 
 impl MappedDecisions {
-    /// The decisions that a reshaping key of the type's entry, such as `variants`, may affect.
-    pub const RESHAPED: Self = Self {
+    /// The decisions that the lock loses when an edit of the type's entry, such as a new `variants`, redefines the attribute.
+    pub const REDEFINED: Self = Self {
         name: false,
         kind: true,
         list_or_set: true,
@@ -53,7 +53,7 @@ impl MappedDecisions {
         members: true,
         sensitivity: true,
         validators: true,
-        ..Self::RESHAPED
+        ..Self::REDEFINED
     };
 
     /// The decisions that the keys of the two attributes make.

@@ -7,8 +7,9 @@
 //! merged      size: required, list        the mapping decides the presence, and the lock the rest
 //! ```
 //!
-//! Two kinds of key overrule it: those in an attribute's own entry, as above, and those of the type's entry that have
-//! changed since the lock was written, such as a new `id` or `variants`.
+//! The mapping does so in two ways. A key in an attribute's own entry takes single decisions, as above. An edit of the
+//! type's entry *redefines* attributes, of which the lock then keeps only the name, validators and sensitivity: a new
+//! `id` redefines the old and the new id, and a new `variants` redefines all.
 //!
 //! | Question | Module |
 //! | --- | --- |
@@ -36,32 +37,29 @@ use std::collections::BTreeSet;
 /// What the mapping decides about the attributes of one type.
 pub struct MappingControl<'a> {
     pub of_type: TypeMapping<'a>,
-    /// The keys of the type's entry that have changed since the lock was written.
-    pub changed: &'a Changed,
-    /// The addresses that those keys affect. For a changed `id`, these are the old and the new id.
-    pub affected: BTreeSet<String>,
+    /// The keys of the type's entry that were added, edited or removed since the lock was written.
+    pub edited_keys: &'a Changed,
+    /// The addresses that those edits redefine one by one.
+    pub redefined: BTreeSet<String>,
     /// The request properties that a `from` or `to` has moved to another attribute.
     pub moved_properties: BTreeSet<String>,
-    /// The addresses whose entries name an attribute by a name that only the lock has, such as `title` after inference
-    /// has come to call it `name`. Lowering cannot apply these entries, so `resource::deferred` does after the merge.
-    pub deferred: BTreeSet<String>,
+    /// The addresses whose entries inference has not seen, because they use a name that only the lock has: `title`,
+    /// which inference calls `name`. `resource::deferred` applies them after the merge.
+    pub pending_entries: BTreeSet<String>,
 }
 
 impl MappingControl<'_> {
-    /// Whether a changed key, such as `variants`, may add, remove or reshape any attribute.
-    pub fn reshapes_type(&self) -> bool {
-        self.changed.reshapes()
+    pub fn redefines_all(&self) -> bool {
+        self.edited_keys.reshapes()
     }
 
-    /// Whether a changed key of the type affects the attribute. The lock then keeps only its name, validators and
-    /// sensitivity.
-    pub fn is_affected(&self, address: &str) -> bool {
-        self.reshapes_type() || self.affected.contains(address)
+    pub fn redefines(&self, address: &str) -> bool {
+        self.redefines_all() || self.redefined.contains(address)
     }
 
-    /// Whether a changed key decides the validators that relate attributes, such as `ConflictsWith`.
+    /// Whether an edit decides the validators that relate attributes, such as `ConflictsWith`.
     pub fn decides_relations(&self) -> bool {
-        self.reshapes_type() || self.changed.has("relations")
+        self.redefines_all() || self.edited_keys.has("relations")
     }
 
     /// The decisions about the attribute at the locked `address` that the lock must not keep.
@@ -72,29 +70,31 @@ impl MappingControl<'_> {
         inferred: &Attribute,
     ) -> MappedDecisions {
         // The mapping's `defaults` apply to every attribute.
-        let mut mapped = MappedDecisions {
-            list_or_set: self.changed.has("defaults.order"),
-            presence: self.changed.has("defaults.server_defaults"),
+        let mut decisions = MappedDecisions {
+            list_or_set: self.edited_keys.has("defaults.order"),
+            presence: self.edited_keys.has("defaults.server_defaults"),
             ..MappedDecisions::default()
         };
-        // `inferred` lacks the keys of a deferred entry, which would look as if the author had removed them.
-        if !self.deferred.contains(address) {
-            mapped = mapped.or(MappedDecisions::of(locked, inferred));
+        // `inferred` lacks the keys of a pending entry, which would look as if the author had removed them.
+        if !self.pending_entries.contains(address) {
+            decisions = decisions.or(MappedDecisions::of(locked, inferred));
         }
-        if self.is_affected(address) {
-            mapped = mapped.or(MappedDecisions::RESHAPED);
+        if self.redefines(address) {
+            decisions = decisions.or(MappedDecisions::REDEFINED);
         }
-        mapped
+        decisions
     }
 
-    /// Whether an edit of the mapping may be the reason why inference lacks the `locked` attribute. The lock then does
-    /// not retain it.
+    /// Whether an edit of the mapping may be why inference lacks the `locked` attribute, which is then dropped.
     pub fn explains_absence(&self, address: &str, locked: &Attribute) -> bool {
-        // The mapping had a part in the locked attribute, as with `extra`, and a line that still gave it would have
-        // given an inferred one. Only a deferred entry cannot, because lowering has not seen it.
-        let came_from_mapping = locked.is_mapped() && !self.deferred.contains(address);
-        let has_moved = self.moved_properties.contains(&locked.request_property());
-        self.is_affected(address) || came_from_mapping || has_moved
+        if self.redefines(address) || self.moved_properties.contains(&locked.request_property()) {
+            return true;
+        }
+        if self.pending_entries.contains(address) {
+            return false;
+        }
+        // A mapping line such as `extra` shaped the locked attribute, so its absence suggests that the line is gone.
+        locked.is_mapped()
     }
 
     pub fn hidden(&self, address: &str) -> Hidden {

@@ -24,8 +24,8 @@ pub fn combine(pair: Pair<'_>, place: &Place<'_>) -> Attribute {
     let mut merged = pair.inferred.clone();
     keep_type(pair, &mut merged);
     keep_equality(pair, &mut merged);
-    // An inline attribute has no property, but existing states identify it by its `wire` name.
-    if !mapped.name && locked.inline {
+    // A `oneOf` variant has no property, but existing states identify it by its `wire` name.
+    if !mapped.name && is_variant(locked) {
         merged.wire.clone_from(&locked.wire);
     }
     if !mapped.sensitivity && locked.sensitive && !merged.sensitive {
@@ -43,13 +43,20 @@ pub fn combine(pair: Pair<'_>, place: &Place<'_>) -> Attribute {
     if !mapped.presence {
         presence::keep(pair, place, &mut merged);
     }
-    if !mapped.replacement {
-        keep_update_in_place(pair, place, &mut merged);
+    // No update can change a `QueryScope`, because the update's query locates the object by it.
+    if !mapped.replacement && !locked.replaces && !pair.inferred.is(Fact::QueryScope) {
+        leave_replacement_to_parent(pair, &mut merged);
+        keep_update_in_place(locked, place, &mut merged);
     }
     if !mapped.validators && locked.presence.is_argument() {
         validators::drop_new(&locked.validators, &mut merged.validators);
     }
     merged
+}
+
+/// Whether the attribute is a `oneOf` variant, whose members the API has directly in the enclosing object.
+fn is_variant(attribute: &Attribute) -> bool {
+    attribute.inline
 }
 
 fn keep_type(
@@ -102,13 +109,7 @@ fn keep_sent(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
     if !is_sent(locked) || merged.presence == Presence::Computed {
         return;
     }
-    // An object that only the update sent stays out of the create, which may require more of its members.
-    let stays_update_only = locked.sent == Sent::OnUpdate
-        && locked.kind.object().is_some()
-        && !locked.inline
-        && place.is_updatable()
-        && !place.is_required();
-    let inferred_in_create = is_in_create(merged.sent) && !stays_update_only;
+    let inferred_in_create = is_in_create(merged.sent) && !stays_out_of_create(locked, place);
     let locked_in_create = is_in_create(locked.sent) && place.create.exists();
     let locked_in_update =
         is_in_update(locked.sent) && pair.merge.had_update && place.is_updatable();
@@ -123,6 +124,13 @@ fn keep_sent(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
     };
 }
 
+/// An object that only the update sent stays out of the create, which may require more of its members.
+fn stays_out_of_create(locked: &Attribute, place: &Place<'_>) -> bool {
+    let is_object_property = locked.kind.object().is_some() && !is_variant(locked);
+    let update_suffices = place.is_updatable() && !place.is_required();
+    locked.sent == Sent::OnUpdate && is_object_property && update_suffices
+}
+
 fn is_in_create(sent: Sent) -> bool {
     matches!(sent, Sent::Always | Sent::OnCreate)
 }
@@ -131,18 +139,17 @@ fn is_in_update(sent: Sent) -> bool {
     matches!(sent, Sent::Always | Sent::OnUpdate)
 }
 
-/// Keeps an attribute that did not force replacement from starting to do so, where the API allows that.
-fn keep_update_in_place(pair: Pair<'_>, place: &Place<'_>, merged: &mut Attribute) {
-    let locked = pair.locked;
-    // No update can change a `QueryScope`, because the update's query locates the object by it.
-    if locked.replaces || pair.inferred.is(Fact::QueryScope) {
-        return;
+/// If any change of the enclosing object forces replacement, a member need not. It is sent whenever that object is.
+fn leave_replacement_to_parent(pair: Pair<'_>, merged: &mut Attribute) {
+    if pair.scope.replaces && merged.replaces && is_sent(pair.locked) {
+        merged.replaces = false;
+        merged.sent = Sent::Always;
     }
+}
+
+/// Keeps an attribute from starting to force replacement while the update takes it.
+fn keep_update_in_place(locked: &Attribute, place: &Place<'_>, merged: &mut Attribute) {
     let is_updated = place.is_updatable() && is_in_update(merged.sent);
-    // The object around it forces replacement on any change anyway.
-    if pair.scope.replaces && merged.replaces && is_sent(locked) {
-        (merged.replaces, merged.sent) = (false, Sent::Always);
-    }
     // A computed attribute was never updated, so the lock is no evidence that an update works.
     if is_updated && locked.presence != Presence::Computed {
         merged.replaces = false;
