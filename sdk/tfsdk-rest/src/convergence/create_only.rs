@@ -40,7 +40,8 @@ pub(crate) fn configured(resource: &Resource, config: &Value) -> BTreeSet<String
 pub(crate) fn removed(
     attributes: &'static [Attribute],
     keys: &BTreeSet<String>,
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
 ) -> BTreeSet<String> {
     let mut addresses = BTreeSet::new();
     let has_create_only_member = |attribute: &Attribute| attribute.kind.has(|inner| inner.replaces);

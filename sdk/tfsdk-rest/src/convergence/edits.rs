@@ -98,7 +98,8 @@ impl Decision {
     pub(crate) fn clear_members_of_removed(&mut self, content: Content<'_>) {
         null_members(
             self.attributes,
-            [content.prior, content.plan],
+            content.prior,
+            content.plan,
             self.plan_mut(),
         );
     }

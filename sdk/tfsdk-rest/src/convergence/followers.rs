@@ -34,7 +34,8 @@ impl<'a> Followers<'a> {
     pub(crate) fn of(
         attributes: &'static [Attribute],
         memory: &'a Memory,
-        [config, prior]: [&'a Value; 2],
+        config: &'a Value,
+        prior: &'a Value,
     ) -> Self {
         Self {
             attributes,

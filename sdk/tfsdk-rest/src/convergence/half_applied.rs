@@ -29,7 +29,8 @@ pub(crate) fn unite_subsets(attributes: &'static [Attribute], prior: &Value, sta
 /// Records which optional and computed arguments `config` sets, as a successful write does.
 pub(crate) fn mark_configured(
     attributes: &'static [Attribute],
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     memory: &mut Memory,
 ) {
     let traversal = Traversal::new(attributes, [prior]);

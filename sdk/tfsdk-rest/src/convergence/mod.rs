@@ -69,7 +69,7 @@ mod versions;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Carried, Compared, Leniency, compare, compare_first_write, compare_read,
+    Against, Carried, Compared, Leniency, WriteValues, compare, compare_first_write, compare_read,
     compare_refresh, compare_write, has_same_letters, is_proven_equal, is_respelled,
     settles_after_create,
 };

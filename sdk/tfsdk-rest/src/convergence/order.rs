@@ -19,7 +19,9 @@ use tfsdk::Value;
 pub(crate) fn differs_by_order(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [state, refreshed, stored]: [&Value; 3],
+    state: &Value,
+    refreshed: &Value,
+    stored: &Value,
 ) -> bool {
     if state == refreshed {
         return false;
@@ -43,7 +45,9 @@ pub(crate) fn differs_by_order(
 pub(crate) fn learn_shuffled(
     attributes: &'static [Attribute],
     memory: &mut Memory,
-    [state, first_read, second_read]: [&Value; 3],
+    state: &Value,
+    first_read: &Value,
+    second_read: &Value,
 ) -> bool {
     let mut has_learned = false;
     each_list(

@@ -34,7 +34,7 @@ pub(crate) fn restore_filled(
 ) {
     // Without a read, every filled-in value counts as missing on the server.
     let stored = &Value::Null;
-    restore(attributes, memory, [prior, stored], Tie::Mention, object);
+    restore(attributes, memory, prior, stored, Tie::Mention, object);
 }
 
 /// Adds to `plan` only those filled-in values that `stored` has lost. That includes slugs, since the server has emptied
@@ -42,17 +42,19 @@ pub(crate) fn restore_filled(
 pub(crate) fn restore_blanked(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [prior, stored]: [&Value; 2],
+    prior: &Value,
+    stored: &Value,
     plan: &mut Value,
 ) {
-    restore(attributes, memory, [prior, stored], Tie::Slug, plan);
+    restore(attributes, memory, prior, stored, Tie::Slug, plan);
 }
 
 /// Fills the null values of `plan` from `memory`, unless their tie to a changed argument is stronger than `max_tie`.
 fn restore(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [prior, stored]: [&Value; 2],
+    prior: &Value,
+    stored: &Value,
     max_tie: Tie,
     plan: &mut Value,
 ) {
@@ -68,19 +70,16 @@ fn restore(
         if !may_have_filled_values || stale_keys.contains(&place.key) {
             return Then::Skip;
         }
-        if let Some(filled) = missing_value(
-            memory,
-            &place.key,
-            &attribute.kind,
-            [planned, prior, stored],
-        ) {
+        if let Some(filled) =
+            missing_value(memory, &place.key, &attribute.kind, planned, prior, stored)
+        {
             let tie = changes.tie_of(attribute, &filled);
             if tie.is_none_or(|tie| tie <= max_tie) {
                 *planned = filled;
             }
             return Then::Skip;
         }
-        restore_entries(memory, place, [prior, stored], planned);
+        restore_entries(memory, place, prior, stored, planned);
         // What the server filled into an edited element, or into an object with another id or type, may not fit any
         // more.
         stale_keys.extend(keys_in_edited_elements(place, planned, prior));
@@ -93,7 +92,8 @@ fn restore(
 fn restore_entries(
     memory: &Memory,
     place: &Place<'_>,
-    [prior, stored]: [&Value; 2],
+    prior: &Value,
+    stored: &Value,
     planned: &mut Value,
 ) {
     let Kind::Map(kind) = place.attribute.kind else {
@@ -104,9 +104,10 @@ fn restore_entries(
         .into_iter()
         .map(pointer::unescape)
     {
-        let values = [&*planned, prior, stored].map(|map| member(map, &name));
-        let Some(filled) = missing_value(memory, &entry_key(&place.key, &name), kind, values)
-        else {
+        let [planned_entry, prior, stored] =
+            [&*planned, prior, stored].map(|map| member(map, &name));
+        let key = entry_key(&place.key, &name);
+        let Some(filled) = missing_value(memory, &key, kind, planned_entry, prior, stored) else {
             continue;
         };
         match planned {
@@ -124,7 +125,9 @@ fn missing_value(
     memory: &Memory,
     key: &str,
     kind: &Kind,
-    [planned, prior, stored]: [&Value; 3],
+    planned: &Value,
+    prior: &Value,
+    stored: &Value,
 ) -> Option<Value> {
     if !planned.is_null() || !prior.is_null() || !is_zero(stored) {
         return None;

@@ -41,7 +41,9 @@ pub(crate) struct Substitute {
 pub(crate) fn record(
     attributes: &'static [Attribute],
     earlier: Option<&Memory>,
-    [state, refreshed, stored]: [&Value; 3],
+    state: &Value,
+    refreshed: &Value,
+    stored: &Value,
     memory: &mut Memory,
 ) {
     let traversal = Traversal::new(attributes, [refreshed, stored]);
@@ -49,13 +51,13 @@ pub(crate) fn record(
         let (attribute, key) = (place.attribute, &place.key);
         let was_recorded_in = |earlier: &Memory| {
             earlier.has(key, Fact::Substituted)
-                && earlier.has_rewrite(key, &attribute.kind, [sent, stored])
+                && earlier.has_rewrite(key, &attribute.kind, sent, stored)
         };
         if can_be_substituted(attribute)
             && changed(attribute, refreshed, sent)
             && earlier.is_none_or(was_recorded_in)
         {
-            memory.record_at(place, [sent, stored]);
+            memory.record_at(place, sent, stored);
             memory.mark(key, Fact::Substituted);
         }
         descend_if(can_contain_substituted(attribute))
@@ -66,7 +68,8 @@ pub(crate) fn record(
 pub(crate) fn recorded(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [state, other]: [&Value; 2],
+    state: &Value,
+    other: &Value,
 ) -> Vec<Substitute> {
     if !memory.has_anywhere(Fact::Substituted) && !memory.has_anywhere(Fact::Similar) {
         return Vec::new();
@@ -189,9 +192,10 @@ impl Search<'_> {
 pub(crate) fn without_outdated(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [state, stored]: [&Value; 2],
+    state: &Value,
+    stored: &Value,
 ) -> Option<Memory> {
-    let mut outdated = recorded(attributes, memory, [state, stored]);
+    let mut outdated = recorded(attributes, memory, state, stored);
     outdated.retain(|substitute| {
         let (configured, stored) = (&substitute.configured, &substitute.other);
         // The record of a similar value ends only when the server has the configured one. Any third value shows as a
@@ -200,7 +204,7 @@ pub(crate) fn without_outdated(
             return configured == stored;
         }
         // That of a create-only value ends when the two values are no longer the recorded pair.
-        !memory.has_rewrite(&substitute.key, substitute.kind, [configured, stored])
+        !memory.has_rewrite(&substitute.key, substitute.kind, configured, stored)
     });
     if outdated.is_empty() {
         return None;
@@ -218,7 +222,8 @@ pub(crate) fn is_planned(
     attributes: &'static [Attribute],
     memory: &Memory,
     address: &str,
-    [plan, prior]: [&Value; 2],
+    plan: &Value,
+    prior: &Value,
 ) -> bool {
     if !memory.has_values() {
         return false;
@@ -231,7 +236,7 @@ pub(crate) fn is_planned(
         if is_on_the_way && can_be_substituted(attribute) && planned.is_wholly_known() {
             // `sent` has a result only if the memory has `planned` as the value that the server stored. Of a secret, it
             // has one digest of both values, which matches here only if null was sent and the server chose `planned`.
-            let sent = memory.sent(&place.key, &attribute.kind, [&Value::Null, planned]);
+            let sent = memory.sent(&place.key, &attribute.kind, &Value::Null, planned);
             let server_has_planned = sent.is_some();
             is_substitute |= server_has_planned && !changes_unreturned(attribute, planned, prior);
         }

@@ -47,7 +47,7 @@ pub(crate) fn hide_filled(
                     let is_filled = name.contains(['/', ':']) && member(prior, name).is_null();
                     if is_filled {
                         let key = entry_key(&place.key, name);
-                        memory.record(&key, kind, [&Value::Null, entry], place.holds_secret());
+                        memory.record(&key, kind, &Value::Null, entry, place.holds_secret());
                     }
                     !is_filled
                 });
@@ -65,7 +65,8 @@ pub(crate) fn hide_filled(
 pub(crate) fn drop_zeros(
     attributes: &'static [Attribute],
     config: &Value,
-    [prior, plan]: [&mut Value; 2],
+    prior: &mut Value,
+    plan: &mut Value,
 ) {
     null_unconfigured_zeros(attributes, config, plan);
     zero_removed_numbers(attributes, prior, plan);

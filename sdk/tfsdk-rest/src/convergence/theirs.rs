@@ -32,7 +32,8 @@ impl Theirs {
     /// An address under `ignore_changes` counts as not configured.
     pub(crate) fn find(
         attributes: &'static [Attribute],
-        [config, prior]: [&Value; 2],
+        config: &Value,
+        prior: &Value,
         mut current: Value,
         is_ignored: impl Fn(&str) -> bool,
     ) -> Option<Self> {

@@ -22,7 +22,9 @@ use tfsdk::Value;
 pub(crate) fn find(
     attributes: &'static [Attribute],
     arguments: &[&'static Attribute],
-    [wanted, before, after]: [&Value; 3],
+    wanted: &Value,
+    before: &Value,
+    after: &Value,
 ) -> Unplanned {
     let mut configured = wanted.clone();
     if let Some(values) = configured.as_object_mut() {
@@ -128,7 +130,7 @@ impl Search {
                 self.elements(chain, element_kind, sides);
             }
             _ if !sides.is_configured() && self.is_reset(chain[chain.len() - 1], sides) => {
-                record(&mut self.found, chain, [sides.before, sides.after]);
+                record(&mut self.found, chain, sides.before, sides.after);
             }
             _ => {}
         }
@@ -161,10 +163,11 @@ impl Search {
             return !is_zero(before);
         }
         let differs_by = |equality| value_changed(&attribute.kind, equality, before, after);
-        let json = [before, after].map(|value| untyped::json(value).unwrap_or_default());
+        let [old_json, new_json] =
+            [before, after].map(|value| untyped::json(value).unwrap_or_default());
         let is_derived = may_be_secret(attribute)
             || self.planned.tie_of(attribute, before).is_some()
-            || changes_by_itself(attribute.name, json.each_ref());
+            || changes_by_itself(attribute.name, &old_json, &new_json);
         differs_by(attribute.sameness()) && differs_by(Equality::Unordered) && !is_derived
     }
 }

@@ -35,12 +35,14 @@ impl Exchange<'_> {
         }
     }
 
-    /// Calls `choose` with the value at `path` in `objects` (configuration, prior state, plan) and the last response.
+    /// Calls `choose` with the value at `path` in the configuration, the prior state, the plan and the last response.
     pub(crate) fn case<T>(
         &self,
         resource: &Resource,
         path: &AttributePath,
-        objects: [&Value; 3],
+        config: &Value,
+        prior: &Value,
+        plan: &Value,
         choose: impl FnOnce(&Case<'_>) -> T,
     ) -> T {
         let last = self.last_object.lock().ok();
@@ -48,7 +50,9 @@ impl Exchange<'_> {
             resource,
             secrets: &self.secrets,
             path,
-            objects,
+            config,
+            prior,
+            plan,
             response: last.as_ref().and_then(|last| last.as_ref()),
         })
     }
@@ -57,7 +61,7 @@ impl Exchange<'_> {
     pub(crate) fn observation_of(&self, misfit: &Misfit, plan: &Value) -> Option<Observation> {
         let is_explicable = misfit.weight != Weight::OtherVariant;
         let resource = self.resource.filter(|_| is_explicable)?;
-        self.case(resource, &misfit.path, [plan, &Value::Null, plan], |case| {
+        self.case(resource, &misfit.path, plan, &Value::Null, plan, |case| {
             case.of_misfit(misfit.scalar.as_ref())
         })
     }

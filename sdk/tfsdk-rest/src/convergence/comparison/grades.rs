@@ -75,7 +75,7 @@ impl Comparison<'_> {
         // The memory has a sent value only if the server then returned the same as now, which is nothing.
         let sent_before = || {
             self.memory
-                .sent(&keys.old, node.kind, [node.prior, node.stored])
+                .sent(&keys.old, node.kind, node.prior, node.stored)
         };
         is_first_write || sent_before().is_some()
     }

@@ -34,12 +34,7 @@ impl Comparison<'_> {
             self.keep_if_repeated(node, keys, Fact::Added);
         }
         let learned = &mut self.result.learned;
-        learned.record(
-            &keys.new,
-            node.kind,
-            [sent, node.stored],
-            node.holds_secret(),
-        );
+        learned.record(&keys.new, node.kind, sent, node.stored, node.holds_secret());
     }
 
     /// Copies `fact` to the new memory if the server has rewritten the value exactly as before.

@@ -20,30 +20,24 @@ use tfsdk_conventions::stamp;
 
 type Entries = BTreeMap<String, Value>;
 
+/// Which of the two maps has a key.
+#[derive(Clone, Copy, PartialEq)]
+enum KeyIn {
+    Both,
+    ExpectedOnly,
+    StoredOnly,
+}
+
 impl Comparison<'_> {
     /// Compares a map, and returns it for the state.
-    ///
-    /// The state usually hides the entries that the server has *filled in*, as `b` in the second row above. But a read
-    /// shows them if it is the first to put the map into the state, or if the state has one of them already. If it hid
-    /// `b` then, a configuration of `{"a": "1"}` would have no diff, although no write has warned of `b`.
     pub(super) fn map(&mut self, stored: &Entries, node: &Node<'_>) -> Value {
         let compared = self.entries(stored, node);
-        // `node.keys` are not the map's keys. They locate it in the memory, which knows the filled entries.
-        let has_memory_keys = node.keys.is_some();
-        if self.against != Against::State || !has_memory_keys || is_empty(&compared) {
-            return compared;
+        let is_read_with_memory = self.against == Against::State && node.keys.is_some();
+        if is_read_with_memory && must_show_filled(node.expected, stored, &compared) {
+            // Only the memory hides entries.
+            return self.entries(stored, &node.without_memory());
         }
-        let is_hidden = |key: &String| member(&compared, key).is_null() && !stored[key].is_null();
-        let must_show_filled_keys = match node.expected.as_map() {
-            None => true,
-            Some(state) => (stored.keys()).any(|key| state.contains_key(key) && is_hidden(key)),
-        };
-        if !must_show_filled_keys {
-            return compared;
-        }
-        // `with_stored` drops the memory keys, so this pass hides nothing.
-        let without_memory = node.with_stored(node.stored);
-        self.entries(stored, &without_memory)
+        compared
     }
 
     fn entries(&mut self, stored: &Entries, map: &Node<'_>) -> Value {
@@ -56,17 +50,17 @@ impl Comparison<'_> {
 
     /// Compares one entry. `None` if the new state does not have its key.
     fn entry(&mut self, stored: &Entries, map: &Node<'_>, key: &str) -> Option<Value> {
-        let expected = map.expected.as_map();
         let mut entry = map.entry(key);
-        let has_expected_key = expected.is_some_and(|expected| expected.contains_key(key));
-        if is_absent(&entry, key) && !has_expected_key {
-            return None;
-        }
-        // Whether each side counts as having the key. The server does for an entry that is expected to be null, since
-        // it need not store that. An expected map that is unknown or null has no keys to compare, so it accepts any.
-        let is_stored = stored.contains_key(key) || entry.expected.is_null();
-        let is_expected = has_expected_key || expected.is_none();
-        if is_expected != is_stored {
+        let key_in = match map.expected.as_map().map(|map| map.contains_key(key)) {
+            // The server need not store a null entry.
+            Some(true) if stored.contains_key(key) || entry.expected.is_null() => KeyIn::Both,
+            Some(true) => KeyIn::ExpectedOnly,
+            _ if is_absent(&entry, key) => return None,
+            Some(false) => KeyIn::StoredOnly,
+            // An unknown or null map accepts any key.
+            None => KeyIn::Both,
+        };
+        if key_in != KeyIn::Both {
             // A missing or extra key is a difference even if its value is empty.
             entry.role = Role::OneSidedEntry;
         }
@@ -78,12 +72,12 @@ impl Comparison<'_> {
         let value = self.resolve(verdict, &entry);
 
         // Terraform requires the state after a write to have the planned keys.
-        let has_planned_keys = self.against == Against::Plan && expected.is_some();
+        let has_planned_keys = self.against == Against::Plan && map.expected.as_map().is_some();
         if has_planned_keys || is_same {
-            return is_expected.then_some(value);
+            return (key_in != KeyIn::StoredOnly).then_some(value);
         }
         // A null result means that the entry is gone or filled in, unless the server really has a null entry.
-        let is_stored_null = is_stored && entry.stored.is_null();
+        let is_stored_null = key_in != KeyIn::ExpectedOnly && entry.stored.is_null();
         (!value.is_null() || is_stored_null).then_some(value)
     }
 
@@ -104,6 +98,16 @@ impl Comparison<'_> {
         let differs = !renamed.iter().copied().eq(stored.keys());
         differs.then(|| Value::map(renamed.into_iter().cloned().zip(stored.values().cloned())))
     }
+}
+
+/// Whether a read must show the filled-in entries that `compared` hides, such as `b` in the second row above: it is the
+/// first to put the map into the `state`, or that has one of them already. Otherwise a configuration of `{"a": "1"}`
+/// would have no diff, although no write has warned of `b`.
+fn must_show_filled(state: &Value, stored: &Entries, compared: &Value) -> bool {
+    let is_hidden = |key: &String| member(compared, key).is_null() && !stored[key].is_null();
+    let has_hidden =
+        |state: &Entries| (stored.keys()).any(|key| state.contains_key(key) && is_hidden(key));
+    !is_empty(compared) && state.as_map().is_none_or(has_hidden)
 }
 
 /// Whether an entry of an argument counts as absent. Many servers list every unset key as null. An inline map, which

@@ -20,7 +20,12 @@ fn rules(attributes: &[Attribute], all: &[(&str, Option<&str>)]) -> Value {
 }
 
 fn write(attributes: &'static [Attribute], [config, prior, stored]: [&Value; 3]) -> Compared {
-    let values = [config, config, prior, stored];
+    let values = super::WriteValues {
+        config,
+        plan: config,
+        prior,
+        stored,
+    };
     compare_write(
         attributes,
         &Memory::default(),

@@ -96,6 +96,16 @@ pub(crate) struct Compared {
     pub learned: Memory,
 }
 
+/// The versions of an object that are compared after a write.
+#[derive(Clone, Copy)]
+pub(crate) struct WriteValues<'a> {
+    pub config: &'a Value,
+    pub plan: &'a Value,
+    /// The state that the memory belongs to; null after a create.
+    pub prior: &'a Value,
+    pub stored: &'a Value,
+}
+
 /// One run over an object.
 struct Comparison<'a> {
     against: Against,
@@ -148,19 +158,18 @@ pub(crate) fn compare_refresh(
     (comparison.object(attributes, &root), comparison.moves)
 }
 
-/// Compares the object after a write, and learns how the server normalises it. `prior` is the state that `memory`
-/// belongs to; null after a create.
+/// Compares the object after a write, and learns how the server normalises it.
 pub(crate) fn compare_write(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [config, plan, prior, stored]: [&Value; 4],
+    values: WriteValues<'_>,
     carried: &Carried,
     leniency: Leniency,
 ) -> Compared {
     let root = Node {
-        config,
-        prior,
-        ..Node::root(plan, stored).with_memory_keys()
+        config: values.config,
+        prior: values.prior,
+        ..Node::root(values.plan, values.stored).with_memory_keys()
     };
     let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
     comparison.carried = carried;
@@ -171,11 +180,10 @@ pub(crate) fn compare_write(
     comparison.run(attributes, &root)
 }
 
-/// Like [`compare_write`], for the first write of an object. `values` are the configuration, the plan, the prior state
-/// and the stored object.
+/// Like [`compare_write`], for the first write of an object.
 pub(crate) fn compare_first_write(
     attributes: &'static [Attribute],
-    values: [&Value; 4],
+    values: WriteValues<'_>,
 ) -> Compared {
     let (memory, carried) = (Memory::default(), Carried::Everything);
     compare_write(attributes, &memory, values, &carried, Leniency::Usual)
@@ -198,8 +206,12 @@ pub(crate) fn settles_after_create(
     planned: &Value,
     stored: &Value,
 ) -> bool {
-    let (config, prior) = (planned, &Value::Null);
-    let values = [config, planned, prior, stored];
+    let values = WriteValues {
+        config: planned,
+        plan: planned,
+        prior: &Value::Null,
+        stored,
+    };
     let compared = compare_first_write(std::slice::from_ref(attribute), values);
     compared.differences.is_empty()
 }

@@ -15,8 +15,8 @@ use tfsdk::Value;
 impl Comparison<'_> {
     /// Whether an earlier write has shown that the server stores this for the configured value.
     pub(super) fn is_known_rewrite(&self, node: &Node<'_>, keys: &Keys) -> bool {
-        let values = [node.config, node.stored];
-        self.memory.has_rewrite(&keys.old, node.kind, values)
+        self.memory
+            .has_rewrite(&keys.old, node.kind, node.config, node.stored)
     }
 
     /// Whether a removed value is back at the server's default.

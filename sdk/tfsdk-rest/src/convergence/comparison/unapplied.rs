@@ -30,7 +30,7 @@ impl Comparison<'_> {
         // An object counts whatever its content. Any other value must be the prior one, perhaps as the server spells it.
         matches!(node.kind, Kind::Object(_))
             || node.stored == node.prior
-            || (self.memory).has_rewrite(&keys.old, node.kind, [node.prior, node.stored])
+            || (self.memory).has_rewrite(&keys.old, node.kind, node.prior, node.stored)
     }
 }
 

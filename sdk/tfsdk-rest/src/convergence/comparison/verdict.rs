@@ -116,7 +116,7 @@ impl Comparison<'_> {
             Value::Unknown(_) => &Value::Null,
             state => state,
         };
-        self.memory.sent(&keys.old, node.kind, [state, node.stored])
+        self.memory.sent(&keys.old, node.kind, state, node.stored)
     }
 
     /// The verdict on a document of which only the configured members count, such as `{"a": 1}` in `{"a": 1, "b": 2}`.

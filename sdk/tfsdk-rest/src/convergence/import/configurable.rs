@@ -41,7 +41,7 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
             configurable(attribute, value)
         };
         if valid != *value {
-            memory.record_at(place, [&valid, value]);
+            memory.record_at(place, &valid, value);
             *value = valid;
         }
         redundant.extend(redundant_keys_inside(place, value));

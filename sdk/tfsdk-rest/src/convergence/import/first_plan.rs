@@ -35,7 +35,8 @@ pub(crate) fn differs_only_by_import(attribute: &Attribute, plan: &Value, prior:
 /// Whether `plan` differs from the imported state `prior`, but only in ways that an import cannot avoid.
 pub(crate) fn is_unchanged_import(
     attributes: &'static [Attribute],
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     plan: &Value,
 ) -> bool {
     let mut has_unavoidable_difference = false;
@@ -100,7 +101,8 @@ fn is_subset(kind: &Kind, plan: &Value, prior: &Value) -> bool {
 /// The addresses of the values that `plan` changes although the configuration does not mention them.
 pub(crate) fn unconfigured_changes(
     attributes: &'static [Attribute],
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     plan: &Value,
 ) -> BTreeSet<String> {
     let mut addresses = BTreeSet::new();

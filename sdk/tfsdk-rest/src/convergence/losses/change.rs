@@ -18,7 +18,7 @@ const EARLIEST_TIME: f64 = 1.5e9;
 
 /// Whether a property has lost its value. One that is emptied has, unless it was only `false` or 0. Any other change
 /// counts only with `evidence` that the server may have reset it.
-pub(super) fn is_lost([before, after]: [&Json; 2], evidence: Evidence) -> bool {
+pub(super) fn is_lost(before: &Json, after: &Json, evidence: Evidence) -> bool {
     let [old, new] = [before, after].map(|json| decode_quietly(&Kind::Dynamic, json));
     if is_empty(&old) {
         return false;
@@ -44,9 +44,9 @@ fn lacks_element(before: &[Json], after: &[Json]) -> bool {
 
 /// Whether the change ends a protection: `is_private` becomes false, `public` becomes true, or `"private"` becomes
 /// `"public"`.
-pub(super) fn is_switched_off(name: &str, values: [&Json; 2]) -> bool {
+pub(super) fn is_switched_off(name: &str, before: &Json, after: &Json) -> bool {
     let name = fold(name);
-    match values {
+    match [before, after] {
         [Json::Bool(true), Json::Bool(false)] => names_protection(&name),
         [Json::Bool(false), Json::Bool(true)] => name.ends_with("public"),
         [before, after] => before.as_str() == Some("private") && after.as_str() == Some("public"),
@@ -68,23 +68,23 @@ fn names_protection(folded_name: &str) -> bool {
 
 /// Whether an honest server makes such a change in any write: it renews a version or an id, advances a time, or counts
 /// one up.
-pub(in crate::convergence) fn changes_by_itself(name: &str, values: [&Json; 2]) -> bool {
+pub(in crate::convergence) fn changes_by_itself(name: &str, before: &Json, after: &Json) -> bool {
     let is_stamp =
         stamp::changes_with_writes(name) || stamp::is_of_server(name) || stamp::is_version(name);
     if is_stamp || id::OF_ELEMENTS.contains(&name) {
         return true;
     }
-    if let [Some(before), Some(after)] = values.map(number) {
+    if let [Some(before), Some(after)] = [before, after].map(number) {
         let is_later_time = EARLIEST_TIME < before && before < after;
         return after == before + 1.0 || is_later_time;
     }
-    let times = values.map(|json| json.as_str().and_then(time::loose_moment));
+    let times = [before, after].map(|json| json.as_str().and_then(time::loose_moment));
     matches!(times, [Some(before), Some(after)] if before <= after)
 }
 
 /// Whether a number has fallen by one, as a count or a position does when an element is removed.
-pub(super) fn counts_down(values: [&Json; 2]) -> bool {
-    matches!(values.map(number), [Some(before), Some(after)] if after == before - 1.0)
+pub(super) fn counts_down(before: &Json, after: &Json) -> bool {
+    matches!([before, after].map(number), [Some(before), Some(after)] if after == before - 1.0)
 }
 
 fn number(json: &Json) -> Option<f64> {

@@ -20,13 +20,14 @@ impl Memory {
         &mut self,
         key: &str,
         kind: &Kind,
-        [sent, stored]: [&Value; 2],
+        sent: &Value,
+        stored: &Value,
         is_secret: bool,
     ) {
         if !is_secret {
             self.set(key, Fact::Sent, sent);
             self.set(key, Fact::Stored, stored);
-        } else if let Some(digest) = digest::of(&self.digest_input(key, kind, [sent, stored])) {
+        } else if let Some(digest) = digest::of(&self.digest_input(key, kind, sent, stored)) {
             self.set(key, Fact::Digest, &Value::string(digest));
         }
     }
@@ -35,16 +36,17 @@ impl Memory {
     pub(in crate::convergence) fn record_at(
         &mut self,
         place: &Place<'_>,
-        [sent, stored]: [&Value; 2],
+        sent: &Value,
+        stored: &Value,
     ) {
         let kind = &place.attribute.kind;
-        self.record(&place.key, kind, [sent, stored], place.holds_secret());
+        self.record(&place.key, kind, sent, stored, place.holds_secret());
     }
 
     /// Moves `value` out of a state, and records it as filled in by the server.
     pub(in crate::convergence) fn hide(&mut self, place: &Place<'_>, value: &mut Value) {
         let stored = std::mem::take(value);
-        self.record_at(place, [&Value::Null, &stored]);
+        self.record_at(place, &Value::Null, &stored);
     }
 
     /// The value that was sent, if the server still has `stored` as recorded. Of a secret the memory has only a digest,
@@ -53,10 +55,11 @@ impl Memory {
         &self,
         key: &str,
         kind: &Kind,
-        [state, stored]: [&Value; 2],
+        state: &Value,
+        stored: &Value,
     ) -> Option<Value> {
         if let Some(digest) = self.get(key, Fact::Digest).and_then(Json::as_str) {
-            let input = self.digest_input(key, kind, [state, stored]);
+            let input = self.digest_input(key, kind, state, stored);
             return digest::matches(digest, &input).then(|| state.clone());
         }
         let recorded = self.value(key, Fact::Stored, kind)?;
@@ -71,9 +74,10 @@ impl Memory {
         &self,
         key: &str,
         kind: &Kind,
-        [sent, stored]: [&Value; 2],
+        sent: &Value,
+        stored: &Value,
     ) -> bool {
-        self.sent(key, kind, [sent, stored]).as_ref() == Some(sent)
+        self.sent(key, kind, sent, stored).as_ref() == Some(sent)
     }
 
     /// Whether a rewrite is recorded for any value below `key`.
@@ -99,8 +103,8 @@ impl Memory {
         canonical(kind, equality, value, View::Returned)
     }
 
-    fn digest_input(&self, key: &str, kind: &Kind, rewrite: [&Value; 2]) -> String {
-        let rewrite = rewrite.map(|value| self.comparable(key, kind, value));
+    fn digest_input(&self, key: &str, kind: &Kind, sent: &Value, stored: &Value) -> String {
+        let rewrite = [sent, stored].map(|value| self.comparable(key, kind, value));
         untyped_json(&Value::list(rewrite)).to_string()
     }
 }

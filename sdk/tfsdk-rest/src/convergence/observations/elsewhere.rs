@@ -37,7 +37,7 @@ impl Case<'_> {
             return None;
         };
         let (object, object_pointer) = self.response?;
-        let planned = self.value_in(self.plan())?;
+        let planned = self.value_in(self.plan)?;
         // No mapping key can move a single element, and a zero value may be anywhere by chance.
         if !self.is_attribute() || is_zero(planned) {
             return None;
@@ -99,7 +99,7 @@ impl Case<'_> {
     fn is_distinctive(&self, attribute: &Attribute, planned: &Value) -> bool {
         let is_long = (planned.as_str()).is_some_and(|text| text.len() >= MIN_DISTINCTIVE_LENGTH);
         let holders = (self.resource.attributes.iter())
-            .filter(|other| member(self.plan(), other.name) == planned);
+            .filter(|other| member(self.plan, other.name) == planned);
         is_long && enum_members(attribute).is_empty() && holders.count() == 1
     }
 }

@@ -30,8 +30,10 @@ pub(crate) struct Case<'a> {
     pub resource: &'a Resource,
     pub secrets: &'a Secrets,
     pub path: &'a AttributePath,
-    /// The configuration, the prior state and the plan of the whole object.
-    pub objects: [&'a Value; 3],
+    /// The configuration of the whole object. `prior` and `plan` are whole objects too.
+    pub config: &'a Value,
+    pub prior: &'a Value,
+    pub plan: &'a Value,
     /// The object in the last response, and its pointer there.
     pub response: Option<&'a (Json, String)>,
 }
@@ -45,19 +47,21 @@ impl<'a> Case<'a> {
             return (!self.may_be_referred_to()).then(|| self.observed(Trait::ComputedChanged));
         }
         // `None` for a secret.
-        let values = (difference.values.as_ref()).map(|(planned, stored)| [planned, stored]);
-        let is_configured = self.value_in(self.config()).is_some();
+        let (planned, stored) = (difference.values.as_ref())
+            .map(|(planned, stored)| (planned, stored))
+            .unzip();
+        let is_configured = self.value_in(self.config).is_some();
         let observed = match difference.mismatch {
-            Mismatch::Kept => self.kept_unless_emptied(attribute, values),
+            Mismatch::Kept => self.kept_unless_emptied(attribute, stored),
             // The plan has only repeated the prior value, which the server may derive from an argument.
             _ if !is_configured => self
-                .follows_argument(values?)
+                .follows_argument(planned?, stored?)
                 .then_some(Trait::FollowsArgument),
             Mismatch::Missing => return self.find_elsewhere(),
-            _ if is_masked(values?) => Some(Trait::Masked),
+            _ if is_masked(planned?, stored?) => Some(Trait::Masked),
             // The stored value resembles the planned one. With `Changed`, it does not.
-            Mismatch::Similar => notation::other_format(attribute, values?),
-            Mismatch::Changed => self.respelled(values?),
+            Mismatch::Similar => notation::other_format(attribute, planned?, stored?),
+            Mismatch::Changed => self.respelled(planned?, stored?),
         };
         Some(self.observed(observed?))
     }
@@ -65,8 +69,8 @@ impl<'a> Case<'a> {
     /// Explains a create-only value for which the API has `stored` instead. The case has no plan, so the configured
     /// value is taken from the prior state.
     pub(crate) fn of_substitute(&self, stored: &Value) -> Option<Observation> {
-        let prior = self.value_in(self.prior())?;
-        Some(self.observed(self.respelled([prior, stored])?))
+        let prior = self.value_in(self.prior)?;
+        Some(self.observed(self.respelled(prior, stored)?))
     }
 
     /// Explains a *misfit*: a value of another type than the schema's. `found` is that value, if it is a scalar.
@@ -97,27 +101,23 @@ impl<'a> Case<'a> {
     }
 
     /// Recognises a removed value that has stayed as it was, and that an empty value might clear.
-    fn kept_unless_emptied(
-        &self,
-        attribute: &Attribute,
-        values: Option<[&Value; 2]>,
-    ) -> Option<Trait> {
-        let prior = self.value_in(self.prior())?;
-        let is_removed = self.is_attribute() && self.value_in(self.plan()).is_none();
-        let has_stayed = values.is_none_or(|[_, stored]| stored == prior);
+    fn kept_unless_emptied(&self, attribute: &Attribute, stored: Option<&Value>) -> Option<Trait> {
+        let prior = self.value_in(self.prior)?;
+        let is_removed = self.is_attribute() && self.value_in(self.plan).is_none();
+        let has_stayed = stored.is_none_or(|stored| stored == prior);
         (is_removed && has_stayed && may_be_emptied(attribute)).then_some(Trait::KeptUnlessEmptied)
     }
 
     /// Whether the stored string is the planned one with an argument's new value in place of its old one: `/a/new` for
     /// `/a/old` when a name goes from `old` to `new`. Letter case and separators are ignored.
-    fn follows_argument(&self, values: [&Value; 2]) -> bool {
+    fn follows_argument(&self, planned: &Value, stored: &Value) -> bool {
         let folded = |value: &Value| value.as_str().map(fold).filter(|text| !text.is_empty());
-        let [Some(planned), Some(stored)] = values.map(folded) else {
+        let [Some(planned), Some(stored)] = [planned, stored].map(folded) else {
             return false;
         };
         let explains = |argument: &Attribute| {
             let old_and_new =
-                [self.prior(), self.config()].map(|object| folded(member(object, argument.name)));
+                [self.prior, self.config].map(|object| folded(member(object, argument.name)));
             let [Some(old), Some(new)] = old_and_new else {
                 return false;
             };
@@ -130,10 +130,10 @@ impl<'a> Case<'a> {
     }
 
     /// Recognises a rounded number, or an enum member with other separators.
-    fn respelled(&self, [planned, stored]: [&Value; 2]) -> Option<Trait> {
+    fn respelled(&self, planned: &Value, stored: &Value) -> Option<Trait> {
         let attribute = *self.chain().last()?;
         if let Value::Number(_) = planned {
-            return notation::rounding([planned, stored]);
+            return notation::rounding(planned, stored);
         }
         let (planned, stored) = (planned.as_str()?, stored.as_str()?);
         let is_member = notation::is_respelled_member(attribute, planned, stored);
@@ -155,18 +155,6 @@ impl<'a> Case<'a> {
         let is_secret = self.chain().into_iter().any(may_be_secret);
         let masked_and_shortened = || self.secrets.shown(text, 80);
         !is_secret && masked_and_shortened().as_str() == text
-    }
-
-    fn config(&self) -> &'a Value {
-        self.objects[0]
-    }
-
-    fn prior(&self) -> &'a Value {
-        self.objects[1]
-    }
-
-    fn plan(&self) -> &'a Value {
-        self.objects[2]
     }
 
     /// The value at the path, unless it is null or unknown.
@@ -209,7 +197,7 @@ pub(crate) fn address(resource: &Resource, path: &AttributePath) -> String {
     Vec::from_iter(chain(resource, path).iter().map(|attribute| attribute.name)).join(".")
 }
 
-pub(crate) fn is_masked([planned, returned]: [&Value; 2]) -> bool {
+pub(crate) fn is_masked(planned: &Value, returned: &Value) -> bool {
     let texts = planned.as_str().zip(returned.as_str());
     texts.is_some_and(|(planned, shown)| mask::covers(shown, planned))
 }

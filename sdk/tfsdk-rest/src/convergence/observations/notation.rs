@@ -32,7 +32,7 @@ const MAX_WRITTEN_DIGITS: usize = 20;
 
 /// Recognises a string in another notation of a known format. A server that only drops a zero, a unit or a dot may have
 /// misread it, as `1.1` for the version `1.10`, so that does not count.
-pub(super) fn other_format(attribute: &Attribute, [sent, stored]: [&Value; 2]) -> Option<Trait> {
+pub(super) fn other_format(attribute: &Attribute, sent: &Value, stored: &Value) -> Option<Trait> {
     if !matches!(attribute.kind, Kind::String) || attribute.sameness() != Equality::Exact {
         return None;
     }
@@ -74,7 +74,7 @@ fn amount(text: &str) -> Option<Number> {
 
 /// Recognises a number that the server has rounded to a float. There is no suggestion for an integer, or if the float
 /// has lost digits that someone wrote on purpose, since the advice would hide that loss.
-pub(super) fn rounding([sent, stored]: [&Value; 2]) -> Option<Trait> {
+pub(super) fn rounding(sent: &Value, stored: &Value) -> Option<Trait> {
     let Value::Number(number) = sent else {
         return None;
     };

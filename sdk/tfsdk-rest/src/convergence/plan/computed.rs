@@ -22,7 +22,8 @@ use tfsdk_conventions::id;
 /// Makes the outdated values in `plan` unknown. Values that only identify the object keep their prior value.
 pub(crate) fn predict_computed(
     resource: &Resource,
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     plan: &mut Value,
 ) {
     if plan == prior {

@@ -16,7 +16,8 @@ use tfsdk::Value;
 /// Copies the values that the server chooses from `stored` to `plan`, unless the server has blanked them.
 pub(crate) fn take_server_choices(
     attributes: &'static [Attribute],
-    [config, stored]: [&Value; 2],
+    config: &Value,
+    stored: &Value,
     plan: &mut Value,
 ) {
     let traversal = Traversal::new(attributes, [stored, config]);

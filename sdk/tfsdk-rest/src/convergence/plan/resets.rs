@@ -23,7 +23,8 @@ use tfsdk::Value;
 pub(crate) fn reset_removed(
     attributes: &'static [Attribute],
     memory: &Memory,
-    [config, prior]: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     plan: &mut Value,
 ) {
     if !Kind::Object(attributes).has(Attribute::is_reset) {
@@ -99,7 +100,8 @@ pub(crate) fn is_default(attribute: &Attribute, memory: &Memory, value: &Value) 
 pub(crate) fn removed_create_only<'a>(
     attributes: &'static [Attribute],
     memory: &'a Memory,
-    [config, prior]: [&'a Value; 2],
+    config: &'a Value,
+    prior: &'a Value,
 ) -> impl Iterator<Item = &'static str> + 'a {
     let is_removed = |attribute: &Attribute| {
         member(config, attribute.name).is_null()

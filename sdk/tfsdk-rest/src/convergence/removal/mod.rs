@@ -81,7 +81,8 @@ pub(crate) fn without_removed<'a>(
 /// server would otherwise keep.
 pub(crate) fn null_members(
     attributes: &'static [Attribute],
-    [prior, plan]: [&Value; 2],
+    prior: &Value,
+    plan: &Value,
     request: &mut Value,
 ) {
     let traversal = Traversal::new(attributes, [prior, plan]);

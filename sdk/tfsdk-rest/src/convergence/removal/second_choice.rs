@@ -17,6 +17,17 @@ use crate::declaration::{Clear, Equality, Kind, Presence};
 use crate::value::is_zero_for;
 use crate::wire::request::{View, may_be_merged};
 
+/// What the first request had for the argument.
+enum Sent {
+    /// Whatever the declared [`Clear`] specifies.
+    DeclaredClear,
+    /// The value of a [`Choice::Explicit`].
+    Explicit,
+    EmptyList,
+    Null,
+    Nothing,
+}
+
 impl Removed<'_> {
     /// The way to try if the first choice did not clear the argument. Otherwise the first choice stays.
     pub(super) fn second_choice(&self) -> Choice {
@@ -25,54 +36,49 @@ impl Removed<'_> {
         if self.seems_cleared() {
             return first;
         }
-        if self.has_declared_clear() {
-            return self.choice_after_declared_clear();
-        }
-        if first == Choice::Implicit {
-            return self.choice_after_implicit();
-        }
-        // A server that merges ignores an empty map or subset. The choice stays, and the repeated request has null for
-        // each remaining key.
-        if matches!(attribute.kind, Kind::Map(_)) || attribute.sameness() == Equality::Subset {
-            return first;
-        }
-        Choice::null()
-    }
-
-    /// The style of the body has decided what the first request had.
-    fn choice_after_implicit(&self) -> Choice {
-        let attribute = self.attribute;
-        let is_list = matches!(attribute.kind, Kind::List(_) | Kind::Set(_));
-        let has_sent_empty_list = is_list && self.is_top_level && may_be_merged(self.update);
-        if has_sent_empty_list {
-            return Choice::null();
-        }
-        let has_sent_null = self.is_top_level && View::of(self.update) != View::Whole;
-        if has_sent_null {
-            return Choice::explicit_if_some(empty(attribute, self.stored));
-        }
-        // The first request has omitted the property. Only a reset argument may be emptied in place of null.
-        match empty(attribute, self.stored) {
-            Some(empty) if attribute.is_reset() => Choice::Explicit(empty),
-            _ => Choice::null(),
-        }
-    }
-
-    /// Of the declared ways, only null has an alternative: the empty value. Any other is repeated.
-    fn choice_after_declared_clear(&self) -> Choice {
-        let attribute = self.attribute;
-        let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
-        // The `true` that remains after null may be the server's default.
-        if !is_nullable || is_flag_cleared_only_by_null(attribute) {
-            return Choice::Implicit;
-        }
-        // Not for lists: where null is allowed, an empty list means something else.
-        match attribute.kind {
-            Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json => {
-                Choice::explicit_if_some(empty(attribute, self.stored))
+        let empty = || empty(attribute, self.stored);
+        let is_merged_by_key =
+            matches!(attribute.kind, Kind::Map(_)) || attribute.sameness() == Equality::Subset;
+        match self.sent_for(&first) {
+            Sent::DeclaredClear if self.may_empty_instead_of_declared_null() => {
+                Choice::explicit_if_some(empty())
             }
-            _ => Choice::Implicit,
+            Sent::DeclaredClear => Choice::Implicit,
+            // A server that merges ignores `{}`. The repeated request has null for each remaining key.
+            Sent::Explicit if is_merged_by_key => first,
+            Sent::Null => Choice::explicit_if_some(empty()),
+            Sent::Nothing if attribute.is_reset() => {
+                empty().map_or_else(Choice::null, Choice::Explicit)
+            }
+            Sent::Explicit | Sent::EmptyList | Sent::Nothing => Choice::null(),
         }
+    }
+
+    fn sent_for(&self, first: &Choice) -> Sent {
+        let is_list = matches!(self.attribute.kind, Kind::List(_) | Kind::Set(_));
+        match first {
+            _ if self.has_declared_clear() => Sent::DeclaredClear,
+            Choice::Explicit(_) => Sent::Explicit,
+            _ if !self.is_top_level => Sent::Nothing,
+            _ if is_list && may_be_merged(self.update) => Sent::EmptyList,
+            _ if View::of(self.update) == View::Whole => Sent::Nothing,
+            _ => Sent::Null,
+        }
+    }
+
+    /// Of the declared ways, only null has an alternative. As after an omission, only a reset argument may be emptied.
+    fn may_empty_instead_of_declared_null(&self) -> bool {
+        let attribute = self.attribute;
+        // Not a list: where null is allowed, an empty list means something else.
+        let empty_means_unset = matches!(
+            attribute.kind,
+            Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json
+        );
+        attribute.clear == Clear::Null
+            && attribute.is_reset()
+            && empty_means_unset
+            // The `true` that remains after null may be the server's default.
+            && !is_flag_cleared_only_by_null(attribute)
     }
 
     /// Whether nothing shows that the first choice has failed.

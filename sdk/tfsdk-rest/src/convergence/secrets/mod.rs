@@ -7,16 +7,17 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | When does the state keep or renew a secret that the server has generated? | `generated` |
+//! | When does the state keep a secret that the server has generated? | `generated` |
+//! | When does an update renew it? | `renewal` |
 //! | What follows if a read cannot show a secret? | `unread` |
 //! | How do write-only values stay out of the memory? | `write_only` |
 
 mod generated;
+mod renewal;
 mod unread;
 mod write_only;
 
-pub(crate) use generated::{
-    expect_new_secrets, keep_secrets, renew_secrets, restore_unknown_secrets,
-};
+pub(crate) use generated::keep_secrets;
+pub(crate) use renewal::{expect_new_secrets, renew_secrets, restore_unknown_secrets};
 pub(crate) use unread::{drop_masks, forget_unread, is_unread};
 pub(crate) use write_only::without_write_only;

@@ -69,7 +69,8 @@ impl Sides<'_> {
 pub(super) fn record(
     found: &mut Unplanned,
     chain: &[&'static Attribute],
-    [before, after]: [&Value; 2],
+    before: &Value,
+    after: &Value,
 ) {
     let is_secret = holds_secret(chain) || names_credential(before) || names_credential(after);
     let values = || (!is_secret).then(|| [before.clone(), after.clone()]);

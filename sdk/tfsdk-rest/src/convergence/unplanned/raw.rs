@@ -27,11 +27,16 @@ pub(crate) struct Converted<'a> {
 }
 
 /// The changes that a conversion hides: where both reads have the same converted value, but not the same raw one.
-pub(crate) fn find_raw(attributes: &'static [Attribute], reads: [Converted<'_>; 2]) -> Unplanned {
+pub(crate) fn find_raw(
+    attributes: &'static [Attribute],
+    read_before: Converted<'_>,
+    read_after: Converted<'_>,
+) -> Unplanned {
     let mut changes = Unplanned::new();
     for chain in leaves(attributes, &[]) {
         let address = address(&chain);
-        let [before, after] = reads.map(|read| raw_by_converted(attributes, &address, read));
+        let [before, after] =
+            [read_before, read_after].map(|read| raw_by_converted(attributes, &address, read));
         let change =
             (before.iter()).find_map(|(converted, old)| replaced_value(old, after.get(converted)?));
         if let Some(values) = change {

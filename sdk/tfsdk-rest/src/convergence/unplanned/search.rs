@@ -149,7 +149,7 @@ impl Search {
     fn record_entry(&mut self, chain: &[&'static Attribute], key: &str, entry: Sides<'_>) {
         let [before, after] =
             [entry.before, entry.after].map(|value| Value::map([(key, value.clone())]));
-        record(&mut self.found, chain, [&before, &after]);
+        record(&mut self.found, chain, &before, &after);
     }
 
     /// Compares the objects that the plan keeps in a list, and looks for elements that only the write has removed or added.
@@ -240,7 +240,7 @@ impl Search {
     }
 
     fn record(&mut self, chain: &[&'static Attribute], sides: Sides<'_>) {
-        record(&mut self.found, chain, [sides.before, sides.after]);
+        record(&mut self.found, chain, sides.before, sides.after);
     }
 }
 

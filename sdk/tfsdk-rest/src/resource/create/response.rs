@@ -35,7 +35,8 @@ pub(super) fn add_returned_ids(
     plan: &Value,
     object: &mut Value,
 ) {
-    let assigned_id = identity::own_id(declaration).filter(|id| planned_at(plan, id).is_unknown());
+    let unknown_id_name =
+        identity::own_id(declaration).filter(|name| planned_at(plan, name).is_unknown());
     match operation.told {
         None => {
             if let Some(location) = &accepted.response.location {
@@ -52,13 +53,13 @@ pub(super) fn add_returned_ids(
                 return;
             };
             // The mapping says that the header has the id, so an `id` in the body is something else.
-            if let Some(id) = assigned_id {
-                put(object, id, Value::Null);
+            if let Some(id_name) = unknown_id_name {
+                put(object, id_name, Value::Null);
             }
             fill_from_location(declaration, object, text, plan);
             // The header may be the bare id, or a URL that does not fit the object's path.
-            if let Some((id, segment)) = assigned_id.zip(last_segment(text)) {
-                fill_if_null(declaration, object, id, &segment);
+            if let Some((id_name, segment)) = unknown_id_name.zip(last_segment(text)) {
+                fill_if_null(declaration, object, id_name, &segment);
             }
         }
         Some(Told::Answer(at)) => {
@@ -68,9 +69,9 @@ pub(super) fn add_returned_ids(
                 Err(_) if at.is_empty() => single_word(&accepted.response.body),
                 Err(_) => None,
             };
-            if let Some((id, text)) = assigned_id.zip(text) {
-                let in_link = id_in_link(declaration, id, at, &text);
-                fill_if_null(declaration, object, id, &in_link.unwrap_or(text));
+            if let Some((id_name, text)) = unknown_id_name.zip(text) {
+                let id = id_from_text(declaration, id_name, at, text);
+                fill_if_null(declaration, object, id_name, &id);
             }
         }
     }
@@ -120,27 +121,28 @@ pub(super) fn id_candidates(creation: &Creation<'_>) -> Option<Evidence> {
     Some(evidence)
 }
 
-/// Extracts `7` from a link such as `/drinks/7`. `text` is the value at the pointer `at` of the response, and `id`
-/// names the id attribute. `None` if all of `text` is to be the id.
-fn id_in_link(declaration: &'static Resource, id: &str, at: &str, text: &str) -> Option<String> {
-    let id = declared(declaration.attributes, id)?;
-    let in_item_path = evidence::evidence(declaration).and_then(|evidence| evidence.id_in(text));
-    let is_property_of_id = pointer::of(at).ends_with(&pointer::of_attribute(id));
-    if is_property_of_id {
-        // If reads return this property too, the state keeps the whole link, as they do.
-        return if id.returned { None } else { in_item_path };
+/// The value for the attribute `id_name`, from the `text` at the pointer `at` of the response: `7` from a link such as
+/// `/drinks/7`, or else all of `text`.
+fn id_from_text(declaration: &'static Resource, id_name: &str, at: &str, text: String) -> String {
+    let Some(attribute) = declared(declaration.attributes, id_name) else {
+        return text;
+    };
+    let is_own_property = pointer::of(at).ends_with(&pointer::of_attribute(attribute));
+    // If reads return this property too, the state keeps the whole link, as they do.
+    if is_own_property && attribute.returned {
+        return text;
     }
-    if in_item_path.is_some() {
-        return in_item_path;
+    if let Some(id) = evidence::evidence(declaration).and_then(|evidence| evidence.id_in(&text)) {
+        return id;
     }
     // The link does not fit the object's path. Its last segment is the id, unless the id is itself a link: it has a
     // name such as `href`, or fills a parameter such as `{name+}`, which may contain slashes.
-    let ids_are_links = LINK_NAMES.iter().any(|word| id.name.ends_with(word))
+    let ids_are_links = LINK_NAMES.iter().any(|word| attribute.name.ends_with(word))
         || identity::item_path(declaration).is_some_and(|path| path.contains("+}"));
-    if ids_are_links || !path::is_link(text) {
-        return None;
+    if is_own_property || ids_are_links || !path::is_link(&text) {
+        return text;
     }
-    last_segment(text)
+    last_segment(&text).unwrap_or(text)
 }
 
 /// Matches the URL `location` against the object's path, and fills in the ids that are unknown in `plan`.

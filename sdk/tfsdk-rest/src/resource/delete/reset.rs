@@ -96,7 +96,9 @@ pub(super) async fn reset(
         unplanned::warn_of_reset_on_destroy(
             declaration,
             exchange,
-            [&only_reset_values, &before, &after],
+            &only_reset_values,
+            &before,
+            &after,
             diagnostics,
         );
     }

@@ -187,7 +187,8 @@ impl Session<'_> {
             |member: &str| self.parent.decision.is_ignored(&format!("{name}.{member}"));
         Theirs::find(
             list.members(),
-            [self.config_of(slot), state],
+            self.config_of(slot),
+            state,
             current,
             is_ignored,
         )

@@ -5,10 +5,11 @@
 //! | --- | --- | --- | --- |
 //! | Add `web` | none | `web`, with other values | Error: plan again |
 //! | Remove `web` | `web`, id 1 | `web`, id 2 | The same error, unless the server may only have renewed the id |
-//! | Add `web` to a list that others share | none | someone else's `web` | The update overwrites it, with a warning |
 //!
-//! A *slot* is one element that Terraform manages. Its `state` is the element as the state has it so far, and `stored`
-//! as the latest read has it.
+//! In a list that others share, their elements are hidden from that read as from a refresh. An addition with the key of
+//! one is therefore no race: the update overwrites it, and `note_takeover` records a warning.
+//!
+//! A *slot* is one element that Terraform manages.
 
 use super::session::Session;
 use super::slots::{Need, Slot};
@@ -75,31 +76,32 @@ impl Session<'_> {
 
     /// Whether someone else has removed the element of `slot`, and added another with its key.
     fn is_replaced(&self, slot: &Slot, prior: &Snapshot, first_read: &Snapshot) -> bool {
-        let list = self.list;
-        let ids_differ = |old: &Value, new: &Value| {
-            let members_in_remove_request = &list.remove.named;
-            has_another_id(list.members(), members_in_remove_request, [old, new])
-        };
-        let Some(current) = first_read.find(list, &slot.state) else {
+        let (list, in_state, in_latest_read) = (self.list, &slot.state, &slot.stored);
+        let Some(in_first_read) = first_read.find(list, in_state) else {
             return false;
         };
-        // Both the first and the latest read must have another id than the state.
-        if !ids_differ(&slot.state, current) || !ids_differ(&slot.state, &slot.stored) {
+        if !self.ids_differ(in_state, in_first_read) || !self.ids_differ(in_state, in_latest_read) {
             return false;
         }
-
         // Some servers renew all ids with each write, so a new id needs one more piece of evidence.
-        let has_new_values = value_changed(list.element, Equality::Exact, current, &slot.state);
-        let another_kept_its_id = prior.elements.iter().any(|old| {
-            first_read
-                .with_key(list, old)
-                .into_iter()
-                .any(|new| !ids_differ(old, new))
-        });
-        // A single element has no other to compare with. Its new id counts if this apply has not written yet.
-        let no_write_explains_it =
+        let has_new_values = value_changed(list.element, Equality::Exact, in_first_read, in_state);
+        has_new_values || self.rules_out_renewed_ids(prior, first_read)
+    }
+
+    /// Whether another element has kept its id. A single element has no other, so then this apply must not have written.
+    fn rules_out_renewed_ids(&self, prior: &Snapshot, first_read: &Snapshot) -> bool {
+        let has_kept_id = |old: &Value| {
+            let mut with_same_key = first_read.with_key(self.list, old).into_iter();
+            with_same_key.any(|new| !self.ids_differ(old, new))
+        };
+        let is_single_and_unwritten =
             prior.elements.len() == 1 && !self.parent.exchange.ledger().has_written();
-        has_new_values || another_kept_its_id || no_write_explains_it
+        prior.elements.iter().any(has_kept_id) || is_single_and_unwritten
+    }
+
+    fn ids_differ(&self, old: &Value, new: &Value) -> bool {
+        let members_in_remove_request = &self.list.remove.named;
+        has_another_id(self.list.members(), members_in_remove_request, [old, new])
     }
 }
 

@@ -47,7 +47,6 @@ pub(super) async fn plan_update(
     response: &mut ModifyPlanResponse,
 ) -> Result<(), Failure> {
     let declaration = resource.declaration;
-    let config_and_prior = [request.config, request.prior];
 
     // First, which arguments change.
     replacement::drop_needless(declaration, record, request, response);
@@ -60,7 +59,12 @@ pub(super) async fn plan_update(
     }
 
     // Then, what follows from that for the computed attributes.
-    plan::predict_computed(declaration, config_and_prior, &mut response.plan);
+    plan::predict_computed(
+        declaration,
+        request.config,
+        request.prior,
+        &mut response.plan,
+    );
     if !response.requires_replace.is_empty() {
         // This check comes last, because it costs a read. Requests take the private state from `resource`.
         resource.private.get().clone_from(record);
@@ -73,7 +77,7 @@ pub(super) async fn plan_update(
     if !response.requires_replace.is_empty() {
         warnings::warn_of_unused_updates(resource, response);
     } else if response.plan != *request.prior && record.memory.is_imported() {
-        warnings::warn_of_resets(declaration, config_and_prior, response);
+        warnings::warn_of_resets(declaration, request.config, request.prior, response);
     }
     Ok(())
 }
@@ -90,9 +94,5 @@ fn is_import_without_changes(
     let mut versions = declaration.binding.versions.iter();
     record.memory.is_imported()
         && versions.all(|(secret, _)| at(request.config, secret).is_null())
-        && is_unchanged_import(
-            declaration.attributes,
-            [request.config, request.prior],
-            plan,
-        )
+        && is_unchanged_import(declaration.attributes, request.config, request.prior, plan)
 }

@@ -16,13 +16,18 @@ pub(super) fn plan_resets(
     response: &mut ModifyPlanResponse,
 ) {
     let (attributes, memory) = (resource.declaration.attributes, &record.memory);
-    let config_and_prior = [request.config, request.prior];
     // A switched value is set by a request of its own, such as `POST /drinks/7/enable`. If such a request clears
     // it, it is planned as null, and not as the unknown value that the reset gives it.
     let before_resets = switches::switched_values(&resource.options, &response.plan);
-    plan::reset_removed(attributes, memory, config_and_prior, &mut response.plan);
+    plan::reset_removed(
+        attributes,
+        memory,
+        request.config,
+        request.prior,
+        &mut response.plan,
+    );
     switches::plan::plan_switched_removals(resource, &before_resets, &mut response.plan);
-    for name in plan::removed_create_only(attributes, memory, config_and_prior) {
+    for name in plan::removed_create_only(attributes, memory, request.config, request.prior) {
         put(&mut response.plan, name, Value::unknown());
         response
             .requires_replace

@@ -28,12 +28,17 @@ pub(super) fn drop_needless(
         prior: request.prior,
         plan: &response.plan,
     };
-    let plan_and_prior = [values.plan, values.prior];
     let gaps = StateGaps::of(record);
     response.requires_replace.retain(|path| {
         let address = path.to_string();
         changes_at(resource.attributes, path.steps(), values, gaps)
-            && !is_already_stored(resource, &record.memory, &address, plan_and_prior)
+            && !is_already_stored(
+                resource,
+                &record.memory,
+                &address,
+                values.plan,
+                values.prior,
+            )
             && !is_first_version(resource, record, &address)
     });
 }
@@ -43,10 +48,11 @@ pub(crate) fn is_already_stored(
     resource: &Resource,
     memory: &Memory,
     address: &str,
-    [plan, prior]: [&Value; 2],
+    plan: &Value,
+    prior: &Value,
 ) -> bool {
     // The memory knows the value that the server has stored in place of the configured one, such as 16 for 10.
-    if substitutes::is_planned(resource.attributes, memory, address, [plan, prior]) {
+    if substitutes::is_planned(resource.attributes, memory, address, plan, prior) {
         return true;
     }
     memory.is_imported() && imported::has_planned_value(resource, address, plan, prior)

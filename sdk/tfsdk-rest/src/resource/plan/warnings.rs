@@ -33,7 +33,7 @@ pub(crate) fn warn_of_unapplied(
     response: &mut ModifyPlanResponse,
 ) {
     let (attributes, prior) = (declaration.attributes, request.prior);
-    for address in create_only::removed(attributes, &record.create_only, [request.config, prior]) {
+    for address in create_only::removed(attributes, &record.create_only, request.config, prior) {
         response.diagnostics.warning(
             "A removed value stays in the API",
             format!(
@@ -42,7 +42,7 @@ pub(crate) fn warn_of_unapplied(
             ),
         );
     }
-    for substitute in substitutes::recorded(attributes, &record.memory, [prior, &response.plan]) {
+    for substitute in substitutes::recorded(attributes, &record.memory, prior, &response.plan) {
         // If the plan changes the value, its diff is visible, and the substitute is about to be overwritten.
         let (planned, in_state) = (&substitute.other, &substitute.configured);
         if !value_changed(substitute.kind, Equality::Exact, planned, in_state) {
@@ -72,7 +72,9 @@ fn warn_of_substitute(
             resource: declaration,
             secrets: &secrets,
             path: &write_only_versions::path(address),
-            objects: [no_config, prior, no_plan],
+            config: no_config,
+            prior,
+            plan: no_plan,
             response: None,
         };
         observation = case.of_substitute(stored);
@@ -116,13 +118,15 @@ pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut Mod
 /// someone has set.
 pub(super) fn warn_of_resets(
     declaration: &'static Resource,
-    config_and_prior: [&Value; 2],
+    config: &Value,
+    prior: &Value,
     response: &mut ModifyPlanResponse,
 ) {
     let attributes = declaration.attributes;
     let mut names = Vec::from_iter(unconfigured_changes(
         attributes,
-        config_and_prior,
+        config,
+        prior,
         &response.plan,
     ));
     // In a shared collection (`own: listed`), an update leaves the unconfigured elements alone.

@@ -138,7 +138,7 @@ pub(crate) fn note_changes_of_others(write: Write<'_>, stored: &Value) {
         .filter(|attribute| is_left_to_server(attribute, content.plan, Some(content.prior)));
     record_contested(exchange, left_to_server, &prior, refreshed.clone());
     let is_ignored = |address: &str| decision.is_ignored(address);
-    let unconfigured = Theirs::find(attributes, [content.config, &prior], refreshed, is_ignored);
+    let unconfigured = Theirs::find(attributes, content.config, &prior, refreshed, is_ignored);
     if let Some(changes) = unconfigured {
         exchange.concurrent_changes().record_unconfigured(changes);
     }

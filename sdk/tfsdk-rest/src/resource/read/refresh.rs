@@ -104,7 +104,7 @@ async fn new_state(
     // If a list is only in another order, more reads may show that its order is random. The memory then learns to
     // ignore it, and the comparison is repeated.
     let known = prior;
-    if finds_shuffled(resource, exchange, known, [prior, &state, &stored]).await {
+    if finds_shuffled(resource, exchange, known, prior, &state, &stored).await {
         (state, moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
     }
 
@@ -130,7 +130,7 @@ async fn new_state(
 fn forget_outdated(resource: &RestResource, prior: &Value, stored: &Value) {
     let attributes = resource.declaration.attributes;
     if let Some(memory) =
-        substitutes::without_outdated(attributes, &resource.memory(), [prior, stored])
+        substitutes::without_outdated(attributes, &resource.memory(), prior, stored)
     {
         resource.private.get().memory = memory.into();
     }

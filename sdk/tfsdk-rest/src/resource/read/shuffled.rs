@@ -29,14 +29,16 @@ pub(crate) async fn finds_shuffled(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     known: &Value,
-    [prior, refreshed, stored]: [&Value; 3],
+    prior: &Value,
+    refreshed: &Value,
+    stored: &Value,
 ) -> bool {
     let declaration = resource.declaration;
     let attributes = declaration.attributes;
     let mut refreshed = Cow::Borrowed(refreshed);
     let mut has_learned = false;
     for _ in 0..SHUFFLE_READS {
-        if !order::differs_by_order(attributes, &resource.memory(), [prior, &refreshed, stored]) {
+        if !order::differs_by_order(attributes, &resource.memory(), prior, &refreshed, stored) {
             break;
         }
         // The ETag must stay that of the first read, whose values go into the state.
@@ -50,7 +52,9 @@ pub(crate) async fn finds_shuffled(
         has_learned |= order::learn_shuffled(
             attributes,
             Arc::make_mut(&mut resource.private.get().memory),
-            [prior, stored, &again],
+            prior,
+            stored,
+            &again,
         );
         refreshed = Cow::Owned(compare_read(attributes, &resource.memory(), prior, stored));
     }

@@ -55,7 +55,7 @@ impl Goal {
         // This is the plan, with the refreshed values in place of its unknown ones.
         let mut target = compared.value;
         accept_added_elements(written, observed, &refreshed, &mut target);
-        take_server_choices(attributes, [content.config, &refreshed], &mut target);
+        take_server_choices(attributes, content.config, &refreshed, &mut target);
         // A repair must not set a lowered flag to true again: that could undo a check of the server.
         // This replaces the lowered flags in `object`, and returns whether there were any.
         let replace_lowered_by = |replacement: Value, object: &mut Value| {
@@ -73,7 +73,8 @@ impl Goal {
         restore_blanked(
             attributes,
             &memory,
-            [content.prior, &observed.stored],
+            content.prior,
+            &observed.stored,
             &mut restored,
         );
         // That may have restored a flag that the server once filled in as true, and has now lowered. It becomes null,

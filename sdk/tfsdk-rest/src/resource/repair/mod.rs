@@ -173,7 +173,8 @@ impl Repair {
         let mut plan = content.plan.clone();
         null_members(
             written.resource.declaration.attributes,
-            [content.prior, &wanted],
+            content.prior,
+            &wanted,
             &mut plan,
         );
         if plan == *content.plan {

@@ -127,7 +127,9 @@ pub(crate) fn warn_of_reset(
     let changes = unconfigured::find(
         attributes,
         &arguments,
-        [content.config, &before.stored, &after],
+        content.config,
+        &before.stored,
+        &after,
     );
     warn_of_each(exchange, changes, diagnostics);
 }

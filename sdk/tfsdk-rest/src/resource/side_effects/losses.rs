@@ -86,7 +86,7 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     losses.may_be_partial = source == Source::ResponseToWrite;
     let before = unmanaged::without_read_only(resource, &baseline.captured.json);
     let root_path = "";
-    losses.unmanaged(root_path, attributes, [&before, after], evidence);
+    losses.compare_undeclared(root_path, attributes, &before, after, evidence);
     losses.paths
 }
 

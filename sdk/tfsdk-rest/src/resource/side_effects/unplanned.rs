@@ -65,11 +65,7 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
     // The create has taken over an existing object (`on_conflict: adopt`), or has written one that always exists, such
     // as an account's settings. No plan has shown its earlier values, so every unconfigured one is compared.
     if is_adoption || creates_singleton {
-        changes = unconfigured::find(
-            attributes,
-            &arguments,
-            [content.plan, &before.stored, after],
-        );
+        changes = unconfigured::find(attributes, &arguments, content.plan, &before.stored, after);
     }
     // The prior state of an adoption lacks the collections under `members`, so it cannot show which of their changes
     // are planned.
@@ -92,7 +88,9 @@ fn changed_arguments(written: Written<'_>, after: &Value) -> Unplanned {
 pub(crate) fn warn_of_reset_on_destroy(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
-    [wanted, before, after]: [&Value; 3],
+    wanted: &Value,
+    before: &Value,
+    after: &Value,
     diagnostics: &mut Diagnostics,
 ) {
     let mut not_reset = Vec::from_iter(before::readable_arguments(declaration));
@@ -106,7 +104,9 @@ pub(crate) fn warn_of_reset_on_destroy(
     changes.extend(unconfigured::find(
         declaration.attributes,
         &not_reset,
-        [wanted, before, after],
+        wanted,
+        before,
+        after,
     ));
     warn_of_each(exchange, changes, diagnostics);
 }
@@ -133,7 +133,7 @@ pub(super) fn hidden_by_conversions(
             raw: raw_after,
             json: &after.json,
         };
-        unplanned::find_raw(declaration.attributes, [before, after])
+        unplanned::find_raw(declaration.attributes, before, after)
     };
     let mut changes = compare(before.raw(), raw_after);
     // The mapping may also give an operation an expression for its whole response. That runs before the conversions of

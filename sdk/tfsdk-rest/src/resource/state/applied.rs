@@ -63,7 +63,8 @@ pub(crate) fn recall_applied(
     if object.has(resets_on_removal) {
         mark_configured(
             attributes,
-            [&applied, prior],
+            &applied,
+            prior,
             Arc::make_mut(&mut record.memory),
         );
     }

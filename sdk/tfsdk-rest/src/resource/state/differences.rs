@@ -40,7 +40,7 @@ pub(super) fn warn(
         return Finding::new(address, difference.mismatch, observation.as_ref());
     }
     // A `case` has what an observation is made from: the three values at `path`, and the last response.
-    let observation = exchange.case(declaration, path, [config, prior, plan], |case| {
+    let observation = exchange.case(declaration, path, config, prior, plan, |case| {
         case.of_difference(difference)
     });
     let argument = Argument::at(written.content, difference);

@@ -8,7 +8,7 @@
 //! | An update, before a follow-up request | An error that names the unsent requests |
 
 use super::settle;
-use crate::convergence::{Memory, compare_first_write};
+use crate::convergence::{Memory, WriteValues, compare_first_write};
 use crate::failure::Failure;
 use crate::resource::members::{self, PendingMembers};
 use crate::resource::write::{self, FollowUp};
@@ -38,7 +38,12 @@ pub(crate) fn learn_from_last_response(
     }
     identity::keep_identity(declaration, &mut stored, state);
     let stored = settle::managed_part(declaration, state, stored);
-    let values = [content.config, content.plan, content.prior, &stored];
+    let values = WriteValues {
+        config: content.config,
+        plan: content.plan,
+        prior: content.prior,
+        stored: &stored,
+    };
     let compared = compare_first_write(attributes, values);
     // A value that is only similar may mean something else, and nothing has warned of it. So nothing is learned then,
     // and the next plan shows the difference.

@@ -11,7 +11,7 @@
 
 use crate::client::observe::{Codec, Similarity};
 use crate::convergence::observations::{address, chain, is_masked};
-use crate::convergence::{Difference, compare_first_write};
+use crate::convergence::{Difference, WriteValues, compare_first_write};
 use crate::declaration::{Attribute, Equality, Form, Kind};
 use crate::hooks::Known;
 use crate::value::equality::json_text;
@@ -42,8 +42,13 @@ impl Codec {
         let declaration = self.0;
         let stored = decode(declaration.attributes, &self.after_hooks(object, known), "").value;
         let (plan, prior) = (&config, prior.unwrap_or_default());
-        let compared =
-            compare_first_write(declaration.attributes, [&config, plan, &prior, &stored]);
+        let values = WriteValues {
+            config: &config,
+            plan,
+            prior: &prior,
+            stored: &stored,
+        };
+        let compared = compare_first_write(declaration.attributes, values);
         let differences = compared.similar.iter();
         differences
             .filter_map(|difference| self.similarity(difference))
@@ -69,7 +74,7 @@ fn accepting_entry(attribute: &Attribute, difference: &Difference) -> &'static s
     let Some((sent, stored)) = &difference.values else {
         return SIMILAR;
     };
-    if attribute.is_argument() && is_masked([sent, stored]) {
+    if attribute.is_argument() && is_masked(sent, stored) {
         return "{sensitive: true}";
     }
     if is_subset(attribute, sent, stored) {

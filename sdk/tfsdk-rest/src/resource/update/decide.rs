@@ -76,7 +76,8 @@ fn prior_to_change(declaration: &'static Resource, memory: &Memory, planned: Con
                 declaration,
                 memory,
                 attribute.name,
-                [planned.plan, planned.prior],
+                planned.plan,
+                planned.prior,
             )
         {
             put(&mut prior, attribute.name, new.clone());
@@ -201,7 +202,8 @@ pub(crate) fn derived_attributes<'a>(
     Followers::of(
         declaration.attributes,
         memory,
-        [content.config, content.prior],
+        content.config,
+        content.prior,
     )
 }
 

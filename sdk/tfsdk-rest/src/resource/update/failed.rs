@@ -103,7 +103,8 @@ fn record_sent_attributes(update: Update<'_>, ledger: &Ledger, state: &mut Value
     let mut memory = resource.memory();
     mark_configured(
         attributes,
-        [&sent_part_of(content.config), content.prior],
+        &sent_part_of(content.config),
+        content.prior,
         Arc::make_mut(&mut memory),
     );
     resource.private.get().memory = memory;

@@ -154,7 +154,7 @@ pub(super) fn known_after(update: Update<'_>, progress: &Progress, state: &Value
     fill(&mut known, &wire::identity(declaration), request.prior);
     // A follow-up may have renewed a secret, which only `state` has so far.
     if progress.has_follow_ups {
-        renew_secrets(declaration, [request.config, state], &mut known);
+        renew_secrets(declaration, request.config, state, &mut known);
     }
     // The generated secrets that the response hides keep their values from `state`.
     keep_secrets(declaration.attributes, state, &mut known);

@@ -133,7 +133,7 @@ pub(crate) fn take_renewed_secrets(
     let read = baseline.as_ref().map_or(&Value::Null, |read| &read.value);
     for response in &responses {
         let mut renewed = state.clone();
-        renew_secrets(declaration, [config, response], &mut renewed);
+        renew_secrets(declaration, config, response, &mut renewed);
         replace_unreadable_secrets(attributes, read, &renewed, state);
     }
     let names = attributes.iter().map(|attribute| attribute.name);

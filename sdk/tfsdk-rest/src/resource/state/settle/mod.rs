@@ -153,7 +153,13 @@ fn record_substitutes(written: Written<'_>, observed: &mut Observed) {
         Phase::Update => Some(&*memory),
     };
     let refreshed = next_refresh(resource.declaration, state, observed);
-    let objects = [state, &refreshed, &observed.stored];
     let learned = &mut observed.compared.learned;
-    substitutes::record(resource.declaration.attributes, earlier, objects, learned);
+    substitutes::record(
+        resource.declaration.attributes,
+        earlier,
+        state,
+        &refreshed,
+        &observed.stored,
+        learned,
+    );
 }

@@ -6,7 +6,9 @@
 //! ```
 
 use super::{Observed, Written};
-use crate::convergence::{Leniency, compare_read, compare_write, keep_secrets, removal};
+use crate::convergence::{
+    Leniency, WriteValues, compare_read, compare_write, keep_secrets, removal,
+};
 use crate::resource::ownership::shared_collections;
 use crate::resource::update::verify;
 use crate::resource::{identity, members, read};
@@ -42,7 +44,12 @@ pub(super) fn observe(written: Written<'_>, mut stored: Value, leniency: Lenienc
     // In a collection that is shared with others, only the planned and the prior elements are Terraform's. A prior one
     // that the server has kept is a failed removal.
     shared_collections::remove_foreign(declaration, &[plan, prior], &mut stored);
-    let values = [config, plan, prior, &stored];
+    let values = WriteValues {
+        config,
+        plan,
+        prior,
+        stored: &stored,
+    };
     // How the server rewrites values is learned only from the attributes that the requests have sent.
     let carried = verify::carried_by(written);
     let compared = compare_write(attributes, &resource.memory(), values, &carried, leniency);
@@ -79,7 +86,9 @@ async fn shuffles(written: Written<'_>, observed: &Observed) -> bool {
         resource,
         written.exchange,
         written.known,
-        [prior, &refreshed, stored],
+        prior,
+        &refreshed,
+        stored,
     );
     search.await
 }

@@ -161,7 +161,7 @@ impl Resource for LaidOut {
         if translator.stores_zeros() {
             // The zero values that stand for unset arguments must not be sent.
             let attributes = translator.resource.attributes;
-            takeover::drop_zeros(attributes, &config, [&mut prior, &mut plan]);
+            takeover::drop_zeros(attributes, &config, &mut prior, &mut plan);
         }
         let declared = UpdateRequest {
             config: &config,

@@ -108,9 +108,9 @@ impl ParentWrite<'_> {
             // Any change of an omitted property is a loss. One that was sent back is lost only if it is emptied or
             // switched off, since it may be a status.
             if self.omitted.unnamed.contains(name) {
-                losses.property("", name, [&rest, after], Evidence::MayBeReset);
+                losses.compare_property("", name, &rest, after, Evidence::MayBeReset);
             } else if is_comparable {
-                losses.property("", name, [&rest, after], Evidence::None);
+                losses.compare_property("", name, &rest, after, Evidence::None);
             }
         }
         if is_comparable {
@@ -143,7 +143,7 @@ impl ParentWrite<'_> {
             let new = after.get(key).map_or(&[][..], Vec::as_slice);
             // Elements that share a key cannot be paired, so they are only counted.
             if let (&[old], &[new]) = (old.as_slice(), new) {
-                losses.sibling(&format!("{path}/"), declaration.attributes, [old, new]);
+                losses.compare_sibling(&format!("{path}/"), declaration.attributes, old, new);
             } else if new.len() < old.len() {
                 losses.paths.insert(path.to_owned());
             }

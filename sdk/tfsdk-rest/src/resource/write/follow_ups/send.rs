@@ -189,7 +189,8 @@ pub(crate) fn take_secrets(
     for object in acceptance::objects_in_response(write, accepted) {
         outdated.extend(renew_secrets(
             write.resource.declaration,
-            [config, &object],
+            config,
+            &object,
             state,
         ));
     }
