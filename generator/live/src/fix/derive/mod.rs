@@ -61,7 +61,7 @@ pub use response::declaration::declaration;
 pub use response::location::relocations;
 pub use stages::{Derived, Drafts, Refusal, derive};
 pub use update::dialect::with_full_template;
-pub use update::replace::doubtful_replacements;
+pub use update::replace::replacements_for_ignored_updates;
 
 use facts::Facts;
 use need::Need;

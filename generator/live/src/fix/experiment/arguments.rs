@@ -101,11 +101,10 @@ impl Experiment<'_> {
             value,
             ..Argument::default()
         };
-        // Between these two calls, a write requests the list at once, for the comparison in `measure_stored`.
-        self.expect_comparison();
-        let update = self.set_or_retry(path, &mut argument).await;
-        self.expect_no_comparison();
-        if let Some(update) = update {
+        let update = self
+            .with_early_list(async |this| this.set_or_retry(path, &mut argument).await)
+            .await;
+        if let Ok(update) = update {
             self.record_update(path, &previous, &mut argument, update)
                 .await;
         }

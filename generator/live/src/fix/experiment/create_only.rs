@@ -107,10 +107,9 @@ impl Experiment<'_> {
     /// Creates an object with the test values, and deletes it again. The result compares its read with that of the first
     /// object. `None` if the create was not sent, or no read has found its object.
     pub(super) async fn observe_create(&mut self, group: &[Assignment]) -> Option<Write> {
-        // `compare_with_list` follows. Announcing that lets the list be requested before the read: see `early_list`.
-        self.expect_comparison();
-        let created = self.create_with_values(group).await;
-        self.expect_no_comparison();
+        let created = self
+            .with_early_list(async |this| this.create_with_values(group).await)
+            .await;
         let object = match created {
             Ok(object) => object,
             Err(CreateError::Rejected(response)) => return Some(Write::Rejected(response)),

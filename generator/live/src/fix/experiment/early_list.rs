@@ -33,18 +33,20 @@ pub(super) struct ListedObject {
 }
 
 impl Experiment<'_> {
-    /// Announces that the list will be compared if the next write stores its value.
-    pub(super) fn expect_comparison(&mut self) {
+    /// Runs a `write` that `compare_with_list` will probably follow, so that the list is requested before the read.
+    pub(super) async fn with_early_list<T>(
+        &mut self,
+        write: impl AsyncFnOnce(&mut Self) -> T,
+    ) -> T {
         if self.compares_list && !matches!(self.early_list, EarlyList::Unreliable) {
             self.early_list = EarlyList::Expected;
         }
-    }
-
-    /// Ends that announcement. A list that was already received stays.
-    pub(super) fn expect_no_comparison(&mut self) {
+        let result = write(self).await;
+        // A list that was received stays for the comparison.
         if matches!(self.early_list, EarlyList::Expected) {
             self.early_list = EarlyList::None;
         }
+        result
     }
 
     /// A further write outdates the list.

@@ -22,51 +22,51 @@ pub(super) enum After {
 }
 
 impl Experiment<'_> {
-    /// Records the test object's list element and its last read in `self.table`, or gives up if the list is unsuitable.
+    /// Records the test object's list element and its last read in `self.table`, for `derive` to judge.
     pub(super) async fn compare_with_list(&mut self, test_object: &TestObject, after: After) {
         if !self.compares_list {
             return;
         }
-        let listed = match self.context.server.object(test_object.index).read {
-            Some(_) => self.list_for_comparison(test_object).await,
-            // The resource has no read of its own, so its "read" is the list's element already.
-            None => Some(ListedObject {
-                elements: vec![test_object.read.clone()],
-                pages: 0,
-            }),
-        };
-        // The marker must single the object out, in the list and in the read.
-        let is_comparable = |listed: &ListedObject| {
-            listed.pages <= MOST_COMPARED_PAGES
-                && listed.elements.len() <= 1
-                && body::is_marked(&test_object.read, &test_object.instance.marker)
-        };
-        let Some(mut listed) = listed.filter(is_comparable) else {
+        let Some(mut listed) = self.comparable_list(test_object).await else {
             // A partial series of comparisons would prove nothing.
-            self.compares_list = false;
-            self.table.is_list_incomparable = true;
             self.table.listed.clear();
+            self.rule_out_list();
             return;
         };
-        let element = listed.elements.pop();
-
-        // This comparison is recorded, but further ones are futile in three cases: the list lacks the object, or it lacks
-        // a value, or the overrides skip an argument that has no value, so that the list can never be seen to have it.
-        let lacks_value = element
-            .as_ref()
-            .is_some_and(|element| self.lacks_value(element, &test_object.read));
-        let has_unseen_argument = self
-            .test_plan
-            .skipped_and_empty(&test_object.read)
-            .is_some();
-        // `compares_list` only steers this experiment. `is_list_incomparable` tells `derive` not to use the list.
-        self.compares_list = element.is_some() && !lacks_value && !has_unseen_argument;
-        self.table.is_list_incomparable |= lacks_value;
+        let (element, read) = (listed.elements.pop(), &test_object.read);
+        match &element {
+            Some(element) if self.lacks_value(element, read) => self.rule_out_list(),
+            // If the overrides skip an argument that has no value, the list can never be seen to have it.
+            Some(_) => self.compares_list = self.test_plan.skipped_and_empty(read).is_none(),
+            // The list lacks the object, so further comparisons are futile.
+            None => self.compares_list = false,
+        }
         self.table.listed.push(Listed {
-            read: test_object.read.clone(),
+            read: read.clone(),
             element: element.unwrap_or_default(),
             follows_update: after == After::Update,
         });
+    }
+
+    /// Ends the comparisons, and records that the provider cannot refresh from the list.
+    fn rule_out_list(&mut self) {
+        self.compares_list = false;
+        self.table.is_list_incomparable = true;
+    }
+
+    /// `None` if the list fails or is too long, or if the marker does not single the object out in the list and the read.
+    async fn comparable_list(&mut self, test_object: &TestObject) -> Option<ListedObject> {
+        let listed = match self.context.server.object(test_object.index).read {
+            Some(_) => self.list_for_comparison(test_object).await?,
+            // The resource has no read of its own, so its "read" is the list's element already.
+            None => ListedObject {
+                elements: vec![test_object.read.clone()],
+                pages: 0,
+            },
+        };
+        let is_singled_out = listed.elements.len() <= 1
+            && body::is_marked(&test_object.read, &test_object.instance.marker);
+        (listed.pages <= MOST_COMPARED_PAGES && is_singled_out).then_some(listed)
     }
 
     /// Whether the list omits a property that the provider reads, which no further comparison can make up for.
@@ -83,33 +83,26 @@ impl Experiment<'_> {
     }
 
     /// Compares the list for the other value of a boolean too, unless an earlier comparison had it. A list that always
-    /// has `false` would otherwise pass. The result only serves to return early.
-    pub(super) async fn compare_opposite(
-        &mut self,
-        encoding: &Encoding,
-        path: &str,
-        value: &Json,
-    ) -> Option<()> {
-        if !self.compares_list {
-            return None;
-        }
-        let opposite = Json::Bool(!value.as_bool()?);
-        let keys = self.tracer(path, value).own_keys(&self.object.read);
-        let has_opposite = |comparison: &Listed| {
-            keys.as_ref()
-                .is_some_and(|keys| select(&comparison.read, keys) == opposite)
+    /// has `false` would otherwise pass.
+    pub(super) async fn compare_opposite(&mut self, encoding: &Encoding, path: &str, value: &Json) {
+        let opposite = match value {
+            Json::Bool(flag) if self.compares_list => Json::Bool(!flag),
+            _ => return,
         };
-        if !self.table.listed.iter().any(has_opposite) {
-            // While a comparison is expected, `update` requests the list before the read (see `early_list`).
-            self.expect_comparison();
-            let write = self.update(encoding, path, &opposite).await;
-            self.expect_no_comparison();
-            // A rejected update has no reads, and leaves nothing to compare or to undo.
-            write.reads()?;
+        let mut earlier = self.table.listed.iter();
+        if let Some(keys) = self.tracer(path, value).own_keys(&self.object.read)
+            && earlier.any(|listed| select(&listed.read, &keys) == opposite)
+        {
+            return;
+        }
+        let write = self
+            .with_early_list(async |this| this.update(encoding, path, &opposite).await)
+            .await;
+        // A rejected update has no reads, and leaves nothing to compare or to undo.
+        if write.reads().is_some() {
             self.compare_with_list(&self.object.clone(), After::Update)
                 .await;
             self.update(encoding, path, value).await;
         }
-        Some(())
     }
 }

@@ -20,9 +20,9 @@ impl Experiment<'_> {
         let Some(value) = self.new_name(path) else {
             return;
         };
-        self.expect_comparison();
-        let update = self.set(path, &value).await;
-        self.expect_no_comparison();
+        let update = self
+            .with_early_list(async |this| this.set(path, &value).await)
+            .await;
         let Some(Update { write, operation }) = update else {
             return;
         };

@@ -21,26 +21,30 @@ use serde_json::Value as Json;
 /// A longer enum gets no series, since each member costs an update.
 const LONGEST_ENUM: usize = 8;
 
+/// Why no update can test an argument.
+pub(super) enum Untestable {
+    NoOperationSendsIt,
+    NoValueChangesTheRead,
+}
+
 impl Experiment<'_> {
     /// Sends the test value. If the read does not have it as sent, and the argument has few values, a series follows.
-    ///
-    /// `None` if no operation sends the argument, or if no value reads differently than before, so that none is a test
-    /// value.
-    pub(super) async fn set_or_enumerate(
+    pub(super) async fn send_test_value(
         &mut self,
         path: &str,
         argument: &mut Argument,
-    ) -> Option<Update> {
-        let first = self.set(path, &argument.value).await?;
+    ) -> Result<Update, Untestable> {
+        let first = self.set(path, &argument.value).await;
+        let first = first.ok_or(Untestable::NoOperationSendsIt)?;
         let Some((before, after)) = first.write.reads() else {
-            return Some(first);
+            return Ok(first);
         };
         let values = self.few_values(path);
         let trace = self.tracer(path, &argument.value).in_update(&first.write);
         let is_read_as_sent =
             matches!(&trace, Some(Trace::At(keys)) if select(after, keys) == argument.value);
         if is_read_as_sent || values.len() < 2 {
-            return Some(first);
+            return Ok(first);
         }
 
         let encoding = self.encoding_for(first.operation.clone());
@@ -52,12 +56,13 @@ impl Experiment<'_> {
         let Some(form) = argument.wire_form() else {
             // No property follows the values, so the series has shown nothing.
             self.object.instance.config = config;
-            return Some(first);
+            return Ok(first);
         };
         // A value that reads like the one before the update would prove nothing. `form.table` pairs each sent value
         // with its spelling in reads.
         let initial = select(before, &form.keys);
-        let (value, _) = form.table.iter().find(|(_, as_read)| *as_read != initial)?;
+        let visible = form.table.iter().find(|(_, as_read)| *as_read != initial);
+        let (value, _) = visible.ok_or(Untestable::NoValueChangesTheRead)?;
         if *value != argument.value {
             argument.value = value.clone();
             self.update(&encoding, path, value).await;
@@ -67,7 +72,7 @@ impl Experiment<'_> {
             before: before.clone(),
             after: self.object.read.clone(),
         };
-        Some(Update { write, ..first })
+        Ok(Update { write, ..first })
     }
 
     /// Sends the other `values` and then the test value again, and records the read after each. It gives up if no read

@@ -7,6 +7,7 @@
 //! 3. The later members of the argument's enum.
 
 use super::Experiment;
+use super::series::Untestable;
 use super::working_update::Update;
 use crate::body;
 use crate::fixture::asked_for;
@@ -32,16 +33,15 @@ impl Experiment<'_> {
     }
 
     /// Sends `argument.value`, and after a rejection the alternatives. An accepted value becomes `argument.value`.
-    ///
-    /// Returns the accepted update, or else the first rejection. `None` if [`Self::set_or_enumerate`] has no result.
+    /// Returns the accepted update, or else the first rejection.
     pub(super) async fn set_or_retry(
         &mut self,
         path: &str,
         argument: &mut Argument,
-    ) -> Option<Update> {
-        let first = self.set_or_enumerate(path, argument).await?;
+    ) -> Result<Update, Untestable> {
+        let first = self.send_test_value(path, argument).await?;
         let Some(rejection) = first.write.rejection() else {
-            return Some(first);
+            return Ok(first);
         };
         let first_value = argument.value.clone();
         // A missing companion explains the rejection only if the resource's own update works for other arguments.
@@ -51,7 +51,7 @@ impl Experiment<'_> {
                 .set_with_companion(path, &first_value, &rejection.body)
                 .await
         {
-            return Some(Update {
+            return Ok(Update {
                 write,
                 operation: None,
             });
@@ -60,14 +60,14 @@ impl Experiment<'_> {
         other_values.extend(self.other_choices(path, &first_value));
         for value in other_values {
             argument.value = value;
-            let next = self.set_or_enumerate(path, argument).await?;
+            let next = self.send_test_value(path, argument).await?;
             if next.write.rejection().is_none() {
                 self.use_in_lifecycles(path, &argument.value);
-                return Some(next);
+                return Ok(next);
             }
         }
         argument.value = first_value;
-        Some(first)
+        Ok(first)
     }
 
     fn use_in_lifecycles(&self, path: &str, value: &Json) {

@@ -125,7 +125,7 @@ impl ResourceTest<'_, '_> {
                 .filter_map(|name| computed_attribute(name)),
         );
         // A line that an earlier step has rejected or set aside gets no second trial.
-        let dropped = self.reserve.iter().map(|line| &line.fix);
+        let dropped = self.set_aside.iter().map(|line| &line.fix);
         let known = Vec::from_iter(self.tried.iter().map(|tried| &tried.fix).chain(dropped));
         fixes.retain(|fix| {
             !known.contains(&fix)

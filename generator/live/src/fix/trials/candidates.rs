@@ -85,8 +85,9 @@ impl ResourceTest<'_, '_> {
         }
         // Needless lines are dropped. A *route* changes how the object is created, read or deleted, and may stay
         // untested, because a trial without it could leave its object on the server.
-        self.prune(Routes::Exempt).await;
-        let stays = self.keep_unless_worse(earlier);
+        self.prune(Routes::TestIfBaselineRan).await;
+        self.revert_if_loss_remains(&earlier);
+        let stays = !self.best.lines_added_since(&earlier).is_empty();
         // The cleanup gets the operations of the lines that stay.
         self.learn_routes().await;
         stays

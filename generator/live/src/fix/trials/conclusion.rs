@@ -97,7 +97,7 @@ impl ResourceTest<'_, '_> {
         let is_writable = |line: &&Line| {
             fixer.may_write()
                 && line.kind != Kind::Advice
-                && !self.is_doubtful_replacement(&line.fix)
+                && !self.may_replace_needlessly(&line.fix)
                 && fixer.can_add(self.type_name, &line.fix)
         };
         let writable = self.best.lines.iter().filter(is_writable);
@@ -107,7 +107,7 @@ impl ResourceTest<'_, '_> {
     }
 
     /// Whether the line forces replacement, although the server may be able to update the argument.
-    fn is_doubtful_replacement(&self, fix: &Fix) -> bool {
+    fn may_replace_needlessly(&self, fix: &Fix) -> bool {
         // An advised `update.body` may list only some arguments. That the update then fails to store another one is no
         // evidence that the server cannot change it.
         // A fix that forces replacement and is for no single attribute is such an `update.body`.
@@ -155,13 +155,11 @@ impl ResourceTest<'_, '_> {
         let no_purpose = "";
         match self.run_trial(lines, Scope::Whole, no_purpose).await {
             Some(trial) => self.best = trial,
-            None => {
-                // Without a baseline either, the old outcome stays, but no line is written.
-                self.best.lines.clear();
-                self.best = self.baseline.clone().unwrap_or(self.best.clone());
-            }
+            None if let Some(baseline) = &self.baseline => self.best = baseline.clone(),
+            // The old outcome stays, but no line is written.
+            None => self.best.lines.clear(),
         }
-        // Drop the needless lines. The *routes*, which create, find or delete the object, get no trial without them.
-        self.prune(Routes::Exempt).await
+        // A line may have been needed only beside one that is gone.
+        self.prune(Routes::TestIfBaselineRan).await
     }
 }

@@ -1,17 +1,14 @@
 //! Tries the lines that `derive` finds in the experiment's observations.
 //!
-//! Many work only in combination, such as `update.body: full` with a `default`. So the steps are:
+//! Many work only in combination, such as `update.body: full` with a `default`, so they are all added at once. There is
+//! one comparison: `self.best`, which has them, against `self.without_derived`. The lines that lose a check, or that no
+//! check needs, are then dropped from `self.best`.
 //!
-//! 1. Add them all to the best trial. That clears its outcome, so `has_run` is false until step 2.
-//! 2. Run a whole lifecycle.
-//! 3. Choose a trial without them for comparison, and store it in `before_derived`.
-//! 4. Drop the harmful lines, and those that cannot show that they are needed.
-//!
-//! The *baseline* is the lifecycle of the user's own mapping. `rounds` may have skipped it, and then none has run
-//! before.
+//! The *baseline* is the lifecycle of the user's own mapping. `rounds` may have skipped it.
 
 use super::line::is_check_of_argument;
 use super::routes::Routes;
+use super::trial::WithoutDerived;
 use super::{Kind, Line, ResourceTest, Trial, fixes};
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
@@ -43,21 +40,30 @@ impl ResourceTest<'_, '_> {
                 .all(|fix| fix.attribute_path().is_some())
     }
 
-    /// Runs the four steps.
     pub(super) async fn try_derived(&mut self) -> Result<(), String> {
-        let earlier = self.best.clone();
+        let at_start = self.best.clone();
         self.switch_to_put().await?;
         // A resource without any result yet gets its lifecycle, however costly that is.
-        let has_result = self.baseline.is_some() && earlier.has_run();
+        let has_result = self.baseline.is_some() && at_start.has_run();
         if self.is_stopped() || (has_result && self.is_trial_too_costly()) {
-            self.best = earlier;
+            self.best = at_start;
             return Ok(());
         }
-        self.add_derived(&earlier.outcome);
+        self.add_derived(&at_start.outcome);
         // Adding a line clears the outcome. If there still is one, nothing was added, and nothing is left to run.
         if self.best.has_run() {
             return Ok(());
         }
+        self.run_best().await?;
+        self.without_derived = self.measure_without_derived(at_start).await;
+        if self.baseline.is_none() {
+            self.baseline = self.trial_without_proposals().cloned();
+        }
+        self.keep_needed_lines().await;
+        Ok(())
+    }
+
+    async fn run_best(&mut self) -> Result<(), String> {
         self.best.outcome = self
             .run_lifecycle(&self.best.analysis, Scope::Whole)
             .await?;
@@ -67,10 +73,6 @@ impl ResourceTest<'_, '_> {
         }
         // The tests of child resources wait until this one, their parent, can be created and destroyed.
         self.release_children(&self.best.outcome);
-
-        self.before_derived = self.trial_to_beat(earlier).await;
-        self.adopt_baseline();
-        self.keep_needed_lines().await;
         Ok(())
     }
 
@@ -92,47 +94,39 @@ impl ResourceTest<'_, '_> {
         Ok(())
     }
 
-    /// If the baseline was skipped, `before_derived` or else the best trial stands in for it. That trial may have only
-    /// lines of `Kind::Observed`, which raw requests have proven.
-    fn adopt_baseline(&mut self) {
-        if self.baseline.is_none() {
-            let mut trials = self.before_derived.iter().chain([&self.best]);
-            self.baseline = trials
-                .find(|trial| trial.lines.iter().all(|line| line.kind == Kind::Observed))
-                .cloned();
-        }
+    /// A trial that can serve as the skipped baseline, because raw requests have proven all of its lines.
+    fn trial_without_proposals(&self) -> Option<&Trial> {
+        let mut trials = self.without_derived.trial().into_iter().chain([&self.best]);
+        trials.find(|trial| trial.lines.iter().all(|line| line.kind == Kind::Observed))
     }
 
-    /// Drops the harmful and the needless lines. If a proven check is still lost after that, all new lines go.
     async fn keep_needed_lines(&mut self) {
-        let earlier = self.before_derived.clone();
-        if let Some(earlier) = &earlier {
-            self.drop_harmful(earlier).await;
-            // If the new lines together repair nothing, they go at once.
-            self.drop_if_useless(earlier).await;
+        let without_derived = self.without_derived.trial().cloned();
+        if let Some(without_derived) = &without_derived {
+            self.drop_lines_causing_losses(without_derived).await;
+            self.drop_new_lines_if_no_gain(without_derived).await;
         }
         // `prune` tests each line by leaving it out. It skips the *evident* ones, whose need the experiment has shown.
-        // Until a baseline has run, it also skips the *routes*, such as `delete`, without which objects would remain.
         self.keep_evident_lines();
-        self.prune(Routes::Exempt).await;
-        if let Some(earlier) = earlier {
-            self.keep_unless_worse(earlier);
+        self.prune(Routes::TestIfBaselineRan).await;
+        // A loss that no single line could be blamed for counts against all of them.
+        if let Some(without_derived) = &without_derived {
+            self.revert_if_loss_remains(without_derived);
         }
     }
 
-    /// Adds the derived lines to the best trial. Their alternatives, and the lines that only the user may add, go into
-    /// `self.reserve`.
-    fn add_derived(&mut self, earlier: &Outcome) {
+    /// Adds the derived lines to the best trial. Sets aside their alternatives, and the lines that only the user may add.
+    fn add_derived(&mut self, outcome_at_start: &Outcome) {
         let mut derived = self.derive(&self.table);
         derived
             .fixes
-            .retain(|fix| !self.may_break_variants(fix) && may_help(fix, earlier));
+            .retain(|fix| !self.may_break_variants(fix) && may_help(fix, outcome_at_start));
         let advice = derived
             .refused
             .into_iter()
             .map(|fix| Line::new(fix, Kind::Advice));
-        self.reserve = advice.collect();
-        self.reserve.extend(
+        self.set_aside = advice.collect();
+        self.set_aside.extend(
             derived
                 .alternatives
                 .into_iter()
@@ -141,29 +135,28 @@ impl ResourceTest<'_, '_> {
         self.add_proposed(derived.fixes);
     }
 
-    /// The trial with which to compare the derived lines. `earlier` is the best one before them, which may not have
-    /// run. It is then run only if the new lines may have caused a failure.
-    ///
-    /// `None` if there is nothing to compare with: no failure is due to the lines, or the trial could not run.
-    async fn trial_to_beat(&mut self, earlier: Trial) -> Option<Trial> {
-        self.fails_without_lines_too = false;
-        if earlier.has_run() {
-            return Some(earlier);
+    /// `at_start` has the lines from before the derived ones. If neither it nor the baseline has run, it runs only if the
+    /// derived lines may have caused a failure.
+    async fn measure_without_derived(&self, at_start: Trial) -> WithoutDerived {
+        if at_start.has_run() {
+            return WithoutDerived::Ran(at_start.into());
         }
-        let has_new_lines = self.best.lines.len() > earlier.lines.len();
-        let may_have_caused_failure = has_new_lines && self.best.outcome.has_failures();
-        if self.baseline.is_some() || !may_have_caused_failure {
-            return self.baseline.clone();
+        if let Some(baseline) = &self.baseline {
+            return WithoutDerived::Ran(baseline.clone().into());
+        }
+        let has_new_lines = self.best.lines.len() > at_start.lines.len();
+        if !has_new_lines || !self.best.outcome.has_failures() {
+            return WithoutDerived::Unknown;
         }
         // A line may cause the failure of another argument, which only a lifecycle without all of them shows.
-        let purpose = "without the proposed fixes";
-        self.fails_without_lines_too = self
-            .has_same_failures_with(earlier.lines.clone(), purpose)
-            .await;
-        if self.fails_without_lines_too {
-            return None;
+        let (lines, purpose) = (at_start.lines, "without the proposed fixes");
+        if self.has_same_failures_with(lines.clone(), purpose).await {
+            return WithoutDerived::SameFailures;
         }
-        self.run_trial(earlier.lines, Scope::Whole, purpose).await
+        let trial = self.run_trial(lines, Scope::Whole, purpose).await;
+        trial
+            .map(Box::new)
+            .map_or(WithoutDerived::Unknown, WithoutDerived::Ran)
     }
 }
 

@@ -17,8 +17,8 @@ use crate::outcome::{Cell, Step, attribute_of};
 impl ResourceTest<'_, '_> {
     /// Marks the evident lines as needed, so that `prune` skips them.
     pub(super) fn keep_evident_lines(&mut self) {
-        let is_harmless = match &self.before_derived {
-            Some(earlier) => self.best.loss(earlier).is_none(),
+        let is_harmless = match self.without_derived.trial() {
+            Some(without) => self.best.loss(without).is_none(),
             None => self.are_lines_harmless(),
         };
         // If one update has erased another argument, an argument's own checks do not show all that its line does.

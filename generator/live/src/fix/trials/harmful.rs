@@ -24,7 +24,7 @@ pub(super) enum Suspicion {
 impl ResourceTest<'_, '_> {
     /// Drops the new lines that lose a check which `earlier` has proven. It ends early, with `None`, once no check is
     /// lost or no line can be blamed.
-    pub(super) async fn drop_harmful(&mut self, earlier: &Trial) -> Option<()> {
+    pub(super) async fn drop_lines_causing_losses(&mut self, earlier: &Trial) -> Option<()> {
         for _ in 0..MOST_HARMFUL {
             let lost_check = self.best.loss(earlier)?;
             let is_lost = |outcome: &Outcome| {
@@ -54,7 +54,7 @@ impl ResourceTest<'_, '_> {
     }
 
     /// Drops all lines that `earlier` lacks if together they repair nothing, which saves trying each.
-    pub(super) async fn drop_if_useless(&mut self, earlier: &Trial) {
+    pub(super) async fn drop_new_lines_if_no_gain(&mut self, earlier: &Trial) {
         let new_fixes = fixes(&self.best.lines_added_since(earlier));
         let ends_adaptation = new_fixes
             .iter()

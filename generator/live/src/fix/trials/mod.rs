@@ -77,7 +77,7 @@ use crate::table::Table;
 use line::{Kind, Line, Need, fixes};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use trial::Trial;
+use trial::{Trial, WithoutDerived};
 
 /// The state of one resource's test.
 struct ResourceTest<'a, 'f> {
@@ -90,12 +90,12 @@ struct ResourceTest<'a, 'f> {
     /// The trial with only the user's mapping and observed lines. `None` until it has run, which it never does if a
     /// search has first added lines.
     baseline: Option<Trial>,
-    /// The best trial before the lines of the latest experiment.
-    before_derived: Option<Trial>,
+    /// What the lines of the latest experiment are compared with. Only `try_derived` sets it.
+    without_derived: WithoutDerived,
     /// The trial with the lines kept so far.
     best: Trial,
     /// Lines that are not in the best trial, and that `candidates` may try for a failed check.
-    reserve: Vec<Line>,
+    set_aside: Vec<Line>,
     /// Lines that did not help, for the report.
     tried: Vec<Tried>,
     /// By argument, an unused update operation whose trial was inconclusive.
@@ -109,8 +109,6 @@ struct ResourceTest<'a, 'f> {
     /// The lifecycles that have run into the timeout.
     timeouts: std::cell::Cell<usize>,
     budget: budget::Budget,
-    /// Whether the failures of the best trial also occur without its lines.
-    fails_without_lines_too: bool,
 }
 
 /// Tests the resource, and hands its accepted lines to `fixer`.
@@ -139,9 +137,9 @@ pub async fn run(
             .map(Recorded::trusted)
             .unwrap_or_default(),
         baseline: None,
-        before_derived: None,
+        without_derived: WithoutDerived::Unknown,
         best,
-        reserve: Vec::new(),
+        set_aside: Vec::new(),
         tried: Vec::new(),
         inconclusive_updates: BTreeMap::new(),
         notes: Vec::new(),
@@ -149,7 +147,6 @@ pub async fn run(
         create_without_required: String::new(),
         timeouts: 0.into(),
         budget: budget::Budget::default(),
-        fails_without_lines_too: false,
     };
     // This runs the search, the experiment and the trials, and leaves the best trial in `test`.
     let result = Box::pin(test.improve()).await;
@@ -211,7 +208,8 @@ impl ResourceTest<'_, '_> {
 
     /// Whether no failure of the best trial can be due to its lines.
     fn are_lines_harmless(&self) -> bool {
-        self.fails_without_lines_too || !self.best.outcome.has_failures()
+        matches!(self.without_derived, WithoutDerived::SameFailures)
+            || !self.best.outcome.has_failures()
     }
 
     /// Whether the line only makes an argument required, which untested variants of the resource may not need. For
@@ -227,17 +225,15 @@ impl ResourceTest<'_, '_> {
             && self.test_plan().is_some_and(|plan| plan.has_variants())
     }
 
-    /// Goes back to `earlier` if one of its proven checks is lost. Returns whether new lines stay.
-    fn keep_unless_worse(&mut self, earlier: Trial) -> bool {
-        let new = self.best.lines_added_since(&earlier);
-        let Some(key) = self.best.loss(&earlier).cloned() else {
-            return !new.is_empty();
+    /// Goes back to `earlier`, and so drops all new lines, if one of its proven checks is lost.
+    fn revert_if_loss_remains(&mut self, earlier: &Trial) {
+        let Some(key) = self.best.loss(earlier).cloned() else {
+            return;
         };
-        let worse = std::mem::replace(&mut self.best, earlier);
-        for line in &new {
+        let worse = std::mem::replace(&mut self.best, earlier.clone());
+        for line in &worse.lines_added_since(earlier) {
             self.note_unhelpful(line, describe::describe(&worse.outcome, &key));
         }
-        false
     }
 
     /// The fix as one line of YAML, for the progress display and the report.

@@ -46,9 +46,8 @@ impl ResourceTest<'_, '_> {
 
     /// The lines whose need a trial must still show.
     pub(super) fn unproven(&self, routes: Routes) -> Vec<Fix> {
-        // A trial without a route, such as the line for `delete`, may leave its object on the server. The baseline, the
-        // trial before any proposed line, has run without the routes already, so after it one more adds no risk.
-        let are_routes_exempt = routes == Routes::Exempt && self.baseline.is_none();
+        // A trial without a *route*, such as the line for `delete`, may leave its object on the server.
+        let are_routes_exempt = routes == Routes::TestIfBaselineRan && self.baseline.is_none();
         let is_exempt = |line: &Line| are_routes_exempt && self.is_route(line);
         let lines = self.best.lines.iter();
         let unproven = lines.filter(|line| line.need == Need::Unknown && !is_exempt(line));
@@ -137,38 +136,38 @@ impl ResourceTest<'_, '_> {
     /// any other line, no failure may be due to the lines at all.
     fn is_known_to_be_harmless(&self, fix: &Fix) -> bool {
         let is_for_whole_object = fix.attribute_path().is_none();
-        match &self.before_derived {
-            Some(earlier) if is_for_whole_object => {
-                self.best.outcome.loss(&earlier.outcome).is_none()
+        match self.without_derived.trial() {
+            Some(without) if is_for_whole_object => {
+                self.best.outcome.loss(&without.outcome).is_none()
             }
             _ => self.are_lines_harmless(),
         }
     }
 
     /// Makes `without`, the trial that lacked `fixes`, the best one. A dropped line that did harm is reported, and any
-    /// other goes into the reserve.
+    /// other is set aside.
     pub(super) fn drop_lines(&mut self, fixes: &[Fix], mut without: Trial) {
         without.lines = self.lines_except(fixes);
-        let earlier = std::mem::replace(&mut self.best, without);
-        for line in earlier
+        let with = std::mem::replace(&mut self.best, without.clone());
+        for line in with
             .lines
             .into_iter()
             .filter(|line| fixes.contains(&line.fix))
         {
             let is_caused_by_line =
                 |(_, path): &&Key| fixes.len() == 1 || is_for_argument(&line.fix, path);
-            let lost = earlier
+            let lost = with
                 .outcome
-                .losses(&self.best.outcome)
+                .losses(&without.outcome)
                 .find(is_caused_by_line);
-            match lost.map(|key| describe(&earlier.outcome, key)) {
+            match lost.map(|key| describe(&with.outcome, key)) {
                 Some(result) if fixes.len() == 1 => self.note_unhelpful(
                     &line,
-                    describe_loss(result, &earlier.outcome, &self.best.outcome),
+                    describe_loss(result, &with.outcome, &without.outcome),
                 ),
                 Some(result) => self.note_unhelpful(&line, result),
                 // It may help once something else is repaired.
-                None => self.reserve.push(line),
+                None => self.set_aside.push(line),
             }
         }
     }

@@ -14,10 +14,10 @@ use std::slice;
 /// What `prune` does with routes.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Routes {
-    /// Keep them without a trial, unless the baseline has already run without them.
-    Exempt,
+    /// Leave them out only if the baseline has already run without them, so that one more such trial adds no risk.
+    TestIfBaselineRan,
     /// Leave them out like any other line.
-    Test,
+    TestAlways,
 }
 
 impl ResourceTest<'_, '_> {
@@ -71,7 +71,9 @@ impl ResourceTest<'_, '_> {
                 self.fall_back_to(Vec::new()).await
             }
             // The provider does not notice a deleted object. One of the lines may be the cause, so each gets a trial.
-            None if outcome.has_failed(Step::Disappears, "") => self.prune(Routes::Test).await,
+            None if outcome.has_failed(Step::Disappears, "") => {
+                self.prune(Routes::TestAlways).await
+            }
             None => {}
         }
     }

@@ -1,12 +1,11 @@
 //! Chooses the next line to try for each check that is not proven. `batch` and `candidates` run the trials.
 //!
-//! If the removal of `motto` has failed, its lines are those from the experiment that were set aside (the *reserve*),
-//! and then those from `proposals`, such as `clear: send_null`. The first that is new and can do no unseen harm is
-//! next.
+//! If the removal of `motto` has failed, its lines are those that earlier steps have set aside, and then those from
+//! `proposals`, such as `clear: send_null`. The first that is new and can do no unseen harm is next.
 
 use super::line::is_about;
 use super::proposals::Proposals;
-use super::{Kind, Line, ResourceTest};
+use super::{Kind, Line, ResourceTest, fixes};
 use crate::fix::derive::{self, Fix};
 use crate::outcome::{Cell, Key};
 use crate::plan::TestPlan;
@@ -49,13 +48,7 @@ impl ResourceTest<'_, '_> {
             outcome: &self.best.outcome,
             family: self.context.options.searches.family(self.type_name),
         };
-        // `replace` for an argument that updates ignore is only reported, by the module `unwritten`. A trial would show
-        // nothing, because a replacement ends any failed update.
-        let mut excluded =
-            derive::doubtful_replacements(&self.table, &self.best.analysis, &test_plan);
-        excluded.extend_from_slice(seen);
-        excluded.extend(self.tried.iter().map(|tried| tried.fix.clone()));
-        excluded.extend(super::fixes(&self.best.lines));
+        let excluded = self.excluded_fixes(seen, &test_plan);
         let is_new = |line: &Line| excluded.iter().all(|fix| fix.entries != line.fix.entries);
 
         let mut candidates = Vec::new();
@@ -72,6 +65,14 @@ impl ResourceTest<'_, '_> {
             }
         }
         candidates
+    }
+
+    fn excluded_fixes(&self, seen: &[Fix], test_plan: &TestPlan) -> Vec<Fix> {
+        // The module `unwritten` reports these from the experiment alone, so they need no trial.
+        let analysis = &self.best.analysis;
+        let reported = derive::replacements_for_ignored_updates(&self.table, analysis, test_plan);
+        let tried = Vec::from_iter(self.tried.iter().map(|tried| tried.fix.clone()));
+        [reported, tried, fixes(&self.best.lines), seen.to_vec()].concat()
     }
 
     /// The failed checks that the overrides do not accept, and then, unless the run is quick, the others. Those
@@ -91,16 +92,15 @@ impl ResourceTest<'_, '_> {
         cells
     }
 
-    /// The reserved lines and the proposals for one check. One that has helped another resource comes first, unless it
-    /// is a last resort.
+    /// The lines for one check. One that has helped another resource comes first, unless it is a last resort.
     fn lines_for(&self, proposals: &Proposals, key: &Key, cell: &Cell) -> Vec<Line> {
         let mut lines = Vec::<Line>::new();
         if matches!(cell, Cell::Failed(_)) {
-            lines.clone_from(&self.reserve);
+            lines.clone_from(&self.set_aside);
             lines.retain(|line| is_about(&line.fix, key));
         }
         for fix in proposals.of(key, cell) {
-            // A replacement ends any failed update, so a trial cannot justify it, and the user must decide.
+            // A replacement ends any failed update. Even after a passed trial it is only advice, and is not written.
             let kind = if fix.forces_replacement() {
                 Kind::Advice
             } else {

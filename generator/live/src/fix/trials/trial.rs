@@ -44,6 +44,25 @@ impl Trial {
     }
 }
 
+/// How the resource behaves without the derived lines.
+pub(super) enum WithoutDerived {
+    /// No lifecycle was needed to find out, or none could run.
+    Unknown,
+    /// Short lifecycles have had the same failures, so the lines have caused none.
+    SameFailures,
+    /// A whole lifecycle has run.
+    Ran(Box<Trial>),
+}
+
+impl WithoutDerived {
+    pub fn trial(&self) -> Option<&Trial> {
+        match self {
+            Self::Ran(trial) => Some(trial),
+            Self::Unknown | Self::SameFailures => None,
+        }
+    }
+}
+
 impl ResourceTest<'_, '_> {
     /// Runs a lifecycle with these lines; `None` if that is impossible. `purpose` is shown in the progress line.
     pub(super) async fn run_trial(
@@ -172,7 +191,7 @@ impl ResourceTest<'_, '_> {
 
     /// A trial that has already run with exactly these lines, so that its outcome can be reused.
     fn earlier_trial_with(&self, lines: &[Line]) -> Option<&Trial> {
-        let mut trials = self.baseline.iter().chain(&self.before_derived);
+        let mut trials = self.baseline.iter().chain(self.without_derived.trial());
         trials.find(|trial| fixes(&trial.lines) == fixes(lines))
     }
 }

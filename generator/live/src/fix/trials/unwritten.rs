@@ -52,7 +52,9 @@ impl ResourceTest<'_, '_> {
         outcome: &mut Outcome,
         remedies: &mut BTreeMap<Key, Vec<Addition>>,
     ) {
-        for fix in derive::doubtful_replacements(&self.table, &self.best.analysis, test_plan) {
+        for fix in
+            derive::replacements_for_ignored_updates(&self.table, &self.best.analysis, test_plan)
+        {
             let path = fix.attribute_path().unwrap_or_default();
             if outcome.has_failed(Step::Update, path) {
                 let lines = remedies.entry((Step::Update, path.to_owned())).or_default();

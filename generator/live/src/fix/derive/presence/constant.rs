@@ -2,11 +2,6 @@
 //!
 //! The value must be the same in each new object, and must not belong to the tested account: `retries: 3` may, and
 //! `owner_id: 7` or `region: fra` may not.
-//!
-//! | The default would be | Function | Also needs |
-//! | --- | --- | --- |
-//! | The fix itself | `constant_default` | No sign that the value varies |
-//! | An alternative to a fix that works but hides drift | `independent_default` | A create with other arguments that had the same value |
 
 use super::optional_argument::OptionalArgument;
 use crate::body::is_blank;
@@ -14,38 +9,50 @@ use crate::fix::derive::Fix;
 use crate::plan::{choices, is_setting};
 use serde_json::Value as Json;
 
+/// How well the observations show that each new object has the same initial value, from worst to best.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+pub(super) enum Constancy {
+    /// Another object had another value, as with a position, or an update of another argument has changed it.
+    Varies,
+    Unconfirmed,
+    SameInSecondObject,
+    /// It was also the same in an object with other values for the other arguments.
+    SameWithOtherArguments,
+}
+
 impl OptionalArgument<'_> {
-    /// The initial value as the default, if it is constant and cannot be a reference or a derived name.
-    pub(super) fn constant_default(&self, initial: &Json) -> Option<Fix> {
-        let is_plain = match initial {
-            Json::Bool(_) => true,
-            Json::Number(_) => !self.may_refer,
+    /// The default as the only fix.
+    pub(super) fn constant_default(&self) -> Option<Fix> {
+        let initial = self.initial.as_ref()?;
+        let is_setting = is_setting(&self.path, self.attribute, initial);
+        // A string with a documented default is taken to be one of a few values, too.
+        let is_choice = choices(self.attribute).is_some() || self.assumed_default().is_some();
+        let has_safe_form = match initial {
+            Json::Bool(_) | Json::Number(_) => true,
             // `default: server` has another meaning.
-            Json::String(text) if text == "server" || self.is_account_specific => false,
-            Json::String(_) => {
-                // A string with a documented default is taken to be one of a few values, too.
-                let is_choice =
-                    choices(self.attribute).is_some() || self.assumed_default().is_some();
-                is_choice
-                    || self.is_keyword
-                    || self.is_free_text
-                    || is_setting(&self.path, self.attribute, initial)
-            }
+            Json::String(text) if text == "server" => false,
+            Json::String(_) => is_choice || is_setting || self.is_keyword || self.is_free_text,
             _ => false,
         };
         // A blank value needs no second object to confirm it.
-        let is_fixed = (self.is_constant || is_blank(initial)) && !self.varies && !self.is_derived;
-        (is_plain && is_fixed && !self.is_time).then(|| Fix::observed_default(&self.path, initial))
+        let least = match is_blank(initial) {
+            true => Constancy::Unconfirmed,
+            false => Constancy::SameInSecondObject,
+        };
+        (has_safe_form && self.suits_every_user(least))
+            .then(|| Fix::observed_default(&self.path, initial))
     }
 
-    /// The value of a new object as the default, if it depends on neither the account, the time nor other arguments.
+    /// The default as an alternative to a fix that works but hides drift. That takes the best evidence.
     pub(super) fn independent_default(&self) -> Option<Fix> {
         let initial = self.initial.as_ref()?;
-        let is_fixed = self.is_constant && self.is_independent && !self.is_derived;
-        let is_plain = self.is_keyword || is_setting(&self.path, self.attribute, initial);
-        let belongs_to_account =
-            self.is_account_specific || self.is_time || (initial.is_number() && self.may_refer);
-        (is_fixed && is_plain && !belongs_to_account)
+        let is_keyword_or_setting =
+            self.is_keyword || is_setting(&self.path, self.attribute, initial);
+        (is_keyword_or_setting && self.suits_every_user(Constancy::SameWithOtherArguments))
             .then(|| Fix::observed_default(&self.path, initial))
+    }
+
+    fn suits_every_user(&self, least: Constancy) -> bool {
+        self.constancy >= least && !self.is_account_specific && !self.is_time
     }
 }

@@ -51,18 +51,16 @@ fn counter(facts: &Facts, path: &str) -> Option<Counter> {
     if !can_count || !is_filled_in || is_stated(attribute, &CLEARING_KEYS) {
         return None;
     }
-    let (pattern, evidence) = if grows_with_each_write(facts, path) {
-        (
-            Pattern::GrowsWithWrites,
-            "no write has stored it, and it grows with each write",
-        )
+    let pattern = if grows_with_each_write(facts, path) {
+        Pattern::GrowsWithWrites
     } else if differs_between_objects(facts, path) {
-        (
-            Pattern::DiffersBetweenObjects,
-            "no write has stored it, and it differs between objects",
-        )
+        Pattern::DiffersBetweenObjects
     } else {
         return None;
+    };
+    let evidence = match pattern {
+        Pattern::GrowsWithWrites => "no write has stored it, and it grows with each write",
+        Pattern::DiffersBetweenObjects => "no write has stored it, and it differs between objects",
     };
     let doubt = match facts.table.arguments.get(path) {
         Some(argument) if is_settable(facts, path, argument, pattern) => return None,
@@ -130,19 +128,21 @@ fn doubt(facts: &Facts, path: &str, argument: &Argument, pattern: Pattern) -> Op
     if facts.test_plan.is_overridden(path) {
         return Some("the overrides give it a value");
     }
-    if pattern == Pattern::GrowsWithWrites {
-        return None;
+    match pattern {
+        Pattern::GrowsWithWrites => None,
+        Pattern::DiffersBetweenObjects => doubt_about_create(facts, path, argument),
     }
+}
+
+/// Why a create might still be able to set a value that differs between objects.
+fn doubt_about_create(facts: &Facts, path: &str, argument: &Argument) -> Option<&'static str> {
     let Some((_, created)) = argument.create.as_ref().and_then(Write::reads) else {
         let is_in_create = facts.attribute(path)?.sent != Sent::OnUpdate;
         return is_in_create.then_some("no create was tried with it");
     };
     // A position is free again after a delete, whereas a counter goes on.
-    let mut earlier = facts
-        .table
-        .first_read()
-        .into_iter()
-        .chain(&facts.table.twin);
+    let table = facts.table;
+    let mut earlier = table.first_read().into_iter().chain(&table.twin);
     let is_reused = earlier.any(|read| facts.value_in(read, path) == facts.value_in(created, path));
     is_reused
         .then_some("the server may only have capped the test's value, as for a position in a list")

@@ -5,16 +5,18 @@
 //! | The argument | Fix |
 //! | --- | --- |
 //! | Has a value in a singleton that existed before | `default: server` |
-//! | Changes when another is updated | `clear: reset` and `volatile` |
-//! | Starts at `5`, although the provider plans `3` | `default: 5`, or else it is left to the server |
-//! | Starts with any other value | See `server_value` |
-//! | Starts empty, and the provider's request does not clear it | The way that does, such as `clear: send_null` |
+//! | Changes when another is updated, which plans do not expect | `clear: reset` and `volatile` |
+//! | Starts at `5`, although the provider plans `3` | `default: 5`, or else `clear: reset` or `default: server` |
+//! | Starts with any other value, or gets one when another is updated | See `server_value` |
+//! | Stays empty, and the provider's request does not clear it | The way that does, such as `clear: send_null` |
+//! | Stays empty, and that request clears it | None |
 //!
 //! A boolean never gets `clear: reset`, because the provider would then plan `false`, whatever the server fills in.
 //!
 //! A [`Removal`] is what an update sends to clear the argument: `Null`, `Empty`, its `Initial` value, or `Plain`, which
 //! is nothing in a full body, and null or an empty array in a partial one.
 
+use super::constant::Constancy;
 use crate::body::{covers, is_blank};
 use crate::fix::derive::Fix;
 use crate::plan::is_stated;
@@ -29,16 +31,9 @@ pub(super) struct OptionalArgument<'a> {
     pub attribute: &'a Attribute,
     /// Its value in a new object without it; `None` if every new object had it configured.
     pub initial: Option<Json>,
-    /// Whether a second new object had the same.
-    pub is_constant: bool,
-    /// Whether some other new object had another value, as with a position that starts at 0.
-    pub varies: bool,
-    /// Whether a new object with other values for the other arguments had the same.
-    pub is_independent: bool,
-    /// Whether `initial` is a number that may be the id of another object.
-    pub may_refer: bool,
+    pub constancy: Constancy,
     /// Whether an update of another argument has changed it.
-    pub is_derived: bool,
+    pub changes_with_others: bool,
     /// The ways of clearing it that worked; `None` if none was tried.
     pub working_removals: Option<BTreeSet<Removal>>,
     /// The way of clearing it that the provider tries first.
@@ -49,7 +44,7 @@ pub(super) struct OptionalArgument<'a> {
     pub is_free_text: bool,
     /// Whether `initial` is a keyword that identifies nothing.
     pub is_keyword: bool,
-    /// Whether `initial` is a host, a region, an id or a time.
+    /// Whether `initial` is a host, a region, a time, or may be the id of another object.
     pub is_account_specific: bool,
     /// Whether it holds a point in time, which the server may set later.
     pub is_time: bool,
@@ -78,7 +73,7 @@ impl OptionalArgument<'_> {
         if self.is_existing_singleton {
             return self.for_singleton();
         }
-        if self.is_unexpectedly_derived() {
+        if self.needs_volatile() {
             let reset = self.entry(
                 "clear",
                 "reset",
@@ -92,15 +87,13 @@ impl OptionalArgument<'_> {
             .assumed_default()
             .is_some_and(|assumed| !covers(initial, &assumed));
         if !initial.is_null() && differs_from_plan {
-            return Some(self.for_wrong_default(initial));
+            return Some(self.for_wrong_default());
         }
         // Even 0 is a value that a plan would show.
-        if !is_blank(initial) || initial.is_number() {
+        let starts_with_value = !is_blank(initial) || initial.is_number();
+        let gets_value_later = self.changes_with_others && !self.is_boolean();
+        if starts_with_value || gets_value_later {
             return self.for_server_value(initial);
-        }
-        // It starts empty, but the server fills it in once another argument changes.
-        if self.is_derived && !self.is_boolean() {
-            return self.for_server_value(&Json::Null);
         }
         self.for_clearing()
     }
@@ -113,7 +106,7 @@ impl OptionalArgument<'_> {
     }
 
     /// Whether updates of other arguments change it, although plans promise that they do not.
-    fn is_unexpectedly_derived(&self) -> bool {
+    fn needs_volatile(&self) -> bool {
         let attribute = self.attribute;
         // A default that every plan has (`is_enforced`) stays in force, except that of a JSON argument. A create-only
         // argument cannot be reset.
@@ -121,14 +114,14 @@ impl OptionalArgument<'_> {
         let may_vary = !self.is_boolean() && !has_planned_value && !attribute.replaces;
         let is_decided = attribute.plan == PlanRule::ChangesOnUpdate
             || is_stated(attribute, &["volatile", "stable"]);
-        self.is_derived && may_vary && !is_decided
+        self.changes_with_others && may_vary && !is_decided
     }
 
     /// The fix for an argument whose initial value is not the one that the provider plans. That value becomes the
     /// default if it is constant, and cannot be a reference or a derived name.
-    fn for_wrong_default(&self, initial: &Json) -> Fix {
+    fn for_wrong_default(&self) -> Fix {
         let evidence = "a new object has another value than the documented default";
-        match self.constant_default(initial) {
+        match self.constant_default() {
             Some(default) => default,
             None if self.is_boolean() || self.attribute.replaces => self.left_to_server(evidence),
             None => self.entry("clear", "reset", evidence),
@@ -146,7 +139,7 @@ impl OptionalArgument<'_> {
         }
         // Null is not `false` to the server's other clients, so a boolean prefers its initial value.
         if self.is_boolean() && self.works(Removal::Initial) {
-            self.constant_default(self.initial.as_ref()?)
+            self.constant_default()
         } else if self.works(Removal::Null) {
             Some(self.entry("clear", "send_null", "null clears it on the server"))
         } else if self.works(Removal::Empty) {
@@ -160,7 +153,7 @@ impl OptionalArgument<'_> {
             // later.
             Some(self.entry("optional", true, "it is empty unless it is configured"))
         } else if self.works(Removal::Initial) {
-            self.constant_default(self.initial.as_ref()?)
+            self.constant_default()
         } else {
             None
         }

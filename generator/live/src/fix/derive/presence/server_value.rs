@@ -40,7 +40,7 @@ impl OptionalArgument<'_> {
             return None;
         }
         if self.must_send(initial)
-            && let Some(default) = self.constant_default(initial)
+            && let Some(default) = self.constant_default()
         {
             return Some(default);
         }

@@ -10,6 +10,7 @@
 //! The run's *token* is a text in its generated test values. A value that has it comes from the test, so it is no
 //! default of the server.
 
+use super::constant::Constancy;
 use super::keyword::{is_account_specific, is_keyword, is_no_id};
 use super::optional_argument::OptionalArgument;
 use super::time::is_time;
@@ -186,41 +187,59 @@ fn observe<'a>(
         attribute,
         values,
     } = candidate;
-    let Values { first, second, .. } = values;
+    let first = values.first;
     let table = facts.table;
     // A log of format 1 must replay to the fixes that it first gave, without the observations that came later.
     let has_new_rules = !table.is_of_format_1;
-    // `None` if no create has tested whether the value depends on the other arguments.
-    let follows_others = table.follows_others.get(&path).copied();
-    let differs_in_second = has_new_rules && !second.is_null() && first != second;
     let argument = table.arguments.get(&path);
+    let initial = initial_value(facts, &path, values);
+    let may_be_id =
+        initial.as_ref().is_some_and(Json::is_number) && may_refer(facts, &path, attribute, first);
+    let changes_with_others = derived.contains(&path);
     OptionalArgument {
-        initial: initial_value(facts, &path, values),
-        is_constant: match table.twin {
-            Some(_) => first == second && !facts.has_token(first),
-            // Without a second object, only a boolean is sure not to be generated.
-            None => first.is_boolean(),
+        initial,
+        constancy: match changes_with_others {
+            true => Constancy::Varies,
+            false => constancy_in_new_objects(facts, &path, values),
         },
-        varies: differs_in_second || follows_others == Some(true),
-        is_independent: follows_others == Some(false),
-        is_derived: derived.contains(&path),
+        changes_with_others,
         is_copied: has_new_rules && first.is_string() && facts.has_token(first),
         is_keyword: has_new_rules
             && !facts.test_plan.is_reference(&path)
             && is_keyword(&path, attribute, first),
-        is_account_specific: has_new_rules && is_account_specific(&path, first),
+        is_account_specific: may_be_id || (has_new_rules && is_account_specific(&path, first)),
         is_time: has_new_rules && is_time(&path, attribute),
         // The server has stored a generated text: removals are tried only after an update has stored the test value.
         is_free_text: argument.is_some_and(|argument| {
             facts.has_token(&argument.value) && !argument.removals.is_empty()
         }),
-        may_refer: may_refer(facts, &path, attribute, first),
         is_existing_singleton: table.is_borrowed,
         working_removals: working_removals(facts, &path),
         usual_removal: usual_removal(facts, &path),
         has_writable_member: has_writable_member(facts, &path),
         attribute,
         path,
+    }
+}
+
+fn constancy_in_new_objects(facts: &Facts, path: &str, values: Values) -> Constancy {
+    let Values { first, second, .. } = values;
+    // `None` if no create has tested whether the value depends on the other arguments.
+    let follows_others = facts.table.follows_others.get(path).copied();
+    let differs_in_second = !facts.table.is_of_format_1 && !second.is_null() && first != second;
+    let is_same_in_second = match facts.table.twin {
+        Some(_) => first == second && !facts.has_token(first),
+        // Without a second object, only a boolean is sure not to be generated.
+        None => first.is_boolean(),
+    };
+    if differs_in_second || follows_others == Some(true) {
+        Constancy::Varies
+    } else if !is_same_in_second {
+        Constancy::Unconfirmed
+    } else if follows_others == Some(false) {
+        Constancy::SameWithOtherArguments
+    } else {
+        Constancy::SameInSecondObject
     }
 }
 

@@ -43,7 +43,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
                 )
             }
             // The update was accepted, but ignored. The replay of a saved log in the oldest format must give the fix
-            // that its run gave. Other runs only suggest it, in `doubtful_replacements`.
+            // that its run gave. Other runs only suggest it, in `replacements_for_ignored_updates`.
             Some(_)
                 if facts.table.is_of_format_1 && is_ignored_by_update(facts, path, argument) =>
             {
@@ -82,7 +82,11 @@ fn is_about_argument(facts: &Facts, path: &str, error: &Response) -> bool {
 }
 
 /// `replace` for the arguments that an update ignores. That has other causes too, so only the user may add these.
-pub fn doubtful_replacements(table: &Table, analysis: &Analysis, test_plan: &TestPlan) -> Vec<Fix> {
+pub fn replacements_for_ignored_updates(
+    table: &Table,
+    analysis: &Analysis,
+    test_plan: &TestPlan,
+) -> Vec<Fix> {
     let facts = Facts::new(table, analysis, test_plan);
     let evidence = "a create stores it, and an update is accepted but does not; first rule out that the server limits the value, \
         applies it later, or needs another argument or operation for it";

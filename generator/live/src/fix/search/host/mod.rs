@@ -140,30 +140,15 @@ impl gen_search::Server for Host<'_> {
 
     async fn create(&mut self, call: &Call) -> Creation {
         self.modelled_update.note_create(call);
-        let server = &self.fixture.context.server;
         let instance = self.instances.last().cloned().unwrap_or_default();
-        let intent = self.intent(call, &instance);
-        self.note_changes(call);
-        server.learn_secrets(&call.request);
-        server.expect_create(Some(intent));
-        let mut request = self.request(call);
-        if let Ok(request) = &mut request {
-            request.headers.clone_from(&self.create_headers);
-        }
-        let response = self.send(request).await;
-        server.expect_create(None);
+        let response = self.send_create(call, &instance).await;
         let was_sent = response.status != NOT_SENT;
         if !was_sent {
             self.obstacle = response.body.as_str().map(str::to_owned);
         }
+        // A failed create may have left an object. `is_rejected` deletes that, and returns whether none remains.
         let is_rejected = was_sent && self.fixture.is_rejected(&instance).await;
-        self.latest = match server.latest(&instance.marker) {
-            Some(index) if response.is_success() => Some(Journaled {
-                index,
-                as_modelled: server.object(index),
-            }),
-            _ => None,
-        };
+        self.latest = self.created_entry(&instance, &response);
         Creation {
             response,
             is_rejected,
@@ -178,6 +163,7 @@ impl gen_search::Server for Host<'_> {
         response
     }
 
+    /// `proof` is a read that has returned the test object with the key in `call`. The ownership check repeats it.
     async fn update(&mut self, call: &Call, proof: &Proof) -> Response {
         // Skips an operation that can store nothing beyond the model's working update. For an `Err`, `send` sends
         // nothing, and returns a `NOT_SENT` response.
@@ -202,12 +188,14 @@ impl gen_search::Server for Host<'_> {
         response
     }
 
+    /// Reads have confirmed the deletion, so the cleanup can skip the object.
     async fn forget(&mut self) {
         if let Some(latest) = self.latest.take() {
             self.fixture.context.server.mark_gone(latest.index).await;
         }
     }
 
+    /// Returns whether the search may continue, which it may not once the run is stopped.
     async fn wait(&mut self, time: Duration) -> bool {
         tokio::time::sleep(time).await;
         self.fixture.context.server.stopped().is_none()

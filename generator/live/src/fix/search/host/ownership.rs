@@ -7,14 +7,14 @@
 //! A resource is *assumed* if the run has added it to the mapping only to test it. Its operations in the model are then
 //! guesses.
 
-use super::Host;
 use super::requests::key_parameters;
+use super::{Host, Journaled};
 use crate::body;
 use crate::fixture::{self, Instance};
 use crate::plan::TestPlan;
 use crate::server::{Intent, Route};
 use gen_model::naming;
-use gen_search::{BODY, Call, Proof, tree};
+use gen_search::{BODY, Call, Proof, Response, tree};
 use serde_json::Value as Json;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -24,9 +24,40 @@ pub(super) enum Purpose {
 }
 
 impl Host<'_> {
+    /// Sends the create, which the ownership check lets through only while it is expected.
+    pub(super) async fn send_create(&self, call: &Call, instance: &Instance) -> Response {
+        let server = &self.fixture.context.server;
+        let intent = self.intent(call, instance);
+        self.note_changes(call);
+        // The report must mask the secrets in the request.
+        server.learn_secrets(&call.request);
+        server.expect_create(Some(intent));
+        let mut request = self.request(call);
+        if let Ok(request) = &mut request {
+            request.headers.clone_from(&self.create_headers);
+        }
+        let response = self.send(request).await;
+        server.expect_create(None);
+        response
+    }
+
+    /// The journal entry that the create has made. `None` if the create has failed.
+    pub(super) fn created_entry(
+        &self,
+        instance: &Instance,
+        response: &Response,
+    ) -> Option<Journaled> {
+        let server = &self.fixture.context.server;
+        let index = server.latest(&instance.marker)?;
+        response.is_success().then(|| Journaled {
+            index,
+            as_modelled: server.object(index),
+        })
+    }
+
     /// What the ownership check needs to let the create `call` through. It starts from the model's create, and corrects
     /// what the search may do differently.
-    pub(super) fn intent(&self, call: &Call, instance: &Instance) -> Intent {
+    fn intent(&self, call: &Call, instance: &Instance) -> Intent {
         let test_plan = self.fixture.test_plan;
         let mut intent = fixture::intent(test_plan, instance, self.scope());
         intent.object.is_read_guessed = self.is_assumed;
