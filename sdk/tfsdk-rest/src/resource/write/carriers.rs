@@ -42,6 +42,13 @@ pub(crate) fn attributes_set_by_follow_up(
     attributes.into_iter()
 }
 
+/// Whether `operation` has neither a body nor a parameter with a new value, like `POST /pets/{id}/reload`.
+pub(crate) fn has_no_values(declaration: &'static Resource, operation: &Operation) -> bool {
+    let mut attributes = declaration.attributes.iter();
+    kind(operation) == Body::None
+        && !attributes.any(|attribute| sets_by_parameter(declaration, operation, attribute))
+}
+
 /// Whether a parameter of `operation` gives `attribute` a new value, and does not merely address the object.
 pub(crate) fn sets_by_parameter(
     declaration: &'static Resource,

@@ -54,8 +54,8 @@ pub(crate) mod reported_error;
 pub(crate) mod ways;
 
 pub(crate) use carriers::{
-    attributes_set_by_follow_up, had, in_body, is_parameter, is_unreadable, parameters,
-    sets_by_parameter, takes,
+    attributes_set_by_follow_up, had, has_no_values, in_body, is_parameter, is_unreadable,
+    parameters, sets_by_parameter, takes,
 };
 pub(crate) use check::warn_of_fixed;
 pub(crate) use follow_ups::{FollowUp, create_follow_ups, undo};

@@ -48,7 +48,8 @@ fn declared_follow_ups(resource: &RestResource, config: &Value) -> Vec<FollowUp>
             resource.declaration,
             operation,
         ));
-        let sets_nothing = attributes.is_empty();
+        let sets_nothing =
+            attributes.is_empty() || write::has_no_values(resource.declaration, operation);
         // With `exact_writes`, a follow-up that sends only `limits.cpu` is not due for a configured `limits.memory`.
         attributes.retain(|attribute| {
             is_configured(attribute, config)
