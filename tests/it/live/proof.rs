@@ -268,7 +268,7 @@ fn a_fault_without_a_remedy_is_one_entry_with_its_evidence() {
         "request:  PATCH /shelves/",
         "sent:     null",
         "stored:   \"second description ",
-        "no help:  resources: {shelf: {attributes: {description: {clear: send_empty}}}}",
+        "tried:    resources: {shelf: {attributes: {description: {clear: send_empty}}}}",
     ] {
         assert!(text.contains(part), "{part}: {text}");
     }

@@ -423,7 +423,10 @@ impl Problem {
         let tried = self
             .tried
             .iter()
-            .map(|one| ("no help:", Some(commented(&one.line, &one.evidence))));
+            .map(|one| {
+                let result = format!("not kept: {}", one.evidence);
+                ("tried:", Some(commented(&one.line, &result)))
+            });
         let all = evidence.chain(tried).chain(remedies);
         all.filter_map(|(label, text)| Some(format!("{label:9} {}", text?)))
             .collect()

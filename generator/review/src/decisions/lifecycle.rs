@@ -344,7 +344,7 @@ fn settings(managed: Managed<'_>) -> Vec<Row> {
         add("hooks", text, json!(resource.hooks));
     }
     if Fact::ExactWrites.is_among(&resource.reasons) {
-        let text = "exact_writes: requests leave out unchanged values, and a destroy stops if a request before the delete fails";
+        let text = "exact_writes is on: requests leave out unchanged values, and a destroy stops if a request that must precede the delete fails";
         add("exact_writes", text.to_owned(), json!(true));
     }
     if !waiting.lock.is_empty() {

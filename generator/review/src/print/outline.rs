@@ -262,7 +262,7 @@ fn refer_to_earlier_sheet(name: &str, rows: &mut Vec<Row>, earlier: &mut Earlier
     {
         let same = Vec::from_iter(rows.extract_if(.., |row| printed.contains(&fingerprint(row))));
         let names = crate::spelling::words(same.iter().map(|row| &row.subject));
-        line = Some(Line::Own(format!("  same as in {other}: {names}")));
+        line = Some(Line::Own(format!("  defined as in {other}: {names}")));
     }
     earlier
         .attributes

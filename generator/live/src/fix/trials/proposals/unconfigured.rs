@@ -79,7 +79,7 @@ impl Proposals<'_> {
         let evidence = if is_rejected {
             "the server rejects its removal"
         } else if self.is_generated(path) {
-            "two new objects have different values"
+            "the server chooses the value: two new objects have different ones"
         } else {
             return None;
         };
