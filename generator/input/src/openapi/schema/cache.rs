@@ -1,13 +1,14 @@
-//! A two-generation cache of converted schemas. Keeping all would take several times the document's memory, and most
-//! are used repeatedly for a while and then never again.
+//! A two-generation cache of converted schemas. Keeping all those of a very large document would take several times its
+//! memory, and most are used repeatedly for a while and then never again.
 
 use crate::openapi::{Choice, Schema};
 use crate::source::Position;
 use foldhash::HashMap;
 use std::rc::Rc;
 
-/// The total weight of one generation.
-const KEPT: usize = 8_000;
+/// The total weight of one generation. It holds the schemas of an API with a thousand operations, over which inference
+/// passes many times. The tests fill several generations.
+const KEPT: usize = if cfg!(test) { 8_000 } else { 128_000 };
 /// The weight of a schema without members or values, each of which weighs 1.
 const LEAF: usize = 4;
 /// Room for each member of the widest schema, so that a walk over them does not push out the schema itself.
