@@ -27,51 +27,41 @@ const SPELLINGS: &[&str] = &[
     "vLAN",
     "vNIC",
 ];
+const LONGEST: usize = "ClickHouse".len();
 
-/// For each character, whether it is inside such a name, so that no new word begins there.
-pub fn inside(characters: &[char]) -> Vec<bool> {
-    let mut inside = vec![false; characters.len()];
-    // Each spelling has a capital among its first four letters.
-    let has_capital = |start: &usize| {
-        characters[*start..]
-            .iter()
-            .take(4)
-            .any(char::is_ascii_uppercase)
-    };
-    let starts =
-        (0..characters.len()).filter(|start| begins(characters, *start) && has_capital(start));
-    for start in starts {
-        for spelling in SPELLINGS
-            .iter()
-            .filter(|one| char::from(one.as_bytes()[0]) == characters[start])
-        {
-            if let Some(length) = found(&characters[start..], spelling) {
-                inside[start + 1..start + length].fill(true);
-            }
-        }
-    }
-    inside
+/// Whether the character at `index` is inside such a name, so that no new word begins there.
+pub fn is_inside(characters: &[u8], index: usize) -> bool {
+    let starts = (0..index).rev();
+    let starts = starts.take_while(|start| characters[*start].is_ascii_alphabetic());
+    let mut starts = starts.take(LONGEST).filter(|at| begins(characters, *at));
+    starts.any(|start| {
+        let mut spellings = SPELLINGS.iter();
+        spellings.any(|one| start + one.len() > index && is_first(&characters[start..], one))
+    })
 }
 
-/// The length of `spelling` when `characters` begin with it and it ends there.
-fn found(characters: &[char], spelling: &str) -> Option<usize> {
-    let length = spelling.len();
-    let start = characters.get(..length)?.iter();
-    let same = start
-        .zip(spelling.bytes())
-        .all(|(one, other)| *one == char::from(other));
-    let next = characters.get(length).copied().unwrap_or(' ');
-    (same && !next.is_ascii_lowercase()).then_some(length)
+/// Whether `characters` begin with `spelling` and it ends there.
+fn is_first(characters: &[u8], spelling: &str) -> bool {
+    let rest = characters.strip_prefix(spelling.as_bytes());
+    rest.is_some_and(|rest| !rest.first().is_some_and(u8::is_ascii_lowercase))
 }
 
 /// Whether a name can begin at `start`: the `eTag` of `dateTag` is none, nor is the `ETag` of
 /// `CREATETag`.
-fn begins(characters: &[char], start: usize) -> bool {
+fn begins(characters: &[u8], start: usize) -> bool {
     let Some(before) = start.checked_sub(1).map(|index| characters[index]) else {
         return true;
     };
     match characters[start].is_ascii_lowercase() {
         true => !before.is_ascii_alphabetic(),
         false => !before.is_ascii_uppercase(),
+    }
+}
+
+#[test]
+fn each_spelling_is_one_word() {
+    for spelling in SPELLINGS {
+        let is_whole = |index| is_inside(spelling.as_bytes(), index);
+        assert!((1..spelling.len()).all(is_whole), "{spelling}");
     }
 }

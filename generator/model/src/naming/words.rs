@@ -1,6 +1,7 @@
 //! Splits names and sentences into lower-case ASCII words.
 
-use super::one_word::inside;
+use super::one_word::is_inside;
+use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
@@ -8,33 +9,30 @@ use unicode_normalization::char::is_combining_mark;
 /// no accepted Latin spelling.
 pub fn words(text: &str) -> Option<Vec<String>> {
     let text = ascii(text)?;
-    let characters: Vec<char> = text.chars().collect();
-    let inside = inside(&characters);
+    let characters = text.as_bytes();
     let mut words = Vec::new();
-    let mut word = String::new();
-    for (index, &character) in characters.iter().enumerate() {
+    let mut finish = |word: &str| {
+        if !word.is_empty() {
+            words.push(word.to_ascii_lowercase());
+        }
+    };
+    let mut start = 0;
+    for (index, character) in characters.iter().enumerate() {
         if !character.is_ascii_alphanumeric() {
-            finish(&mut word, &mut words);
-            continue;
+            finish(&text[start..index]);
+            start = index + 1;
+        } else if index > start && starts_word(characters, index) && !is_inside(characters, index) {
+            finish(&text[start..index]);
+            start = index;
         }
-        if index > 0 && !inside[index] && starts_word(&characters, index) {
-            finish(&mut word, &mut words);
-        }
-        word.push(character.to_ascii_lowercase());
     }
-    finish(&mut word, &mut words);
+    finish(&text[start..]);
     Some(words)
-}
-
-fn finish(word: &mut String, words: &mut Vec<String>) {
-    if !word.is_empty() {
-        words.push(std::mem::take(word));
-    }
 }
 
 /// Whether a new word begins at an upper-case letter: after a small letter or a digit, or before a
 /// small letter when an acronym ends (`HTTPServer`).
-fn starts_word(characters: &[char], index: usize) -> bool {
+fn starts_word(characters: &[u8], index: usize) -> bool {
     let character = characters[index];
     if !character.is_ascii_uppercase() {
         return false;
@@ -43,23 +41,23 @@ fn starts_word(characters: &[char], index: usize) -> bool {
     if previous.is_ascii_lowercase() || previous.is_ascii_digit() {
         return true;
     }
-    let next = characters.get(index + 1).copied().unwrap_or(' ');
+    let next = characters.get(index + 1).copied().unwrap_or(b' ');
     previous.is_ascii_uppercase() && next.is_ascii_lowercase() && !ends_acronym(characters, index)
 }
 
 /// Whether the letters from `index` on are an acronym's small tail: the `Pv4` of `IPv4`, the `Ds`
 /// of `IDs`.
-fn ends_acronym(characters: &[char], index: usize) -> bool {
-    let after = |offset: usize| characters.get(index + offset).copied().unwrap_or(' ');
-    let version = after(1) == 'v' && after(2).is_ascii_digit();
-    let many = after(1) == 's' && !after(2).is_ascii_lowercase();
+fn ends_acronym(characters: &[u8], index: usize) -> bool {
+    let after = |offset: usize| characters.get(index + offset).copied().unwrap_or(b' ');
+    let version = after(1) == b'v' && after(2).is_ascii_digit();
+    let many = after(1) == b's' && !after(2).is_ascii_lowercase();
     version || many
 }
 
 /// `text` in ASCII: without accents, with `ß` as `ss` and umlauts as two letters. `None` for other scripts.
-fn ascii(text: &str) -> Option<String> {
+fn ascii(text: &str) -> Option<Cow<'_, str>> {
     if text.is_ascii() {
-        return Some(text.to_owned());
+        return Some(text.into());
     }
     let mut plain = String::with_capacity(text.len());
     for character in text.nfc() {
@@ -83,7 +81,7 @@ fn ascii(text: &str) -> Option<String> {
             }
         }
     }
-    Some(plain)
+    Some(plain.into())
 }
 
 /// The text with the letters of other scripts in Latin ones. Word boundaries are preserved, and each
