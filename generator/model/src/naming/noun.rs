@@ -111,21 +111,27 @@ pub fn plural(name: &str) -> String {
 
 fn last_word(name: &str, change: fn(&str) -> String) -> String {
     match name.rsplit_once('_') {
-        Some((head, last)) => format!("{head}_{}", change(last)),
+        Some((head, last)) => [head, "_", &change(last)].concat(),
         None => change(name),
     }
 }
 
-fn singular_word(word: &str) -> String {
-    for (one, many) in IRREGULAR {
-        if word == *many {
-            return (*one).to_owned();
-        }
-        if word == *one {
-            return word.to_owned();
+/// The singular and the plural of an irregular word, which begin with the same letter.
+fn irregular(word: &str) -> Option<(&'static str, &'static str)> {
+    let initial = *word.as_bytes().first()?;
+    for &(one, many) in IRREGULAR {
+        if one.as_bytes()[0] == initial && (word == one || word == many) {
+            return Some((one, many));
         }
     }
-    if UNCOUNTABLE.contains(&word) || word.len() <= 2 {
+    None
+}
+
+fn singular_word(word: &str) -> String {
+    if let Some((one, _)) = irregular(word) {
+        return one.to_owned();
+    }
+    if !word.ends_with('s') || word.len() <= 2 || UNCOUNTABLE.contains(&word) {
         return word.to_owned();
     }
     if let Some(stem) = word.strip_suffix("ies").filter(|stem| stem.len() > 1) {
@@ -146,10 +152,8 @@ fn singular_word(word: &str) -> String {
 }
 
 fn plural_word(word: &str) -> String {
-    for (one, many) in IRREGULAR {
-        if word == *one || word == *many {
-            return (*many).to_owned();
-        }
+    if let Some((_, many)) = irregular(word) {
+        return many.to_owned();
     }
     if UNCOUNTABLE.contains(&word) {
         return word.to_owned();
