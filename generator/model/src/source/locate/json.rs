@@ -36,9 +36,13 @@ impl<'t> Walk<'t> {
 
     /// Skips whitespace, and returns the next byte without consuming it.
     fn next(&mut self) -> Option<u8> {
-        while matches!(self.peek()?, b' ' | b'\t' | b'\r' | b'\n') {
-            self.place += 1;
-        }
+        self.seek(|byte| !matches!(byte, b' ' | b'\t' | b'\r' | b'\n'))
+    }
+
+    /// Goes to the next wanted byte, and returns it.
+    fn seek(&mut self, is_wanted: impl Fn(u8) -> bool) -> Option<u8> {
+        let rest = self.text.as_bytes().get(self.place..)?;
+        self.place += rest.iter().position(|byte| is_wanted(*byte))?;
         self.peek()
     }
 
@@ -118,12 +122,8 @@ impl<'t> Walk<'t> {
             return None;
         }
         self.place += 1;
-        loop {
-            match self.peek()? {
-                b'"' => break,
-                b'\\' => self.place += 2,
-                _ => self.place += 1,
-            }
+        while self.seek(|byte| matches!(byte, b'"' | b'\\'))? == b'\\' {
+            self.place += 2;
         }
         self.place += 1;
         Some(start..self.place)
