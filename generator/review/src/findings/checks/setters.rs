@@ -39,15 +39,21 @@ pub fn writes_below<'a>(subject: &Subject<'a>) -> Vec<Write<'a>> {
         return Vec::new();
     };
     let item = item.documented.path.as_str();
-    let start = Template::new(item).prefix();
-    let mut near = Vec::from_iter(subject.api.operations.iter());
-    near.retain(|one| one.path.starts_with(start));
+    let (start, above) = (Template::new(item).prefix(), Vec::from_iter(segments(item)));
+    let noun = above.iter().rfind(|segment| !segment.starts_with('{'));
+    // Splitting a path is the slowest of these tests.
+    let is_near = |one: &&Operation| {
+        one.path.starts_with(start)
+            && noun.is_none_or(|noun| one.path.contains(noun))
+            && below(&above, &one.path).is_some()
+    };
+    let near = Vec::from_iter(subject.api.operations.iter().filter(is_near));
     let writes = near
         .iter()
         .filter(|one| matches!(one.method, Method::Post | Method::Put | Method::Patch));
     let mut all = Vec::new();
     for operation in writes.filter(|one| !uses(subject.resource, one)) {
-        let Some(rest) = below(item, &operation.path).filter(|rest| !rest.is_empty()) else {
+        let Some(rest) = below(&above, &operation.path).filter(|rest| !rest.is_empty()) else {
             continue;
         };
         let fixed = rest.iter().filter(|segment| !segment.starts_with('{'));
@@ -75,21 +81,19 @@ pub fn writes_below<'a>(subject: &Subject<'a>) -> Vec<Write<'a>> {
     all
 }
 
-fn segments(path: &str) -> Vec<&str> {
-    Vec::from_iter(
-        path.split(['/', ':', '#'])
-            .filter(|segment| !segment.is_empty()),
-    )
+fn segments(path: &str) -> impl Iterator<Item = &str> {
+    path.split(['/', ':', '#'])
+        .filter(|segment| !segment.is_empty())
 }
 
-/// The segments of `path` after those of `item`, whatever their parameters are called.
-fn below<'a>(item: &str, path: &'a str) -> Option<Vec<&'a str>> {
-    let (item, mut own) = (segments(item), segments(path));
-    let is_same = |(one, other): (&&str, &&str)| {
-        one == other || one.starts_with('{') && other.starts_with('{')
+/// The segments of `path` after those `above`, whatever their parameters are called.
+fn below<'a>(above: &[&str], path: &'a str) -> Option<Vec<&'a str>> {
+    let mut own = segments(path);
+    let is_next = |one: &&str| {
+        own.next()
+            .is_some_and(|other| *one == other || one.starts_with('{') && other.starts_with('{'))
     };
-    let is_below = own.len() >= item.len() && item.iter().zip(&own).all(is_same);
-    is_below.then(|| own.split_off(item.len()))
+    above.iter().all(is_next).then(|| own.collect())
 }
 
 fn uses(resource: &Resource, operation: &Operation) -> bool {
@@ -122,8 +126,9 @@ pub fn unwrapped(subject: &Subject<'_>, operation: &Operation) -> (Option<String
 fn is_of_child(near: &[&Operation], write: &Operation, rest: &[&str]) -> bool {
     let last = rest.last().copied().unwrap_or_default();
     let is_plural = singular(last) != last && last != "actions";
+    let above = Vec::from_iter(segments(&write.path));
     let shows_collection =
-        |other: &&Operation| match (other.method, below(&write.path, &other.path).as_deref()) {
+        |other: &&Operation| match (other.method, below(&above, &other.path).as_deref()) {
             (Method::Delete, Some([item])) => item.starts_with('{'),
             (Method::Get, Some([])) => is_plural && write.method == Method::Post,
             _ => false,
