@@ -210,7 +210,10 @@ fn used_words(api: &Api) -> HashSet<String> {
                 .filter_map(|one| api.schema(one).name()),
         );
     }
-    texts.iter().flat_map(|text| lexicon::split(text)).collect()
+    // Most spellings occur many times.
+    let spellings = texts.iter().flat_map(|text| text.split_ascii_whitespace());
+    let spellings: HashSet<_> = spellings.collect();
+    spellings.into_iter().flat_map(lexicon::split).collect()
 }
 
 /// `pets_by_tags` for `/pets/findByTags`. A bare `/pets/search` is `pets`, or is named after its key.
