@@ -1,25 +1,33 @@
 //! Parses and compares path templates such as `/pets/{id}`, ignoring parameter names, final slashes and `#variant`.
 
 use crate::openapi::catch_all;
-use std::borrow::Cow;
 use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 
 /// The path with its parameters blanked, so that `/a/{id}/` and `/a/{a_id}` have the same key.
 pub fn key(path: &str) -> String {
-    let path = path.split('#').next().unwrap_or(path);
-    path.trim_end_matches('/')
-        .split('/')
-        .map(|segment| match segment.split_once('}') {
-            _ if is_parameter(segment) => Cow::Borrowed("{}"),
-            // A custom method, as in `{id}:stir`.
-            Some((_, verb)) if segment.starts_with('{') && verb.starts_with([':', '.']) => {
-                Cow::Owned(format!("{{}}{verb}"))
-            }
-            _ => Cow::Borrowed(segment),
-        })
-        .collect::<Vec<_>>()
-        .join("/")
+    let mut key = String::with_capacity(path.len());
+    for segment in without_fragment(path).trim_end_matches('/').split('/') {
+        if is_parameter(segment) {
+            key.push_str("{}");
+        } else if let Some(verb) = custom_method(segment) {
+            key.extend(["{}", verb]);
+        } else {
+            key.push_str(segment);
+        }
+        key.push('/');
+    }
+    key.pop();
+    key
+}
+
+/// `:stir` for `{id}:stir`.
+fn custom_method(segment: &str) -> Option<&str> {
+    let [b'{', ..] = segment.as_bytes() else {
+        return None;
+    };
+    let (_, verb) = segment.split_once('}')?;
+    verb.starts_with([':', '.']).then_some(verb)
 }
 
 /// The parameters of a path, in order.
@@ -93,5 +101,5 @@ pub fn above_key_segment(path: &str) -> Option<String> {
 }
 
 fn is_parameter(segment: &str) -> bool {
-    segment.starts_with('{') && segment.ends_with('}')
+    matches!(segment.as_bytes(), [b'{', .., b'}'])
 }
