@@ -72,8 +72,9 @@ impl Field {
     }
 
     pub(super) fn child(&self, step: &str, schema: &Position, is_required: bool) -> Self {
+        let steps = self.steps.iter().map(String::as_str).chain([step]);
         Self {
-            steps: [&self.steps[..], &[step.to_owned()]].concat(),
+            steps: steps.map(str::to_owned).collect(),
             is_required: self.is_required && is_required,
             schema: Some(schema.clone()),
         }

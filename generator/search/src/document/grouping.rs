@@ -13,6 +13,7 @@ use tfsdk_conventions::fold;
 pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
     let indexed = api.operations.iter().enumerate();
     let usable = indexed.filter(|(index, one)| is_plain(one) && is_allowed(*index));
+    let mut responses = input::Responses::default();
     let all = Vec::from_iter(usable.map(|(index, one)| {
         let (inputs, wording) = (input::all(api, one), Wording::of(api, one));
         Operation {
@@ -24,7 +25,7 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
             path: one.path.clone(),
             media_type: one.body().map(|body| body.name.clone()),
             inputs,
-            returned: input::returned(api, one),
+            returned: responses.returned(api, one),
             wording,
         }
     }));
@@ -44,12 +45,11 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
         .filter(|one| !is_lone(one))
         .collect();
     let family = |(own, create): &(Topic, &Operation)| {
+        let is_narrower = |one: &&&Topic| **one != own && one.is_superset(own);
+        let narrower = Vec::from_iter(resource_topics.iter().filter(is_narrower));
+        // `team member role` belongs to `team member`, if that is a resource, and not to `team`.
         let near = by_topic.iter().filter(|(other, _)| {
-            *other == own
-                || other.is_superset(own)
-                    && !resource_topics
-                        .iter()
-                        .any(|one| is_between(own, one, other))
+            other.is_superset(own) && !narrower.iter().any(|one| other.is_superset(one))
         });
         let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
         Family::of(create, own, &near)
@@ -61,11 +61,6 @@ pub(super) type Topic<'a> = BTreeSet<&'a str>;
 
 fn topic(operation: &Operation) -> Topic<'_> {
     operation.wording.topic.iter().map(String::as_str).collect()
-}
-
-/// Whether `other` belongs to a more specific topic than `own`, as `team member role` does to `team member`.
-fn is_between(own: &Topic, middle: &Topic, other: &Topic) -> bool {
-    middle != own && middle.is_superset(own) && other.is_superset(middle)
 }
 
 /// Whether a request needs only a literal path and at most a JSON body.

@@ -3,8 +3,11 @@
 use super::field::Field;
 use crate::tree::{self, FIRST, Steps};
 use gen_input::openapi::{self, Additional, Api, Object, Schema, Shape};
-use gen_model::source::Tree;
+use gen_model::source::{Position, Tree};
 use serde_json::Value as Json;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Arc;
 use tfsdk_conventions::fold;
 
 /// The member of a request that has its path parameters.
@@ -87,9 +90,38 @@ pub fn all(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
     inputs
 }
 
-/// The response values that are not read-only. The step `*` stands for a member of a map.
-pub fn returned(api: &Api, operation: &openapi::Operation) -> Vec<Input> {
-    in_response(api, operation, RESPONSE)
+/// The values of the responses so far. Many operations return the same object, or a list of it.
+#[derive(Default)]
+pub struct Responses(BTreeMap<(Position, bool), Response>);
+
+struct Response {
+    object: Rc<Schema>,
+    values: Arc<[Input]>,
+}
+
+impl Responses {
+    /// The response values that are not read-only. The step `*` stands for a member of a map.
+    pub fn returned(&mut self, api: &Api, operation: &openapi::Operation) -> Arc<[Input]> {
+        let Some(schema) = operation.success().map(|one| api.schema(one)) else {
+            return Arc::default();
+        };
+        let (object, is_list) = match &schema.shape {
+            Shape::Array(Some(element)) if !schema.read_only => (api.schema(element), true),
+            _ => (schema, false),
+        };
+        let key = (object.position.clone(), is_list);
+        // Keywords beside a `$ref` change a schema, and leave its position.
+        if let Some(known) = self.0.get(&key).filter(|known| known.object == object) {
+            return Arc::clone(&known.values);
+        }
+        let values = Arc::from(in_response(api, operation, RESPONSE));
+        let known = Response {
+            object,
+            values: Arc::clone(&values),
+        };
+        self.0.insert(key, known);
+        values
+    }
 }
 
 /// All response values.

@@ -21,6 +21,7 @@ pub use input::{BODY, Input, Kind, PATH, QUERY, shown};
 use crate::tree::Steps;
 use gen_input::openapi::Method;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use tfsdk_conventions::fold;
 use wording::Wording;
 
@@ -38,7 +39,7 @@ pub struct Operation {
     /// The positions in `inputs`, by their name.
     by_name: BTreeMap<String, Vec<usize>>,
     /// The values in its response.
-    returned: Vec<Input>,
+    returned: Arc<[Input]>,
     wording: Wording,
     main_object: Steps,
     has_named_object: bool,
