@@ -144,6 +144,10 @@ impl Owner<'_> {
 
 /// "Filter orders by status", from a schema that a property shares with a parameter of the list.
 fn describes_filter(name: &str, description: &str) -> bool {
+    let start = description.trim_start_matches(|one: char| !one.is_ascii_alphanumeric());
+    if !start.starts_with(['F', 'f']) {
+        return false;
+    }
     let words = stems(description);
     let by = words.iter().position(|word| word == "by");
     let criterion = by.map_or(&[][..], |by| &words[by..]);
