@@ -6,8 +6,9 @@ use std::path::PathBuf;
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::thread::{self, JoinHandle};
 
-/// With `LARGE`, bounds the memory of the files that wait.
-const AHEAD: usize = 32;
+/// With `LARGE`, bounds the memory of the files that wait. It has room for the many small examples, which come first,
+/// so that the types are rendered while those are written.
+const AHEAD: usize = 2048;
 /// The caller itself writes a longer file.
 const LARGE: usize = 32 << 10;
 
