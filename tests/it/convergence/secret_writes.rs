@@ -324,3 +324,31 @@ async fn a_merge_patch_has_null_for_the_removed_secret_of_an_entry() {
         json!({"user": "ann", "password": null})
     );
 }
+
+#[tokio::test]
+async fn a_hash_in_the_response_to_an_update_does_not_replace_the_secret() {
+    for hash in [
+        "$2a$10$N9qo8uLOickgx2ZMRZoMye",
+        "sha256:9f86d081884c7d659a2feaa0",
+    ] {
+        let document = document(
+            "patch",
+            json!({"secret": {"type": "string", "readOnly": true}}),
+        );
+        let mapping = mapping("{attributes: {secret: {sensitive: true}}}");
+        let mut api = api(&document, &mapping, move |store, line, body| {
+            let (status, mut widget) = store.respond(line, body);
+            match line {
+                "POST /widgets" => widget["secret"] = json!("shown-only-once"),
+                "PATCH /widgets/w1" => widget["secret"] = json!(hash),
+                _ => {}
+            }
+            (status, widget)
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.converges(&json!({"name": "b"})).await;
+        let state = api.core.state(WIDGET).unwrap();
+        assert_eq!(state.get("/secret"), "shown-only-once", "{hash}");
+    }
+}

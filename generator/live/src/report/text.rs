@@ -420,13 +420,10 @@ impl Problem {
             .suggestion
             .iter()
             .map(|one| ("mapping:", Some(commented(&one.line, &one.evidence))));
-        let tried = self
-            .tried
-            .iter()
-            .map(|one| {
-                let result = format!("not kept: {}", one.evidence);
-                ("tried:", Some(commented(&one.line, &result)))
-            });
+        let tried = self.tried.iter().map(|one| {
+            let result = format!("not kept: {}", one.evidence);
+            ("tried:", Some(commented(&one.line, &result)))
+        });
         let all = evidence.chain(tried).chain(remedies);
         all.filter_map(|(label, text)| Some(format!("{label:9} {}", text?)))
             .collect()

@@ -96,8 +96,10 @@ fn element_edit(then: &Then, collection: &str) -> String {
 enum Trigger<'a> {
     /// It has no attribute, and follows every main request.
     MainRequest,
-    /// It has the arguments of the update, or has no body and completes the update.
+    /// It has the arguments of the update.
     Updatable,
+    /// It has no body. It follows every create, and completes an update.
+    Completion,
     /// Empty if it has only attributes that nobody can set.
     Arguments(Vec<&'a str>),
 }
@@ -106,9 +108,13 @@ impl<'a> Trigger<'a> {
     fn of(resource: &'a Resource, then: &'a Then) -> Self {
         let call = &then.call;
         let mut addresses = set_by_parameters(resource, then);
-        let completes_update = !has_body(call) && addresses.is_empty();
-        if (completes_update || call.sends_object()) && updatable(resource).next().is_some() {
-            return Self::Updatable;
+        if updatable(resource).next().is_some() {
+            if !has_body(call) && addresses.is_empty() {
+                return Self::Completion;
+            }
+            if call.sends_object() {
+                return Self::Updatable;
+            }
         }
         let is_exact = Fact::ExactWrites.is_among(&resource.reasons);
         for address in then.carried() {
@@ -135,7 +141,9 @@ impl<'a> Trigger<'a> {
             Self::Updatable if !updatable(resource).any(is_required) => {
                 "sent after create if any updatable argument has a value".to_owned()
             }
-            Self::MainRequest | Self::Updatable => "sent after every create".to_owned(),
+            Self::MainRequest | Self::Completion | Self::Updatable => {
+                "sent after every create".to_owned()
+            }
             Self::Arguments(names) if names.is_empty() => {
                 "not sent after create, as its body has no argument".to_owned()
             }
@@ -148,7 +156,7 @@ impl<'a> Trigger<'a> {
     /// A change of any of its parameters also makes it due, unless that is a key.
     fn on_update(&self, resource: &Resource, then: &'a Then) -> String {
         let mut names = match self {
-            Self::Updatable => {
+            Self::Updatable | Self::Completion => {
                 return "sent on update if any updatable argument changes".to_owned();
             }
             Self::MainRequest if resource.operations.update.is_some() => {

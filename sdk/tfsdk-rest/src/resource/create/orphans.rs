@@ -60,7 +60,7 @@ pub(super) fn with_import_advice(
     let hint = import::import_hint(create.resource.declaration, create.exchange, orphans);
     failure.advise(&format!(
         "The API now has {count} with the configured values. Before you apply again, import the one that this \
-         request created{hint}."
+         request created{hint}. Do not import an object that existed before."
     ))
 }
 
