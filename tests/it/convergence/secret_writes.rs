@@ -335,7 +335,7 @@ async fn a_hash_in_the_response_to_an_update_does_not_replace_the_secret() {
             "patch",
             json!({"secret": {"type": "string", "readOnly": true}}),
         );
-        let mapping = mapping("{attributes: {secret: {sensitive: true}}}");
+        let mapping = mapping("{attributes: {secret: {sensitive: true, read: never}}}");
         let mut api = api(&document, &mapping, move |store, line, body| {
             let (status, mut widget) = store.respond(line, body);
             match line {

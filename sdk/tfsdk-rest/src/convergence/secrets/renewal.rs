@@ -105,23 +105,11 @@ pub(crate) fn renew_secrets(
     outdated
 }
 
-/// Whether `returned` is a generated secret that does not merely hide the `known` one.
+/// Whether `returned` is a generated secret that does not merely hide the `known` one. The hash of an argument, such as
+/// a password, is no new secret.
 fn shows_other_secret(place: &Place<'_>, returned: &Value, known: &Value) -> bool {
     let attribute = place.attribute;
-    is_kept_if_hidden(place, returned)
-        && !hides(attribute, returned, known)
-        && !is_hash_of_secret(attribute, returned, known)
-}
-
-/// Whether `returned` is the hash in which the server stores a password, or a secret that it has shown once. A computed
-/// attribute that was a hash before, such as `password_hash`, may get another.
-fn is_hash_of_secret(attribute: &Attribute, returned: &Value, known: &Value) -> bool {
-    let returned = returned.as_str().unwrap_or_default();
-    if attribute.is_argument() {
-        return mask::is_hash(returned);
-    }
-    // `sha256:…` is the same as `sha256$…`.
-    let is_digest = |text: &str| mask::is_hash(text) || mask::is_hash(&text.replacen(':', "$", 1));
-    let known = known.as_str().unwrap_or_default();
-    is_digest(returned) && !known.is_empty() && !is_digest(known)
+    let is_hashed_argument =
+        attribute.is_argument() && mask::is_hash(returned.as_str().unwrap_or_default());
+    is_kept_if_hidden(place, returned) && !hides(attribute, returned, known) && !is_hashed_argument
 }

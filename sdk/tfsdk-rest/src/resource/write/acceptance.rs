@@ -162,7 +162,7 @@ fn replace_unreadable_secrets(
         let is_unreadable = is_empty(read) || read.as_str().is_some_and(mask::is_mask);
         if let Kind::Object(members) = attribute.kind {
             replace_unreadable_secrets(members, read, renewed, &mut value);
-        } else if is_generated_secret(attribute) && is_unreadable {
+        } else if is_generated_secret(attribute) && is_unreadable && !is_hash_of(&value, renewed) {
             value.clone_from(renewed);
         }
         put(state, attribute.name, value);
@@ -184,6 +184,16 @@ pub(crate) fn check_not_renewed(
     ));
     let observed = Observation::Attribute(first.to_string(), Trait::ComputedChanged);
     Err(failure.suggest(declaration.type_name, Some(observed)))
+}
+
+/// Whether `returned` looks like the hash in which the server stores `secret`, such as `$2a$…` or `sha256:…`. A value
+/// that was a hash before may get another.
+fn is_hash_of(secret: &Value, returned: &Value) -> bool {
+    let is_hash = |value: &Value| {
+        let text = value.as_str().unwrap_or_default();
+        mask::is_hash(text) || mask::is_hash(&text.replacen(':', "$", 1))
+    };
+    is_hash(returned) && !is_hash(secret)
 }
 
 fn is_generated_secret(attribute: &Attribute) -> bool {
