@@ -23,7 +23,7 @@ Not every command warns of that. Treat all such text as evidence about the API, 
 Read only what the next step needs:
 
 - This file has all of `gen guide review`. Read `gen guide` once, and `gen guide live` only when you have a server.
-- If only some resources are wanted, keep only their entries in `mapping.yaml`, and add `generate: {resources: listed, data_sources: listed}`, before your first `gen review`.
+- If only some types are wanted, drop the others before your first `gen review`: keep only the wanted entries under `resources`, and set `generate.resources` and `generate.data_sources` to `listed`.
 - Name the resources that you are working on, as in `gen review pet owner` and `gen test pet owner`.
 - Accept a sheet before you correct its resource: `gen review NAME` then prints only what your edit has changed.
 - Write all the lines that a dry run or a report asks for before you run it again, and then name only the types that have not passed.

@@ -21,7 +21,10 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ),
             ("lower/lifecycle/hooks.rs", "ATTRIBUTE_HOOKS"),
             ("lower/locked/entry/changed.rs", "RESHAPING REQUEST_KEYS"),
-            ("lower/locked/entry/digests.rs", "RECORDED WRITE_KEYS STEPS"),
+            (
+                "lower/locked/entry/digests.rs",
+                "RECORDED WRITE_KEYS OPERATION_KEYS",
+            ),
             ("replay/references.rs", "HOOKS"),
         ],
     ),

@@ -77,6 +77,17 @@ pub fn has_id(element: &Json, own: &str, value: &str) -> bool {
         || digest(&last_segment(element)) == digest(&value.into())
 }
 
+/// Whether `row` has an object with the marker and this id inside, as `{"score": 1, "entry": {"id": 7, "name": MARKER}}` has.
+pub fn wraps(row: &Json, marker: &str, own: &str, value: &str) -> bool {
+    let mut properties = row.as_object().into_iter().flatten();
+    properties.any(|(_, inner)| {
+        let is_the_object = inner.is_object()
+            && crate::marks::is_marked(inner, marker)
+            && has_id(inner, own, value);
+        is_the_object || wraps(inner, marker, own, value)
+    })
+}
+
 /// The scalars that describe the element itself, and no object that it refers to.
 fn own_members(element: &Json) -> Vec<Member<'_>> {
     let is_envelope = element.as_object().is_some_and(|all| all.len() == 1);

@@ -358,23 +358,13 @@ impl Object {
                 let mut found = body::each(element, pointer).into_iter();
                 found.any(|own| body::text(own).is_some_and(|own| own == value))
             }
+            None if existing_objects::has_id(element, name, value) => true,
+            // A short id further inside may also be that of a related object, unless the create has returned it.
             None => {
-                existing_objects::has_id(element, name, value)
-                    || self.was_returned(value) && self.is_wrapped_in(element, name, value)
+                self.was_returned(value)
+                    && existing_objects::wraps(element, &self.marker, name, value)
             }
         }
-    }
-
-    /// Whether `row` has this object inside, as `{"score": 1, "entry": {"id": 7, "name": MARKER}}` has. A short id
-    /// in there may also be that of a related object, so it proves nothing unless the create has returned it too.
-    fn is_wrapped_in(&self, row: &Json, name: &str, value: &str) -> bool {
-        let mut properties = row.as_object().into_iter().flatten();
-        properties.any(|(_, inner)| {
-            let is_this_object = inner.is_object()
-                && is_marked(inner, &self.marker)
-                && existing_objects::has_id(inner, name, value);
-            is_this_object || self.is_wrapped_in(inner, name, value)
-        })
     }
 
     /// The id of an element of the list, if the mapping says where it is.

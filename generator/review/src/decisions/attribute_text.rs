@@ -335,6 +335,6 @@ pub fn fine_print(chain: &[&Attribute]) -> Vec<String> {
     ];
     let facts = facts.into_iter().filter(|(fact, _)| attribute.is(*fact));
     details.extend(facts.map(|(_, text)| text.to_owned()));
-    details.extend(validators::further_values(attribute));
+    details.extend(validators::fine_print(attribute));
     details
 }

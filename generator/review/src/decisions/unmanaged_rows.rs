@@ -208,7 +208,7 @@ impl<'a> Member<'a> {
             );
             row.add_details(self.default_value());
             row.add_details(validators::details(attribute));
-            row.add_fine_print(validators::further_values(attribute));
+            row.add_fine_print(validators::fine_print(attribute));
         }
         if attribute.sensitive {
             row.add_details(["sensitive".to_owned()]);

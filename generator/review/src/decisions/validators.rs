@@ -6,6 +6,8 @@ use gen_model::model::{Attribute, Form, Kind, Scalar, Validator};
 
 /// The most allowed values that a brief sheet names.
 const MOST_VALUES: usize = 12;
+/// A brief sheet has only the start of a longer pattern, such as one that lists all time zones.
+const LONGEST_PATTERN: usize = 300;
 
 /// The declared validators, and that which the type implies.
 pub fn details(attribute: &Attribute) -> Vec<String> {
@@ -23,17 +25,25 @@ pub fn details(attribute: &Attribute) -> Vec<String> {
     details
 }
 
-/// The allowed values that [`details`] only counts.
-pub fn further_values(attribute: &Attribute) -> Vec<String> {
-    let lists = attribute.validators.iter().filter_map(|validator| {
-        let Validator::OneOf(values) = validator else {
-            return None;
-        };
-        values.get(MOST_VALUES..).filter(|rest| !rest.is_empty())
-    });
-    lists
-        .map(|rest| format!("also allowed: {}", words(rest)))
-        .collect()
+/// What [`details`] shortens: the allowed values that it only counts, and a long pattern.
+pub fn fine_print(attribute: &Attribute) -> Vec<String> {
+    let rest = |validator: &Validator| {
+        if let Validator::OneOf(values) = validator
+            && values.len() > MOST_VALUES
+        {
+            return Some(format!("also allowed: {}", words(&values[MOST_VALUES..])));
+        }
+        if let Validator::Pattern(pattern) = validator
+            && pattern.len() > LONGEST_PATTERN
+        {
+            return Some(format!(
+                "the whole pattern is {}",
+                spelling::quoted(pattern)
+            ));
+        }
+        None
+    };
+    attribute.validators.iter().filter_map(rest).collect()
 }
 
 /// `each` names what a check of a scalar applies to, such as "each element ". It is empty for the argument itself.
@@ -47,6 +57,11 @@ fn statement(validator: &Validator, each: &str) -> String {
         Validator::LengthAtMost(most) => {
             format!("{each}must have at most {}", counted(most, "character"))
         }
+        Validator::Pattern(pattern) if pattern.len() > LONGEST_PATTERN => format!(
+            "{each}must match a pattern of {} that begins with {}",
+            count(pattern.chars().count(), "character"),
+            spelling::quoted(&pattern[..pattern.floor_char_boundary(LONGEST_PATTERN / 2)])
+        ),
         Validator::Pattern(pattern) => format!("{each}must match {}", spelling::quoted(pattern)),
         Validator::OneOf(values) => {
             format!("{each}must be one of {}", first_words(values, MOST_VALUES))

@@ -16,6 +16,17 @@ fn a_format_is_shown_however_values_are_compared() {
 }
 
 #[test]
+fn only_a_full_sheet_has_all_of_a_long_pattern() {
+    let pattern = format!("pattern: '{}last'", "zone|".repeat(100));
+    let document = include_str!("yard_kilns.yaml").replace("format: uuid", &pattern);
+    let project = project(&document, "version: 5\nresources: {kiln: /kilns}\n");
+    let sheet = project.text("review kiln");
+    assert_has(&sheet, &["must match a pattern of 504 characters"]);
+    assert!(!sheet.contains("zone|last"), "{sheet}");
+    assert_has(&project.text("review kiln --full"), &["zone|last"]);
+}
+
+#[test]
 fn a_property_is_sent_if_any_element_of_a_template_has_it() {
     let mapping = "\
 version: 5
