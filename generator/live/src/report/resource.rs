@@ -386,20 +386,14 @@ impl Writer<'_> {
         self.response(exchange)
     }
 
-    /// Of a body that is too long to show, the properties that the failure's configuration, attribute or message names.
+    /// Of a body that is too long to show, the properties that the failure's attribute or message names.
     fn excerpt(&self, start: &str, body: &Json, failure: &Failure) -> Option<String> {
         // Secrets are masked first, because the other properties may be what marks a value as one.
         let masked = self.context.server.show(body);
         if masked.len() <= LONGEST_BODY {
             return None;
         }
-        let configured = failure
-            .config
-            .as_object()
-            .into_iter()
-            .flat_map(|all| all.keys());
-        let mut names = Vec::from_iter(configured.map(|name| body::normalised(name)));
-        names.extend(failure.attribute.split('.').map(body::normalised));
+        let mut names = Vec::from_iter(failure.attribute.split('.').map(body::normalised));
         names.extend(body::words(&failure.message.as_str().into()));
         let excerpt = named_properties(&serde_json::from_str(&masked).ok()?, &names)?;
         let text = self.shortened(&format!("{start} {excerpt}"), LONGEST_BODY);
