@@ -49,9 +49,16 @@ part_format() {
   check "mypy" mypy --strict --scripts-are-modules --cache-dir=/dev/null "${python[@]}"
 }
 
+sdk_documentation() {
+  local packages
+  mapfile -t packages < <(sed -sn '/^\[package\]/,/^$/s/^name = "\(.*\)"$/--package=\1/p' sdk/*/Cargo.toml)
+  RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --lib --all-features --keep-going "${packages[@]}"
+}
+
 part_tests() {
   needs programs linted_tests
   check "the book" scripts/book target/book
+  check "the SDK's API documentation" sdk_documentation
   check "public API" .ci/public-api
   check "the README's test command" cargo quick-test
   check "the remaining tests" .ci/remaining-tests
@@ -69,16 +76,9 @@ part_terraform() {
   done
 }
 
-sdk_documentation() {
-  local packages
-  mapfile -t packages < <(sed -sn '/^\[package\]/,/^$/s/^name = "\(.*\)"$/--package=\1/p' sdk/*/Cargo.toml)
-  RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --lib --all-features --keep-going "${packages[@]}"
-}
-
 # The build of the tests lints only the features that they use.
 part_lint() {
   check "clippy with all features" cargo clippy --workspace --all-targets --all-features --keep-going -- -D warnings
-  check "the SDK's API documentation" sdk_documentation
 }
 
 # The part `tests` compares with the last release.

@@ -1,4 +1,4 @@
-//! Describes where the API's response to a write differs from the plan. A [`Difference`] has the values, for warnings.
+//! Describes where the API's response to a write differs from the plan. A `Difference` has the values, for warnings.
 //! A [`Finding`] has none and is saved in the private state, for tools that suggest mapping entries.
 //!
 //! ```text

@@ -1,7 +1,7 @@
 //! Runs hooks in another process, so that `gen test` can use those of a crate and still send every request itself.
 //!
 //! `gen` declares the functions of [`forward`] as its hooks. Each encodes its arguments as a `message`, which the
-//! crate's test build passes to [`answer`]. A provider calls neither, so its binary has none of this. Not a stable API.
+//! crate's test build passes to `answer`. A provider calls neither, so its binary has none of this. Not a stable API.
 
 mod answer;
 pub mod forward;
@@ -13,7 +13,7 @@ use super::site::Site;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// Delivers one line to [`answer`], and returns its result.
+/// Delivers one line to `answer`, and returns its result.
 pub type Transport = Box<dyn Fn(&str) -> Result<String, String> + Send + Sync>;
 
 /// One for the process, because hooks are plain functions.
