@@ -386,14 +386,20 @@ impl Writer<'_> {
         self.response(exchange)
     }
 
-    /// Of a body that is too long to show, the properties that the failure's attribute or message names.
+    /// Of a body that is too long to show, the properties that the failure's attribute or message names. A failure of
+    /// the whole object is about all configured ones.
     fn excerpt(&self, start: &str, body: &Json, failure: &Failure) -> Option<String> {
         // Secrets are masked first, because the other properties may be what marks a value as one.
         let masked = self.context.server.show(body);
         if masked.len() <= LONGEST_BODY {
             return None;
         }
-        let mut names = Vec::from_iter(failure.attribute.split('.').map(body::normalised));
+        let mut names = match failure.config.as_object() {
+            Some(config) if failure.attribute.is_empty() => {
+                Vec::from_iter(config.keys().map(|name| body::normalised(name)))
+            }
+            _ => Vec::from_iter(failure.attribute.split('.').map(body::normalised)),
+        };
         names.extend(body::words(&failure.message.as_str().into()));
         let excerpt = named_properties(&serde_json::from_str(&masked).ok()?, &names)?;
         let text = self.shortened(&format!("{start} {excerpt}"), LONGEST_BODY);
