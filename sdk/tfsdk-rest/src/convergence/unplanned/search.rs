@@ -213,7 +213,7 @@ impl Search {
         if differ(kind, equality, sides.refreshed, sides.prior) {
             return true;
         }
-        // The plan and the refreshed state agree on this value, so the server has only encoded it anew, as with a
+        // The plan and the refreshed state agree on this value, so the server has only re-encoded it, as with a
         // salted hash.
         if !sides.plan.is_null() {
             return false;

@@ -82,7 +82,7 @@ struct Secret<'a> {
 
 impl Secret<'_> {
     fn planned_version(&self, plan: &Value, diagnostics: &mut Diagnostics) -> Value {
-        // The user is told even if they set the version themselves.
+        // The warning also applies if users set the version themselves.
         if self.starts_tracking() {
             warn_of_tracking(self.address, diagnostics);
         }

@@ -48,7 +48,7 @@ pub(super) fn retype(attribute: &mut Attribute, node: &Node) {
         (_, Nesting::List) => Type::list(object),
         (_, Nesting::Set) => Type::set(object),
     };
-    // The attribute is built anew to drop its `keyed_by`, which only a nested attribute may have.
+    // The attribute is rebuilt to drop its `keyed_by`, which only a nested attribute may have.
     let mut retyped = Attribute::new(AttributeKind::Type(plain), attribute.presence);
     retyped.sensitive = sensitive;
     retyped.description = std::mem::take(&mut attribute.description);
