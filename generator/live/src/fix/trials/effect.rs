@@ -41,7 +41,7 @@ impl ResourceTest<'_, '_> {
         let judged_line = || self.best.lines.iter().filter(|line| line.fix == *fix);
         let mut losses = with
             .losses(without)
-            .filter(|key| blame::may_be_due_to(judged_line(), with, key));
+            .filter(|key| blame::may_be_due_to(judged_line(), [with, without], key));
         if losses.any(|key| is_alone || is_check_of_argument(fix, key)) {
             return Effect::Harms;
         }

@@ -47,7 +47,8 @@ impl ResourceTest<'_, '_> {
             return;
         };
         let mut gains = without.outcome.gains(&self.best.outcome);
-        gains.retain(|key| blame::may_be_due_to(suspects, &self.best.outcome, key));
+        let outcomes = [&self.best.outcome, &without.outcome];
+        gains.retain(|key| blame::may_be_due_to(suspects, outcomes, key));
         let Some(gain) = gains.first().copied().cloned() else {
             return;
         };
