@@ -98,10 +98,52 @@ fn is_failure(declaration: &'static Resource, name: &'static str, value: &str) -
 
 fn sounds_failed(value: &str) -> bool {
     let folded = fold(value);
-    // `sync_error` is a failure, and `no_error` is not.
-    let mentions_failure = status::of_object(value) == State::Failed && !folded.starts_with("no");
+    let mentions_failure = status::of_object(value) == State::Failed && !is_negated(value);
     status::is_failed(value)
         || mentions_failure
         || is_listed(&folded, LAPSED)
         || is_listed(&folded, REFUSED)
+}
+
+/// Whether the status begins with the word "no" or "not". `NoSyncError` and `NOERROR` do, and `node_failed` does not.
+fn is_negated(status: &str) -> bool {
+    let lower = status.to_ascii_lowercase();
+    ["no", "not"].into_iter().any(|negation| {
+        let Some(lower_rest) = lower.strip_prefix(negation) else {
+            return false;
+        };
+        let (word, rest) = status.split_at(negation.len());
+        let is_camel_case =
+            word.ends_with(char::is_lowercase) && rest.starts_with(char::is_uppercase);
+        is_camel_case
+            || !rest.starts_with(char::is_alphabetic)
+            || lower_rest.starts_with("error")
+            || lower_rest.starts_with("fail")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::sounds_failed;
+
+    #[test]
+    fn only_the_word_no_or_not_negates_a_failure() {
+        for status in [
+            "sync_error",
+            "node_failed",
+            "NodeFailed",
+            "NOTIFICATION_ERROR",
+        ] {
+            assert!(sounds_failed(status), "{status}");
+        }
+        for status in [
+            "no_error",
+            "NOERROR",
+            "NoSyncError",
+            "not failed",
+            "NO_SYNC_ERROR",
+        ] {
+            assert!(!sounds_failed(status), "{status}");
+        }
+    }
 }
