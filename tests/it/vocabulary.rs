@@ -21,6 +21,10 @@ const UNUSED: &[(&str, &str)] = &[
         "Extensions::login_bodies",
         "see `authentication::login_bodies`",
     ),
+    (
+        "Extensions::avoiding_duplicates",
+        "it needs mapping version 6",
+    ),
     ("Extensions::exact_writes", "it needs mapping version 6"),
     ("Extensions::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),

@@ -47,7 +47,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     });
     let expressions = model.expressions().into_iter();
     let expressions = expressions.map(|(address, all)| (text(&address), pairs(&all)));
-    with_earlier_behaviour(&model.extensions)
+    with_versioned_behaviour(model)
         .controls()
         .expressions(slice(expressions))
         .read_only(slice(read_only))
@@ -81,12 +81,15 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
 }
 
-fn with_earlier_behaviour(model: &model::Extensions) -> declared::Extensions {
+fn with_versioned_behaviour(model: &model::Provider) -> declared::Extensions {
     let mut extensions = declared::Extensions::new();
-    if model.behaves_as == Some(model::BehavesAs::Release015) {
+    if model.avoids_duplicates() {
+        extensions = extensions.avoiding_duplicates();
+    }
+    if model.extensions.behaves_as == Some(model::BehavesAs::Release015) {
         extensions = extensions.behaves_as_0_1_5();
     }
-    match model.hook_points {
+    match model.extensions.hook_points {
         Some(model::HookPoints::Basic) => extensions.hook_points(declared::HookPoints::Basic),
         Some(model::HookPoints::All) => extensions.hook_points(declared::HookPoints::All),
         _ => extensions,

@@ -31,6 +31,7 @@ pub struct Extensions {
     pub(crate) refreshed_from_list: &'static [&'static str],
     pub(crate) keeping_omitted: &'static [&'static str],
     pub(crate) exact_writes: &'static [&'static str],
+    pub(crate) avoids_duplicates: bool,
     login_bodies: &'static [(&'static str, &'static str)],
     pub(crate) default_values: &'static [(&'static str, &'static [&'static str])],
 }
@@ -61,6 +62,7 @@ impl Extensions {
             refreshed_from_list: &[],
             keeping_omitted: &[],
             exact_writes: &[],
+            avoids_duplicates: false,
             login_bodies: &[],
             default_values: &[],
         }
@@ -91,6 +93,13 @@ impl Extensions {
     /// change, and a request around their delete must succeed like any other write.
     pub const fn exact_writes(mut self, type_names: &'static [&'static str]) -> Self {
         self.exact_writes = type_names;
+        self
+    }
+
+    /// Fails a create after a 503 if the API shows an object with the configured values. Without this, the create is
+    /// repeated, and a warning names that object.
+    pub const fn avoiding_duplicates(mut self) -> Self {
+        self.avoids_duplicates = true;
         self
     }
 

@@ -19,7 +19,7 @@ async fn a_create_is_repeated_after_a_503_unless_the_list_shows_it() {
             }
             unavailable()
         };
-        let mut bench = bench(&document("patch", json!({}), json!({})), (5, ""), respond).await;
+        let mut bench = bench(&document("patch", json!({}), json!({})), (6, ""), respond).await;
         let result = bench.apply(&json!({"name": "a"})).await;
         assert_eq!(
             bench.api.count("POST /widgets"),
@@ -29,6 +29,30 @@ async fn a_create_is_repeated_after_a_503_unless_the_list_shows_it() {
             result.is_err_and(|error| error.contains("import the one")),
             is_applied
         );
+    }
+}
+
+#[tokio::test]
+async fn before_version_6_a_look_alike_is_named_and_does_not_stop_the_create() {
+    // An upsert returns the listed object itself.
+    for (listed, is_named) in [("0", true), ("1", false)] {
+        let respond = move |server: &mut Server, request: &Request| match request.line.as_str() {
+            "GET /widgets" => Response::new(200, json!([{"id": listed, "name": "a"}])),
+            "POST /widgets" if server.other.is_null() => {
+                server.other = json!(true);
+                unavailable()
+            }
+            _ => server.respond(request),
+        };
+        let mut bench = bench(&document("patch", json!({}), json!({})), (5, ""), respond).await;
+        let warnings = bench.apply(&json!({"name": "a"})).await.unwrap();
+        assert_eq!(bench.api.count("POST /widgets"), 2);
+        if is_named {
+            assert_has(&warnings, "The create was repeated after a 503");
+            assert_has(&warnings, r#"the import ID is "0""#);
+        } else {
+            assert_eq!(warnings, "");
+        }
     }
 }
 

@@ -29,6 +29,8 @@ pub(super) struct Creation<'a> {
     pub decision: &'a Decision,
     /// What the check for an existing object has found.
     pub before: Before,
+    /// The objects with the configured values that existed after an earlier attempt had failed with a 503.
+    pub look_alikes: Vec<Value>,
     pub sent_at: Instant,
     /// The successful response.
     pub accepted: Accepted,

@@ -111,7 +111,16 @@ pub(super) async fn create_object(
     }
 
     let sent_at = Instant::now();
-    let reply = send::request_create(resource, &exchange, create, decision, &before).await?;
+    let mut look_alikes = Vec::new();
+    let reply = send::request_create(
+        resource,
+        &exchange,
+        create,
+        decision,
+        &before,
+        &mut look_alikes,
+    )
+    .await?;
     let Some(accepted) =
         accepted_or_adopted(resource, &exchange, &request, reply, response).await?
     else {
@@ -130,6 +139,7 @@ pub(super) async fn create_object(
         operation: create,
         decision,
         before,
+        look_alikes,
         sent_at,
         accepted,
     };
@@ -156,6 +166,7 @@ async fn identify_and_complete(
     let object = identify::identify_created(creation, response).await?;
     let origin_warning = origin::check_origin(creation, &object, response)?;
     response.created(object.state.clone());
+    orphans::warn_of_duplicates(creation, &object.state, &mut response.diagnostics);
     let first_state = object.state.clone();
     let completed = complete::complete_created(creation, object, response).await;
     // A successful completion has warned of erased values itself.

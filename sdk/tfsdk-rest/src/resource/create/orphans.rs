@@ -9,11 +9,13 @@
 //! An object that may be somebody else's is never named, because Terraform would overwrite it, and one day destroy it.
 
 use super::conflict::Before;
+use super::creation::Creation;
 use crate::convergence::{is_proven_equal, is_respelled};
 use crate::declaration::{Attribute, Kind, Resource};
 use crate::exchange::Retries;
 use crate::failure::Failure;
 use crate::resource::identity::likeness::Likeness;
+use crate::resource::identity::object_key::object_key;
 use crate::resource::identity::{self, instances};
 use crate::resource::lookup::{in_list, occupant};
 use crate::resource::write::{self, Write};
@@ -23,7 +25,7 @@ use crate::value::time::{CreationTime, creation_time};
 use crate::value::{elements, fill, member};
 use crate::wire;
 use crate::wire::request::{Phase, carries};
-use tfsdk::Value;
+use tfsdk::{Diagnostics, Value};
 
 /// Adds the import IDs of the orphans of `create` to its `failure`, if there are any.
 pub(super) async fn with_orphans(create: Write<'_>, before: &Before, failure: Failure) -> Failure {
@@ -53,15 +55,43 @@ pub(super) fn with_import_advice(
     failure: Failure,
     orphans: &[Value],
 ) -> Failure {
-    let count = match orphans.len() {
-        1 => "an object".to_owned(),
-        count => format!("{count} objects"),
-    };
+    let count = count_of(orphans);
     let hint = import::import_hint(create.resource.declaration, create.exchange, orphans);
     failure.advise(&format!(
         "The API now has {count} with the configured values. Before you apply again, import the one that this \
          request created{hint}. Do not import an object that existed before."
     ))
+}
+
+/// Warns of the objects that an earlier attempt may have made beside the one in `state`.
+pub(super) fn warn_of_duplicates(
+    creation: &Creation<'_>,
+    state: &Value,
+    diagnostics: &mut Diagnostics,
+) {
+    let declaration = creation.declaration;
+    let mut others = creation.look_alikes.clone();
+    // An upsert returns the object of the earlier attempt.
+    others.retain(|other| object_key(declaration, other) != object_key(declaration, state));
+    if others.is_empty() {
+        return;
+    }
+    let count = count_of(&others);
+    let hint = import::import_hint(declaration, creation.exchange, &others);
+    diagnostics.warning(
+        format!("{} may have been created twice", declaration.type_name),
+        format!(
+            "The create was repeated after a 503. Besides the new object, the API has {count} with the configured \
+             values{hint}. Delete such an object only if it did not exist before this apply."
+        ),
+    );
+}
+
+fn count_of(objects: &[Value]) -> String {
+    match objects.len() {
+        1 => "an object".to_owned(),
+        count => format!("{count} objects"),
+    }
 }
 
 /// Reads the object with the planned id, or searches the list if the API assigns ids.

@@ -2,7 +2,7 @@
 //!
 //! | Response | Next step |
 //! | --- | --- |
-//! | `503` with `Retry-After`, which a gateway may return after the API has created the object | Send again if there is no orphan |
+//! | `503` with `Retry-After`, which a gateway may return after the API has created the object | Search for orphans, and send again. From mapping version 6 on, fail if there are any |
 //! | `400 "team 7 not found"`, and this run has just created team 7 | Pause, and send again |
 //! | A rejection of a part that the provider has added to the body | Send again without that part |
 //! | A timeout, or another server fault | Fail, and name the orphans |
@@ -38,12 +38,14 @@ enum Ending {
     Orphaned(Failure, Vec<Value>),
 }
 
+/// `look_alikes` gets the possible orphans in spite of which the create was repeated.
 pub(super) async fn request_create(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     create: &'static Operation,
     decision: &Decision,
     before: &Before,
+    look_alikes: &mut Vec<Value>,
 ) -> Result<Reply, Failure> {
     let write = Write::new(
         resource,
@@ -56,7 +58,7 @@ pub(super) async fn request_create(
     if *before == Before::Unknown && adoption::always_exists(resource.declaration) {
         return write_singleton(write, before).await;
     }
-    send_create(write, before).await
+    send_create(write, before, look_alikes).await
 }
 
 /// Sends the first write of an object that always exists, such as `/settings`. Like an update, it first reads the
@@ -77,14 +79,18 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
     let decision = decision_with_foreign_elements
         .as_ref()
         .unwrap_or(write.decision);
-    let reply = Box::pin(send_create(write.with(decision), before)).await?;
+    let reply = Box::pin(send_create(write.with(decision), before, &mut Vec::new())).await?;
     if matches!(reply, Reply::Accepted(_)) {
         shared_object::record_update(write);
     }
     Ok(reply)
 }
 
-async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure> {
+async fn send_create(
+    write: Write<'_>,
+    before: &Before,
+    look_alikes: &mut Vec<Value>,
+) -> Result<Reply, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let lag = consistency::lag(declaration, exchange);
     // A parent that this run has just created may not be visible yet.
@@ -92,7 +98,7 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
     if has_parent && exchange.client.recent.has_any_within(lag) {
         exchange.set_patience(Some(references::patience_for_new(declaration, exchange)));
     }
-    match send_attempts(write, before).await {
+    match send_attempts(write, before, look_alikes).await {
         Ending::Plain(reply) => {
             // The writes that complete the new object may not find it at once.
             exchange.set_patience(Some(lag));
@@ -107,7 +113,7 @@ async fn send_create(write: Write<'_>, before: &Before) -> Result<Reply, Failure
     }
 }
 
-async fn send_attempts(write: Write<'_>, before: &Before) -> Ending {
+async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<Value>) -> Ending {
     let exchange = write.exchange;
     // The client normally repeats a request after a 503, but a second `POST` could make a second object. With this
     // exchange, it only notes that a retry is due. Writing a singleton twice does no harm.
@@ -131,10 +137,12 @@ async fn send_attempts(write: Write<'_>, before: &Before) -> Ending {
                 .await
         {
             let found = Box::pin(orphans::find_orphans(write, before)).await;
-            if found.is_empty() {
-                continue;
+            if !found.is_empty() && write.resource.options.avoids_duplicates {
+                return Ending::Orphaned(failure.clone(), found);
             }
-            return Ending::Orphaned(failure.clone(), found);
+            // An older object with the same values is found too, and must not stop a mapping that has always worked.
+            *look_alikes = found;
+            continue;
         }
         if prepare_retry(write, &reply, &mut retries).await {
             continue;

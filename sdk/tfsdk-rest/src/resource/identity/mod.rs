@@ -17,7 +17,7 @@ pub(crate) mod evidence;
 mod ids_in_body;
 pub(crate) mod instances;
 pub(crate) mod likeness;
-mod object_key;
+pub(super) mod object_key;
 pub(crate) mod place;
 pub(crate) mod reused_id;
 pub(crate) mod schema;

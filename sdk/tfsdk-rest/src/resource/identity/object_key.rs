@@ -9,7 +9,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// The type and the values by which requests address the object, such as `kiosk_drink ["north",7]`.
-pub(super) fn object_key(declaration: &'static Resource, state: &Value) -> String {
+pub(crate) fn object_key(declaration: &'static Resource, state: &Value) -> String {
     let binding = declaration.binding;
     let mut names = wire::identity(declaration);
     let get_read = binding
