@@ -21,7 +21,7 @@ pub static PROVIDER: Provider = Provider::new("prefect", VERSION, ENDPOINT)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
 /// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new().controls();
+pub static EXTENSIONS: Extensions = Extensions::new().controls().avoiding_duplicates();
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "http://127.0.0.1:4200/api",
