@@ -232,6 +232,30 @@ async fn a_json_patch_has_only_the_changed_entries() {
 }
 
 #[tokio::test]
+async fn a_json_patch_removes_a_part_that_reads_omit() {
+    let written = json!({"login": {"user": "string", "password": "string"}});
+    let document = document("patch", written, json!({"login": {"user": "string"}}));
+    let respond = |server: &mut Server, request: &Request| {
+        server.respond(request);
+        server.widget["login"] = json!({"user": "ann"});
+        Response::new(200, server.widget.clone())
+    };
+    let entry = "update: {body: json_patch}";
+    let mut bench = bench(&document, (6, entry), respond).await;
+    bench
+        .converges(&json!({"name": "a", "login": {"user": "ann", "password": "hush"}}))
+        .await;
+    bench
+        .converges(&json!({"name": "a", "login": {"user": "ann"}}))
+        .await;
+    let patch = json!([
+        {"op": "add", "path": "/login/password", "value": "hush"},
+        {"op": "remove", "path": "/login/password"},
+    ]);
+    assert_eq!(bench.bodies("PATCH /widgets/1"), [patch]);
+}
+
+#[tokio::test]
 async fn a_write_only_secret_waits_for_its_version() {
     let document = document("put", json!({"password": "string"}), json!({}));
     let entry = "attributes: {password: {write_only: true, version: password_version}}";

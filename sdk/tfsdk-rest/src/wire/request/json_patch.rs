@@ -131,9 +131,14 @@ fn add_differences(path: &str, [old, new, stored]: [&Json; 3], all: &mut Vec<Jso
     let path_of = |name: &str| format!("{path}/{}", pointer::escape(name));
     for (name, value) in old.as_object().into_iter().flatten() {
         let is_mask = value.as_str().is_some_and(mask::is_mask);
-        if new.get(name).is_none() && stored.get(name).is_some() && !is_mask {
-            all.push(command("remove", path_of(name), None));
+        if new.get(name).is_some() || is_mask {
+            continue;
         }
+        // The server may have a part that reads omit, such as a password, and `remove` fails on a missing one.
+        if stored.get(name).is_none() {
+            all.push(command("add", path_of(name), Some(value.clone())));
+        }
+        all.push(command("remove", path_of(name), None));
     }
     for (name, value) in new.as_object().into_iter().flatten() {
         match (old.get(name), stored.get(name), value) {
