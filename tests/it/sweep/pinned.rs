@@ -177,6 +177,12 @@ fn a_subset_keeps_its_object_and_the_members_of_others() {
     draw(Update::Patch, Merge::Top, Place::List, &[])
         .field(Type::Json, Plain, &[Subset, Replace])
         .passes(&[Import, ChangeLabel]);
+    // The body leaves out the unchanged list, so no attempt reads the object for that.
+    draw(Update::Names, Merge::Top, Place::Object, &[])
+        .field(Type::Json, Plain, &[Subset])
+        .field(Type::List, Plain, &[OwnListed])
+        .at_top()
+        .passes(&[ChangeLabel, Change(0)]);
 }
 
 #[test]

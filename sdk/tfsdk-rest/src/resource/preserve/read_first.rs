@@ -12,12 +12,11 @@
 
 use super::contested::{is_left_to_server, record_contested};
 use super::reads::{self, Awaited};
-use super::{before, unmanaged};
+use super::{before, unchanged, unmanaged};
 use crate::convergence::Theirs;
 use crate::declaration::{Body, IfMatch};
 use crate::exchange::further_reads;
 use crate::failure::Failure;
-use crate::resource::ownership::shared_collections;
 use crate::resource::state::settle;
 use crate::resource::write::Write;
 use crate::value::{at, member, put};
@@ -88,7 +87,7 @@ fn reads_with_each_attempt(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
     declaration.binding.element.is_some()
         || kind(write.operation) == Body::Echo
-        || !shared_collections::shared_in(declaration, write.operation, write.decision).is_empty()
+        || unchanged::sends_shared_collection(write)
 }
 
 /// Whether `write` is a partial update with a version, in the body or as an ETag.

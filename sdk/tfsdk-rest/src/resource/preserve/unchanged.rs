@@ -14,6 +14,7 @@
 
 use super::{before, read_first};
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
+use crate::resource::ownership::shared_collections;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
 use crate::resource::{RestResource, switches};
 use crate::value::member;
@@ -34,6 +35,20 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
         }
     }
     decision.spare(names);
+}
+
+/// Whether the body replaces a shared collection (`own: listed`), also after its unchanged arguments are taken out.
+pub(super) fn sends_shared_collection(write: Write<'_>) -> bool {
+    let (declaration, operation) = (write.resource.declaration, write.operation);
+    let has_any = |decision: &Decision| {
+        !shared_collections::shared_in(declaration, operation, decision).is_empty()
+    };
+    if !has_any(write.decision) {
+        return false;
+    }
+    let mut decision = write.decision.clone();
+    decision.spare(attributes_to_spare(write));
+    has_any(&decision)
 }
 
 /// The unchanged top-level arguments that the body would have, and can do without.

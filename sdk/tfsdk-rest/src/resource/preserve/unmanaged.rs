@@ -10,14 +10,13 @@
 //! A partial body needs this too if it replaces a nested object.
 
 use super::further::needs_further_reads;
-use super::read_first;
 use super::reads::{self, Awaited};
+use super::{read_first, unchanged};
 use crate::declaration::{Attribute, Body, Resource, Sent};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::{self, in_parent};
-use crate::resource::ownership::shared_collections;
 use crate::resource::write::{self, Write};
 use crate::resource::{RestResource, switches};
 use crate::value::{at, pointer, untyped};
@@ -145,7 +144,7 @@ fn is_form_with_computed_fields(write: Write<'_>) -> bool {
 fn is_read_by_each_attempt(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
     let updates_shared_collection = write.decision.content().phase == Phase::Update
-        && !shared_collections::shared_in(declaration, write.operation, write.decision).is_empty();
+        && unchanged::sends_shared_collection(write);
     declaration.binding.element.is_some() || updates_shared_collection
 }
 
