@@ -18,6 +18,7 @@ use super::Exchange;
 use crate::failure::Rejection;
 use crate::wire::request::Order;
 use crate::wire::request::kept::{Kept, Reason};
+use sent_back::SentBack;
 use std::collections::BTreeSet;
 use std::sync::{Arc, MutexGuard};
 use tfsdk::value::json::Json;
@@ -43,7 +44,7 @@ pub(crate) struct PreRead {
     rejected: BTreeSet<String>,
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
-    pub sent_back: sent_back::SentBack,
+    pub sent_back: SentBack,
     was_tried: bool,
     is_read_since_write: bool,
     is_current: bool,
@@ -178,8 +179,17 @@ impl PreRead {
     /// Withholds all kept properties, but sets of members only as a last resort, and lists of objects never. Returns
     /// whether there were any.
     pub(crate) fn withhold_all(&mut self) -> bool {
+        self.withhold_in_order(SentBack::refuse_all)
+    }
+
+    /// Like `withhold_all`, but the values of arguments stay in the server's form, because a conversion may round them.
+    pub(crate) fn withhold_unmanaged(&mut self) -> bool {
+        self.withhold_in_order(SentBack::refuse_restored)
+    }
+
+    fn withhold_in_order(&mut self, refuse_sent_back: fn(&mut SentBack) -> bool) -> bool {
         self.withhold_if(|reason| !matches!(reason, Reason::Members | Reason::Elements))
-            || self.sent_back.refuse_all()
+            || refuse_sent_back(&mut self.sent_back)
             || self.withhold_if(|reason| reason == Reason::Members)
     }
 

@@ -46,6 +46,10 @@ impl SentBack {
         self.refuse(|_| true)
     }
 
+    pub(crate) fn refuse_restored(&mut self) -> bool {
+        add_matching(&mut self.refused, &self.restored, &|_| true)
+    }
+
     /// Converting a whole value loses more than leaving out one hidden property, so it comes second.
     fn refuse(&mut self, applies: impl Fn(&str) -> bool) -> bool {
         add_matching(&mut self.refused, &self.restored, &applies)

@@ -148,8 +148,13 @@ pub(crate) fn simplify_body(
     // A conflict, a temporary error or a 401 would happen with any body.
     let is_about_body =
         *refusal == Refusal::Other && !failure.is_transient() && failure.status() != Some(401);
-    let drops_unmanaged =
-        (is_about_body || is_500_with_unmanaged) && exchange.pre_read().withhold_all();
+    // A request that fails with 500 may still be applied, so it must not round a value.
+    let drops_unmanaged = match failure.status() {
+        Some(500) => {
+            (is_about_body || is_500_with_unmanaged) && exchange.pre_read().withhold_unmanaged()
+        }
+        _ => is_about_body && exchange.pre_read().withhold_all(),
+    };
     if drops_unmanaged {
         exchange.adapt(Adaptation::DropUnmanaged);
     }

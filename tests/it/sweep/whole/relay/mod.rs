@@ -59,6 +59,7 @@ fn the_draws_that_once_failed_pass() {
         295_183_274, // It encoded a rotated secret twice.
         295_184_100, // A new member got the secret of a removed one.
         295_183_190, // A singleton's create rounded a value that its `to` took from `$current`.
+        295_183_331, // An update that failed with 500 rounded a value in its last attempt.
     ]);
 }
 
