@@ -77,6 +77,23 @@ faults:
                       properties:
                         rules: {type: array, items: {type: object, required: [name], properties: {name: *text, limit: *text}}}
           put: {requestBody: {content: *rules}, responses: {"204": {description: Done}}}
+  - id: list.shared
+    repair: "resources: {firing_rules: {attributes: {rules: {own: listed, order: {key: id}}}}}"
+    mapping: {resources: {firing_rules: /firing-rules}}
+    patch:
+      paths:
+        /firing-rules:
+          get:
+            responses:
+              "200":
+                description: All
+                content: &numbered_rules
+                  application/json:
+                    schema:
+                      type: object
+                      properties:
+                        rules: {type: array, items: {type: object, required: [id], properties: {id: *text, limit: *text, name: {type: string, readOnly: true}}}}
+          put: {requestBody: {content: *numbered_rules}, responses: {"204": {description: Done}}}
 
   # Inputs
   - id: input.unsent/type
@@ -136,6 +153,12 @@ faults:
     patch:
       paths:
         /kilns: {post: &team {parameters: [{name: teamId, in: query, schema: *text}]}}
+        /kilns/{id}: {get: *team, put: *team, delete: *team}
+  - id: scope.unset/teamId
+    properties: {teamId: {type: string, readOnly: true}}
+    patch:
+      paths:
+        /kilns: {post: *team}
         /kilns/{id}: {get: *team, put: *team, delete: *team}
   - patch:
       paths:

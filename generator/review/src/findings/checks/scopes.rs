@@ -17,9 +17,16 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
             subject.api.operations.len()
         );
         let finding = Finding::new(Kind::ScopeUnset, name, &parameter.position, message);
-        finding.repaired_by([Repair::Parameter(name.to_owned())])
+        let is_repairable = !is_computed(subject, name);
+        finding.repaired_by(is_repairable.then(|| Repair::Parameter(name.to_owned())))
     });
     findings.collect()
+}
+
+/// Whether a computed attribute has the parameter's name. It would fill the parameter, and users still could not set it.
+fn is_computed(subject: &Subject<'_>, parameter: &str) -> bool {
+    let mut attributes = subject.resource.attributes.values();
+    attributes.any(|attribute| attribute.wire == parameter && !attribute.presence.is_argument())
 }
 
 fn is_unset_scope(subject: &Subject<'_>, parameter: &Parameter) -> bool {

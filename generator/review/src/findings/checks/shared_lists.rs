@@ -39,11 +39,13 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
         .iter()
         .filter(|one| one.outer.is_empty() && one.is_sent_argument());
     let arguments = Vec::from_iter(arguments);
-    let keys: Option<Vec<&str>> = arguments
-        .iter()
-        .map(|one| element_key(one.attribute))
-        .collect();
-    let keys = keys.filter(|keys| !keys.is_empty())?;
+    if arguments.is_empty()
+        || !arguments
+            .iter()
+            .all(|one| has_named_elements(one.attribute))
+    {
+        return None;
+    }
     let names = Vec::from_iter(arguments.iter().map(|one| one.name));
     let message = format!(
         "`{}` replaces all of {}, so a create removes the elements that Terraform did not add",
@@ -51,6 +53,10 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
         listed(&names)
     );
     let finding = Finding::new(Kind::ListShared, "", &create.documented.position, message);
+    let keys = arguments.iter().map(|one| configurable_key(one.attribute));
+    let Some(keys) = keys.collect::<Option<Vec<&str>>>() else {
+        return Some(finding);
+    };
     let settings = names.iter().zip(keys).map(|(name, key)| {
         let order = Value::object([("key", key.into())]);
         (
@@ -61,16 +67,23 @@ fn shared_list(subject: &Subject<'_>) -> Option<Finding> {
     Some(finding.repaired_by([Repair::entry("attributes", Value::object(settings))]))
 }
 
-/// The member that names the objects of a list.
-fn element_key(attribute: &Attribute) -> Option<&'static str> {
-    let (model::Kind::List(element) | model::Kind::Set(element)) = &attribute.kind else {
-        return None;
-    };
-    let members = element.object()?;
+fn has_named_elements(list: &Attribute) -> bool {
     id::NATURAL
         .iter()
-        .copied()
-        .find(|key| members.contains_key(*key))
+        .any(|key| element_member(list, key).is_some())
+}
+
+/// The member by which a configuration can name its elements. If `name` is computed, that may be `id`.
+fn configurable_key(list: &Attribute) -> Option<&'static str> {
+    let mut keys = id::NATURAL.iter().chain(id::KEYS).copied();
+    keys.find(|key| element_member(list, key).is_some_and(|member| member.presence.is_argument()))
+}
+
+fn element_member<'a>(list: &'a Attribute, name: &str) -> Option<&'a Attribute> {
+    let (model::Kind::List(element) | model::Kind::Set(element)) = &list.kind else {
+        return None;
+    };
+    element.object()?.get(name)
 }
 
 /// The create adds to a collection, and the delete goes to that collection without naming anything in it.
