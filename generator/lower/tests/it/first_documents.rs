@@ -1,5 +1,5 @@
 //! What the folders of `tests/cases` cannot show about a new provider: the origin of its name, a crate under a former
-//! name, and the error for a path parameter that may be either of two ids.
+//! name, and a path parameter that may be either of two ids.
 
 use crate::model::Provider;
 use gen_lower::evolve::Lock;
@@ -127,5 +127,31 @@ fn a_parameter_that_may_be_either_id_must_be_named() {
                 attribute
             );
         }
+    }
+}
+
+#[test]
+fn a_computed_attribute_takes_the_parameter_of_a_follow_up_only_from_version_6_on() {
+    for (version, is_computed, expected) in
+        [(5, true, "id"), (5, false, "hull_id"), (6, true, "hull_id")]
+    {
+        let properties = json!({
+            "id": {"type": "string", "readOnly": true},
+            "name": {"type": "string"},
+            "hull_id": {"type": "string", "readOnly": is_computed},
+        });
+        let boat = json!({"description": "A boat", "content": {"application/json": {"schema": {"properties": properties}}}});
+        let parameter = |name| json!([{"name": name, "in": "path", "required": true, "schema": {"type": "string"}}]);
+        let mut document = document("Marina", "http://localhost");
+        document["paths"] = json!({
+            "/boats": {"post": {"requestBody": boat, "responses": {"200": boat}}},
+            "/boats/{id}": {"parameters": parameter("id"), "get": {"responses": {"200": boat}}},
+            "/hulls/{hullId}/paint": {"parameters": parameter("hullId"), "post": {"responses": {"204": {"description": "Done"}}}},
+        });
+        let entry = json!({"at": "/boats", "then": [{"when": "create", "call": "POST /hulls/{hullId}/paint"}]});
+        let mapping = json!({"version": version, "resources": {"boat": entry}});
+        let model = lowered(&document, &mapping, Lock::default()).expect("a model");
+        let paint = &model.resources["marina_boat"].operations.then[0].call;
+        assert_eq!(paint.path_parameters["hullId"], expected, "{version}");
     }
 }

@@ -7,6 +7,7 @@ use crate::lower::context::Subject;
 use crate::lower::identity::aliases;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::{path_alignment, stated_path};
+use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping, ThenMapping};
 use crate::model::{self, AttributeMap, Operations, Resource, Then, mentioned};
 use crate::naming::fold;
@@ -81,10 +82,23 @@ impl FollowUps<'_> {
                 && has_read_key
                 && !is_parent
                 && let Some(name) = aliases::attribute_of(&slot, attributes)
+                && (!bound.contains_key(&slot.name) || self.outranks_position(&name, attributes))
             {
                 bound.insert(slot.name, name);
             }
         }
+    }
+
+    /// Whether the attribute `name` fills the parameter of its name in place of the key at that position. An older
+    /// mapping may rely on `/instances/{instanceId}/reboot` getting the `id`, beside an unrelated computed `instance_id`.
+    fn outranks_position(&self, name: &str, attributes: &AttributeMap) -> bool {
+        self.subject
+            .context
+            .mapping
+            .follows(Rule::DistantOperations)
+            || attributes
+                .find(name)
+                .is_some_and(|attribute| attribute.presence.is_argument())
     }
 
     /// The arguments that `then` sets by its parameters: those after the keys in its path, and those that the mapping puts
