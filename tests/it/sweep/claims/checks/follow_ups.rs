@@ -19,7 +19,10 @@ pub(super) const THEN: &[Meaning] = &[
     ),
     ("sent after create if % has a value", |claim| {
         is_sent_if(claim, "create", |step| {
-            named(claim).into_iter().any(|name| has_value(step, name))
+            let has_default = |name| claim.sheet.says_of(name, &["default %"]);
+            named(claim)
+                .into_iter()
+                .any(|name| has_value(step, name) || has_default(name))
         })
     }),
     ("sent after every update request", |claim| {
