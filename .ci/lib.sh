@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # A result must not depend on what the caller has set to repeat one test.
-unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE OPTIMISED_TESTS SHEETS_GEN
+unset LIFECYCLE_TERRAFORM TERRAFORM_BINARY UPDATE OPTIMISED_TESTS TESTED_GEN
 unset SEED DRAWS SEQUENCES HAZARDS MUTATIONS KEYS EPISODE PROPTEST_CASES
 export PROPTEST_RNG_SEED=0
 # Tests run in the folders of their crates.

@@ -143,6 +143,14 @@ part_optimised() {
   needs optimised_build
 }
 
+# The unoptimised `gen` would take half an hour.
+part_repairs() {
+  needs corpus optimised_build
+  local optimised=$GEN
+  needs linted_tests
+  TESTED_GEN=$optimised check "the repairs that the review offers" ignored_tests repairs
+}
+
 part_scenarios() {
   needs programs optimised_build
   check "scenarios" tests/scenarios/run

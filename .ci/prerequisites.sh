@@ -22,7 +22,7 @@ provide_musl() { step "the target of a static gen" .ci/install-musl; }
 
 # The wrapper stays set for the tests, which call Cargo and would otherwise compile the workspace again.
 provide_linted_tests() {
-  unset OPTIMISED_TESTS SHEETS_GEN
+  unset OPTIMISED_TESTS TESTED_GEN
   [[ ${RUSTC_WORKSPACE_WRAPPER:-} != "$PWD/.ci/linting-rustc" ]] || return 0
   export RUSTC_WORKSPACE_WRAPPER=$PWD/.ci/linting-rustc GEN=${CARGO_TARGET_DIR:-target}/debug/gen
   step "clippy and build of the tests" cargo build --workspace --bins --tests --examples --keep-going
@@ -32,6 +32,6 @@ provide_linted_tests() {
 provide_optimised_build() {
   unset RUSTC_WORKSPACE_WRAPPER
   GEN=$(realpath -m "${CARGO_TARGET_DIR:-target}/checked/gen")
-  export GEN SHEETS_GEN=$GEN OPTIMISED_TESTS=true
+  export GEN TESTED_GEN=$GEN OPTIMISED_TESTS=true
   step "optimised build of gen and the sweeps" cargo build --quiet --profile checked --workspace --bin gen --test it
 }

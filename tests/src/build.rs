@@ -8,6 +8,12 @@ use std::process::Command;
 pub use linked::{libraries, linked, linked_tests, released_gen, runtime_library};
 pub use tfsdk_testing::cargo::binary as program;
 
+/// The `gen` for a test that starts it hundreds of times: that of `TESTED_GEN`, such as an optimised one, or else the
+/// workspace's.
+pub fn tested_gen() -> PathBuf {
+    std::env::var_os("TESTED_GEN").map_or_else(|| program("gen"), PathBuf::from)
+}
+
 /// The root of the checkout.
 pub fn root() -> PathBuf {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -26,7 +26,7 @@ impl Api {
     fn run(&self, command: &[&str], mapping: &Value) -> Value {
         let file = self.folder.path().join("repaired.json");
         std::fs::write(&file, mapping.to_string()).expect("written");
-        let output = Command::new(build::program("gen"))
+        let output = Command::new(build::tested_gen())
             .args(command)
             .args(["--name", "real", "--format", "json", "--spec"])
             .arg(&self.document)

@@ -4,7 +4,7 @@
 //! the lifecycle. `history` runs its provider and records everything, without knowing the model. `sheet` has the JSON of
 //! `gen review`, and `checks` has the meaning of each phrase. A phrase without a meaning fails the test.
 //!
-//! `SEED` and `DRAWS` choose the seeds, and `DRAWS=1` prints the sheet and the history. `SHEETS_GEN` names another `gen`, whose
+//! `SEED` and `DRAWS` choose the seeds, and `DRAWS=1` prints the sheet and the history. `TESTED_GEN` names another `gen`, whose
 //! sheets are then compared with this runtime.
 
 mod checks;

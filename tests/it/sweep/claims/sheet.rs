@@ -64,10 +64,7 @@ impl Row {
 
 fn run_gen(folder: &Path, document: &Json, arguments: &[&str]) -> Result<Vec<u8>, String> {
     std::fs::write(folder.join("openapi.json"), document.to_string()).unwrap();
-    let mut command = match std::env::var_os("SHEETS_GEN") {
-        Some(other) => Command::new(other),
-        None => Command::new(tests::build::program("gen")),
-    };
+    let mut command = Command::new(tests::build::tested_gen());
     command
         .args(arguments)
         .args(["--spec", "openapi.json"])
