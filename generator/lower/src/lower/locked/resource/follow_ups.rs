@@ -13,7 +13,7 @@ use super::attempt::Attempt;
 use crate::lower::lifecycle::switches::with_outer;
 use crate::lower::locked::attribute::{Hidden, RequestNeeds, TypeMapping};
 use crate::lower::locked::index::is_same_call;
-use crate::model::{Resource, Then, When};
+use crate::model::{Argument, Operation, Resource, Then, When};
 use std::collections::BTreeSet;
 
 pub struct Choice {
@@ -122,15 +122,29 @@ pub fn attributes(request: &Then) -> impl Iterator<Item = &str> {
         .chain(supplied)
 }
 
-/// The root attributes that these requests update.
-pub fn updated(requests: &[Then]) -> BTreeSet<String> {
-    let updating = requests
-        .iter()
-        .filter(|request| request.when.is_after_update());
+/// The root attributes that the resource's follow-up requests update.
+pub fn updated(resource: &Resource) -> BTreeSet<String> {
+    let requests = resource.operations.then.iter();
+    let updating = requests.filter(|request| request.when.is_after_update());
     let roots = updating
-        .flat_map(attributes)
+        .flat_map(|request| attributes(request).chain(set_by_query(resource, request)))
         .filter_map(|address| address.split('.').next());
     roots.map(str::to_owned).collect()
+}
+
+/// The `stage` of `PUT /orders/{id}/stage?stage=…`. A parameter that the read has too only locates the object.
+fn set_by_query<'a>(resource: &'a Resource, request: &'a Then) -> impl Iterator<Item = &'a str> {
+    let locating = Vec::from_iter(
+        resource
+            .operations
+            .read
+            .iter()
+            .flat_map(Operation::parameters),
+    );
+    let in_query = request.call.query.values().filter_map(Argument::attribute);
+    in_query
+        .map(String::as_str)
+        .filter(move |address| !locating.contains(address))
 }
 
 /// The attributes that the resource's switches set, and the objects around them.

@@ -133,7 +133,7 @@ fn redefined_addresses(resources: [&Resource; 2], changed: &Changed, key: Key) -
 /// Without an update, a body argument can only change by replacement, unless a follow-up request sends it. A write-only
 /// argument is in no state, so no plan sees it change.
 fn force_replacement(resource: &mut Resource) {
-    let mut updatable = follow_ups::updated(&resource.operations.then);
+    let mut updatable = follow_ups::updated(resource);
     updatable.extend(follow_ups::switched(resource));
     for (name, attribute) in resource.attributes.clone().iter() {
         let is_stored_body_argument = attribute.presence.is_argument()
