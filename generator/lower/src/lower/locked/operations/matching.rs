@@ -21,19 +21,6 @@ pub(super) fn find(
         (Some(index), Some(call)) => locked.index.all(call).contains(&index),
         _ => false,
     };
-    let has_create =
-        |position: &usize| is_same(proposals[*position].create, Some(&operations.create));
-    let with_create = Vec::from_iter((0..proposals.len()).filter(has_create));
-    // Operations that differ only in a fragment, as `POST /#CreateUser` and `POST /#CreateRole` do, have the same path
-    // in the model. If several proposals have one of them, none is certain.
-    let is_ambiguous = locked.index.all(&operations.create).len() > 1;
-    match with_create[..] {
-        [only] => return Some(only),
-        _ if is_ambiguous => return None,
-        [first, ..] => return Some(first),
-        [] => {}
-    }
-
     // A proposal with the create of another locked resource continues that one.
     let is_free = |proposal: &Proposal| {
         proposal
@@ -47,6 +34,25 @@ pub(super) fn find(
     };
     let (read, delete) = (operations.read.as_ref(), operations.delete.as_ref());
     let has_read = |proposal: &Proposal| is_same(proposal.read, read);
+    if has_borrowed_create(locked)
+        && let Some(position) = first_free(&has_read)
+    {
+        return Some(position);
+    }
+
+    let has_create =
+        |position: &usize| is_same(proposals[*position].create, Some(&operations.create));
+    let with_create = Vec::from_iter((0..proposals.len()).filter(has_create));
+    // Operations that differ only in a fragment, as `POST /#CreateUser` and `POST /#CreateRole` do, have the same path
+    // in the model. If several proposals have one of them, none is certain.
+    let is_ambiguous = locked.index.all(&operations.create).len() > 1;
+    match with_create[..] {
+        [only] => return Some(only),
+        _ if is_ambiguous => return None,
+        [first, ..] => return Some(first),
+        [] => {}
+    }
+
     let has_delete = |proposal: &Proposal| is_same(proposal.delete, delete);
     // The locked resource searches a list, of which inference makes only a data source.
     let only_lists =
@@ -54,6 +60,12 @@ pub(super) fn find(
     first_free(&has_read)
         .or_else(|| first_free(&has_delete))
         .or_else(|| first_free(&only_lists))
+}
+
+/// Whether the mapping selects a proposal by `at`, keeps its read and names a create, which may be that of another proposal.
+fn has_borrowed_create(locked: LockedResource<'_>) -> bool {
+    let entry = locked.context.mapping.resources.get(locked.name);
+    entry.is_some_and(|entry| entry.at.is_some() && entry.create.is_some() && entry.read.is_none())
 }
 
 /// Whether `proposal` is another resource, which only shares operations with one that the mapping defines by naming its
