@@ -10,9 +10,10 @@ use super::attempt::Attempt;
 use super::key::{Key, is_only_parameter};
 use crate::lower::locked::attribute::RequestNeeds;
 use crate::lower::locked::entry::Changed;
+use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::request::binding::bind;
 use crate::lower::locked::role::{self, Role};
-use crate::model::{Operation, Resource};
+use crate::model::{AttributeMap, Operation, Presence, Resource};
 use std::collections::BTreeSet;
 
 /// Gives the requests of `resource` their locked form, except where the mapping has changed them. `key` says
@@ -50,6 +51,9 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
     }
     for follow_up in &mut resource.operations.then {
         bind(&mut follow_up.call, &locked_calls);
+        if !changed.has("then") {
+            keep_path_parameters(&mut follow_up.call, &resource.attributes, locked);
+        }
     }
     // `find` searches an object whose id is unknown. The inferred search stays if it gives the locked key.
     // `import` lists the attributes of the key.
@@ -59,6 +63,27 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
         resource.find = locked.find.clone().filter(is_documented);
     }
     resource.import.clone_from(&locked.import);
+}
+
+/// Keeps what fills the path of a locked follow-up request, for example if the API adds a property with the name of a
+/// parameter. Only a required attribute takes its place, because an existing configuration may not set any other.
+fn keep_path_parameters(call: &mut Operation, attributes: &AttributeMap, locked: &Resource) {
+    let mut locked_calls = locked.operations.then.iter().map(|request| &request.call);
+    let Some(locked_call) = locked_calls.find(|other| is_same_call(other, call)) else {
+        return;
+    };
+    for (parameter, address) in &mut call.path_parameters {
+        let is_required = locked
+            .attributes
+            .find(address)
+            .is_some_and(|attribute| attribute.presence == Presence::Required);
+        if !is_required
+            && let Some(locked_address) = locked_call.path_parameters.get(parameter)
+            && attributes.find(locked_address).is_some()
+        {
+            address.clone_from(locked_address);
+        }
+    }
 }
 
 /// Restores the requests on a copy of `inferred`, to learn what they will need of the merged attributes.
