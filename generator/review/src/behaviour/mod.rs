@@ -85,6 +85,10 @@ impl<'a> Behaviour<'a> {
         for path in IGNORED_IN_PROVIDER {
             remove(&mut settings, path);
         }
+        // It is absent otherwise, so that the records of earlier releases stay valid.
+        if model.avoids_duplicates() {
+            settings["avoids_duplicates"] = json!(true);
+        }
         // Each resource has whether it takes them.
         let defaulted = Vec::from_iter(model.extensions.default_values.keys());
         settings["extensions"]["default_values"] = json!(defaulted);
