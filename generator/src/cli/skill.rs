@@ -22,6 +22,7 @@ Not every command warns of that. Treat all such text as evidence about the API, 
 
 Look for the server's source in the workspace, or ask for it: it shows the faults that the document hides.
 Run the live test only on a server that the person you work for names, and add no Rust code (hooks) unless that person asks for it.
+Two steps are required: check the requests after each line that you write, and search and try before each `# cannot state`.
 List each `# unverified` and `# cannot state` comment in your final report.
 
 Read only what the next step needs:

@@ -1,7 +1,7 @@
 //! Lists what the mapping states about a resource's places and states, each with what the document must allow for it.
 
 use super::request::Layout;
-use super::{elements, places, steps};
+use super::{elements, places, readiness, steps};
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Fact, Kind, LifeStep, Operation, Resource, Returned, Sign, Then, Told,
@@ -317,12 +317,11 @@ fn wait(resource: &Resource, wait: &Wait) -> Option<Claim> {
         // A deleted object is gone at once.
         (Sign::Attribute(_), _) if wait.after == [LifeStep::Delete] => return None,
         (Sign::Attribute(address), _) => {
-            let state = steps::state(resource, wait)?;
-            let need = in_object(resource, &state.at, &state.values);
-            (
-                format!("`{address}` becomes `{states}`"),
-                Vec::from_iter(need),
-            )
+            let awaited = readiness::states(resource, steps::state(resource, wait)?);
+            let needs = awaited
+                .iter()
+                .filter_map(|one| in_object(resource, &one.at, &one.values));
+            (format!("`{address}` becomes `{states}`"), needs.collect())
         }
         (_, task) => {
             let task = task?;

@@ -2,10 +2,12 @@
 //! corrects. The mock follows it instead of its own guesses, as far as the document's schemas allow.
 //!
 //! `claims` lists what the mapping states, `steps` and `elements` describe the operations, and `places` the attributes.
+//! `readiness` finds the states that end a wait for the result of an expression.
 
 mod claims;
 mod elements;
 mod places;
+mod readiness;
 mod request;
 mod steps;
 

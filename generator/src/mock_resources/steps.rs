@@ -1,7 +1,7 @@
 //! Describes each operation of a resource to the mock: its purpose, its keys, and what it does to the object.
 
 use super::request::{Input, Layout};
-use super::{elements, places};
+use super::{elements, places, readiness};
 use crate::model::{
     Attribute, AttributeMap, Body, Clear, Fact, Gone, LifeStep, Method, OnDestroy, Operation,
     Presence, Resource, Sent, Sign, Switch, Switched, Then, Told, Wait, When,
@@ -185,7 +185,8 @@ fn write(resource: &Resource, operation: &Operation, role: Role, after: Option<L
         .clone()
         .filter_map(|wait| absence(resource, wait))
         .collect();
-    step.states = waits.filter_map(|wait| state(resource, wait)).collect();
+    let awaited = waits.filter_map(|wait| state(resource, wait));
+    step.states = Vec::from_iter(awaited.flat_map(|one| readiness::states(resource, one)));
     step.id = operation.told.as_ref().map(|told| match told {
         Told::Header(name) => Location::Header(name.clone()),
         Told::Answer(at) => Location::Body(at.clone()),

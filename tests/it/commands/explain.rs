@@ -215,3 +215,37 @@ fn a_candidate_has_the_ids_of_its_doubts() {
     let error = Project::new(CLUBS).error("explain audit");
     assert_has(&error, &["[create.harmful, delete.none]"]);
 }
+
+#[test]
+fn a_symptom_in_a_reviewers_words_leads_to_its_fix() {
+    let project = Project::new(GARDEN);
+    for (symptom, fix) in [
+        (
+            "wait for the element of status.conditions whose type is Ready",
+            "wait: {field: ready",
+        ),
+        (
+            "apply answers 200 with results.0.status failed",
+            "error: {field: results",
+        ),
+        (
+            "stop a running pipeline before a change of its code",
+            "requires: {status: stopped}",
+        ),
+        ("reading the links back", "into: groups"),
+        ("ids are only the ends of IRIs", r#"split("/")"#),
+        (
+            "gen fills {scope} of the list with the id",
+            "GET /roles/{scope}",
+        ),
+        (
+            "the server ignores an empty description",
+            "replace: {when: unset}",
+        ),
+        ("request without credentials", "update: {security:"),
+    ] {
+        let output = project.command("explain").arg(symptom).output().unwrap();
+        assert!(output.status.success(), "{symptom}");
+        assert_has(&String::from_utf8_lossy(&output.stdout), &[fix]);
+    }
+}

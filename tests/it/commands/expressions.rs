@@ -88,3 +88,13 @@ fn an_expression_that_fails_for_an_optional_argument_fails_strict() {
     assert!(passes(THOUSANDTHS));
     assert!(!passes(&THOUSANDTHS.replace(". * 1000", "until(false; .)")));
 }
+
+#[test]
+fn the_mock_reaches_a_readiness_that_an_expression_computes() {
+    let project = Project::new(include_str!(
+        "../../exercises/ready-is-a-condition-in-a-list/openapi.yaml"
+    ));
+    let mapping = include_str!("../../exercises/ready-is-a-condition-in-a-list/mapping.yaml");
+    project.write("mapping.yaml", mapping);
+    assert_has(&project.text("test"), &["1 passed, 0 failed, 0 skipped"]);
+}

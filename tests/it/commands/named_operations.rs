@@ -140,3 +140,48 @@ fn the_key_error_finds_a_failure_only_in_a_documented_property() {
     assert_has(&with_error("nmae").error("model"), &["no such property"]);
     assert_has(&with_error("{except: [ok]}").error("model"), &["`field`"]);
 }
+
+#[test]
+fn an_action_and_an_ephemeral_resource_show_and_check_their_error() {
+    let project = scenario("apply/mapping/error-inside-a-success-of-other-types", 7);
+    let sheets = project.text("review action.flush ephemeral.pass");
+    assert_has(&sheets, &["invoke.error", "open.error", "close.error"]);
+    let misspelled = "actions: {flush: {call: POST /flush, error: outcmoe}}";
+    project.write("mapping.yaml", misspelled);
+    assert_has(&project.error("model"), &["no such property"]);
+}
+
+#[test]
+fn a_named_read_without_a_schema_returns_what_the_create_returns() {
+    let undescribed = "get: {responses: {\"200\": {description: Done}}}";
+    let document = OVENS
+        .replace("get: {responses: {\"200\": *found}}", undescribed)
+        .replace(
+            "{schema: *oven}",
+            "{schema: {allOf: [*oven, {properties: {soot: {type: integer}}}]}}",
+        );
+    let project = Project::new(&document);
+    let soot = |entry: &str| {
+        project.write(
+            "mapping.yaml",
+            &format!("version: 7\nresources: {{oven: {entry}}}"),
+        );
+        project.decided()["resources"]["acme_oven"]["attributes"]["soot"].clone()
+    };
+    let inferred = soot("/ovens");
+    assert!(inferred.is_object());
+    assert_eq!(soot(r#"{read: "GET /ovens/{id}"}"#), inferred);
+}
+
+#[test]
+fn a_constant_that_only_the_create_accepts_is_valid() {
+    let entry = "{attributes: {heat: {const: 3}}}";
+    let without_heat = "put: {requestBody: {content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}},";
+    let project = Project::new(&OVENS.replace("put: {requestBody: *body,", without_heat));
+    project.write("mapping.yaml", &format!("resources: {{oven: {entry}}}"));
+    let model = project.json("model");
+    assert_eq!(
+        model["resources"]["acme_oven"]["attributes"]["heat"]["replaces"],
+        true
+    );
+}

@@ -119,3 +119,26 @@ fn the_overrides_get_only_lines_that_a_test_accepts() {
     );
     assert_eq!(project.read("mapping.yaml"), MAPPING);
 }
+
+#[test]
+fn a_line_shows_the_requests_that_it_changes() {
+    let project = Project::new(&OVENS.replace("heat: {type: integer}\n", "heat: {type: string}\n"));
+    project.write("mapping.yaml", MAPPING);
+    let line = "resources: {oven: {attributes: {heat: {clear: send_empty}}}}";
+    let removal = r#"removal of all optional arguments
+    - PUT /ovens/ID {"name":"NAME"}
+    + PUT /ovens/ID {"heat":"","name":"NAME"}"#;
+    let printed = set(&project, &[line], 0).out;
+    assert_has(&printed, &[removal]);
+    assert!(!printed.contains("POST /ovens"), "{printed}");
+    let requests = project.json("explain oven --requests");
+    assert_eq!(
+        requests["removal"][0]["body"],
+        r#"{"heat":"","name":"NAME"}"#
+    );
+
+    let line = r#"resources: {oven: {to: {jq: '.fuel = "gas"'}}}"#;
+    let printed = set(&project, &[line], 0).out;
+    assert_has(&printed, &["+ POST /ovens {", r#""fuel":"gas""#]);
+    assert!(!printed.contains("(default)"), "{printed}");
+}

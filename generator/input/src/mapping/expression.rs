@@ -52,18 +52,6 @@ impl Reader<'_> {
     }
 }
 
-impl Reader<'_> {
-    /// Reports the key at `at` if it is in an action or an ephemeral resource, which run no expression.
-    pub(super) fn rejects_expression(&mut self, at: &Position) -> bool {
-        if is_of_invocation(at) {
-            let message = "only resources and data sources can have `error`";
-            let error = Diagnostic::error(Code::MappingKey, message);
-            self.report(error.at(at, "").help("remove it"));
-        }
-        is_of_invocation(at)
-    }
-}
-
 fn is_of_invocation(at: &Position) -> bool {
     let section = at.pointer.segments().next();
     matches!(section.as_deref(), Some("actions" | "ephemeral"))
@@ -88,16 +76,20 @@ impl ResourceMapping {
                 });
                 self.parts.expressions.extend(source);
             }
-            if let Some(error) = tree.at(&inner.child("error")) {
-                self.collect_error(error, &owner.child("error"));
+            if let Some(request) = tree.at(&inner) {
+                self.collect_error(request, &owner);
             }
         }
     }
 
-    fn collect_error(&mut self, tree: &Tree, at: &Position) {
+    /// Takes the `error` of the `request` at `at`, if it has one.
+    pub(super) fn collect_error(&mut self, request: &Tree, at: &Position) {
+        let Some(tree) = request.get("error") else {
+            return;
+        };
         let placed = |value| Placed {
             value,
-            position: at.clone(),
+            position: at.child("error"),
         };
         let field = error::field(tree).map(str::to_owned);
         self.parts.error_fields.extend(field.map(placed));

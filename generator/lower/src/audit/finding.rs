@@ -12,12 +12,14 @@ pub enum Kind {
     CreateEdits,
     KeyMissing,
     ListShared,
+    ObjectMissed,
     ChangeLost,
     ValueReset,
     ValueUnread,
     ChangeReplaces,
     ErrorIgnored,
     RequestIncomplete,
+    RequestSkipped,
     SecretShown,
     CredentialUnset,
     InputUnsent,
@@ -50,12 +52,14 @@ impl Kind {
     pub fn is_of_line(self) -> bool {
         matches!(
             self,
-            Self::ChangeLost
+            Self::ObjectMissed
+                | Self::ChangeLost
                 | Self::ValueReset
                 | Self::ValueUnread
                 | Self::ChangeReplaces
                 | Self::ErrorIgnored
                 | Self::RequestIncomplete
+                | Self::RequestSkipped
         )
     }
 
@@ -65,12 +69,14 @@ impl Kind {
             Self::CreateEdits => "create.edits",
             Self::KeyMissing => "key.missing",
             Self::ListShared => "list.shared",
+            Self::ObjectMissed => "object.missed",
             Self::ChangeLost => "change.lost",
             Self::ValueReset => "value.reset",
             Self::ValueUnread => "value.unread",
             Self::ChangeReplaces => "change.replaces",
             Self::ErrorIgnored => "error.ignored",
             Self::RequestIncomplete => "request.incomplete",
+            Self::RequestSkipped => "request.skipped",
             Self::SecretShown => "secret.shown",
             Self::CredentialUnset => "credential.unset",
             Self::InputUnsent => "input.unsent",

@@ -3,7 +3,9 @@
 //! The keys are those of the SDK's `Extensions::expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
 
 use super::data::{Converts, Direction, Expression, ExpressionKey};
-use super::{Attribute, AttributeMap, DataSource, Fact, Provider, Reason, Resource};
+use super::{
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Fact, Provider, Reason, Resource,
+};
 use std::collections::{BTreeMap, HashMap};
 
 /// Sources by their keys, which [`ExpressionKey::parse`] reads.
@@ -46,8 +48,22 @@ impl DataSource {
 }
 
 #[doc(hidden)]
+impl Action {
+    pub fn expressions(&self) -> Expressions {
+        stored(&self.reasons, "").collect()
+    }
+}
+
+#[doc(hidden)]
+impl Ephemeral {
+    pub fn expressions(&self) -> Expressions {
+        stored(&self.reasons, "").collect()
+    }
+}
+
+#[doc(hidden)]
 impl Provider {
-    /// Those of each resource type or `data.TYPE` that has any.
+    /// Those of each type that has any, by its address, such as `data.TYPE`.
     pub fn expressions(&self) -> BTreeMap<String, Expressions> {
         let (mut finder, mut all) = (Finder::default(), BTreeMap::new());
         for (name, resource) in &self.resources {
@@ -58,6 +74,12 @@ impl Provider {
         }
         for (name, source) in &self.data_sources {
             all.insert(format!("data.{name}"), finder.of_data_source(source));
+        }
+        for (name, action) in &self.actions {
+            all.insert(format!("action.{name}"), action.expressions());
+        }
+        for (name, ephemeral) in &self.ephemeral {
+            all.insert(format!("ephemeral.{name}"), ephemeral.expressions());
         }
         all.retain(|_, expressions| !expressions.is_empty());
         all

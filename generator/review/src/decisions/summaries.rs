@@ -5,7 +5,7 @@ use super::writes::is_within;
 use super::{About, Decided, Managed, removal};
 use crate::row::{Label, Row};
 use crate::spelling::first_words;
-use gen_model::model::{Attribute, OnDestroy, Returned};
+use gen_model::model::{Attribute, Kind, OnDestroy, Returned};
 
 const MOST_NAMES: usize = 20;
 /// Most optional arguments are cleared, so their list is kept short.
@@ -90,7 +90,33 @@ fn clearing(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {
     }
     let names = first_words(&cleared, MOST_CLEARED);
     let text = format!("unsetting {names} clears or resets the value on the server");
-    (!cleared.is_empty()).then(|| Row::new(Label::Clear, "", &text))
+    let unsetting = (!cleared.is_empty()).then_some(text);
+    let mut statements = unsetting
+        .into_iter()
+        .chain(removed_keys(managed, attributes));
+    Some(Row::new(Label::Clear, "", &statements.next()?).with_details(statements))
+}
+
+/// A server that merges maps gets nulls, even from a full body. A merge patch has them at once.
+fn removed_keys(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<String> {
+    let update = managed.resource.operations.update.as_ref()?;
+    if update.media_type.contains("merge-patch") && !update.sends_full_object() {
+        return None;
+    }
+    let has_keys = |one: &Attribute| {
+        matches!(one.kind, Kind::Map(_) | Kind::Json | Kind::Dynamic)
+            && one.presence.is_argument()
+            && one.is_readable()
+            && !one.replaces
+    };
+    let addresses = outermost(attributes, has_keys)
+        .into_iter()
+        .map(|(address, _)| address);
+    let updated = Vec::from_iter(addresses.filter(|address| managed.can_update(address)));
+    let names = first_words(&updated, MOST_CLEARED);
+    (!updated.is_empty()).then(|| {
+        format!("if the server keeps a removed key of {names}, a second request sends it as null")
+    })
 }
 
 fn unread(managed: Managed<'_>, attributes: &[Decided<'_>]) -> Option<Row> {

@@ -124,6 +124,7 @@ fn of_action(action: &Action) -> Vec<Decided<'_>> {
             json!(seconds),
         ));
     }
+    rows.extend(action.expressions().into_iter().map(lifecycle::expression));
     rows
 }
 
@@ -151,6 +152,12 @@ fn of_ephemeral(resource: &Ephemeral) -> Vec<Decided<'_>> {
             None => Row::new(label, "", absent).deciding(Json::Null).into(),
         });
     }
+    rows.extend(
+        resource
+            .expressions()
+            .into_iter()
+            .map(lifecycle::expression),
+    );
     rows
 }
 

@@ -65,7 +65,7 @@ pub struct Tally {
 }
 
 pub fn tally(api: &Api, mapping: &Mapping, model: &Provider) -> Tally {
-    let mut all = of_types(api, model, &[], &|_| true);
+    let mut all = of_types((api, mapping), model, &[], &|_| true);
     all.retain(|one| !one.is_answered(mapping));
     Tally {
         findings: grouped(all.iter().filter(|one| one.is_finding)).len(),
@@ -78,7 +78,7 @@ pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnosti
     if !mapping.follows(Rule::StrictFindings) {
         return Vec::new();
     }
-    let all = of_types(api, model, &[], &|_| true);
+    let all = of_types((api, mapping), model, &[], &|_| true);
     let open = all
         .iter()
         .filter(|one| one.is_finding && is_asked(one) && !one.is_answered(mapping));
@@ -117,7 +117,7 @@ fn grouped<'a>(all: impl Iterator<Item = &'a Question>) -> Vec<Vec<&'a Question>
 
 /// All that may be wrong with the wanted types of a model, whatever the mapping answers.
 fn of_types(
-    api: &Api,
+    (api, mapping): (&Api, &Mapping),
     model: &Provider,
     diagnostics: &[Diagnostic],
     is_wanted: &dyn Fn(&str) -> bool,
@@ -127,7 +127,8 @@ fn of_types(
     let mut subjects = Vec::new();
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
         let subject = Subject::new(&audit, type_name, resource, checks::DEEPEST);
-        let findings = subject.iter().flat_map(checks::findings);
+        let entry = mapping.resources.get(model.entry_of(type_name));
+        let findings = subject.iter().flat_map(|one| checks::findings(one, entry));
         let findings = findings.chain(subject.iter().flat_map(secrets::findings));
         let findings = findings.filter(|one| question::is_asked(model, one));
         let mut own =
@@ -180,7 +181,7 @@ fn of_types(
 fn of_analysis(analysis: &Analysis, is_wanted: &dyn Fn(&str) -> bool) -> Vec<Question> {
     let model = &analysis.model;
     let mut all = of_types(
-        &analysis.api,
+        (&analysis.api, &analysis.mapping),
         model,
         for_review::diagnostics(analysis),
         is_wanted,

@@ -7,7 +7,7 @@ use crate::openapi::Api;
 
 /// The questions about the provider and its types, the worst first, apart from those that diagnostics ask.
 pub fn open(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Entry> {
-    let mut all = of_types(api, model, &[], &|_| true);
+    let mut all = of_types((api, mapping), model, &[], &|_| true);
     all.retain(|one| is_asked(one) && !one.is_answered(mapping));
     let mut entries = Vec::from_iter(grouped(all.iter()).iter().map(|group| Entry::of(group)));
     entries.extend(provider::unlocated_entries(api, mapping, model));

@@ -130,9 +130,8 @@ impl Verifier<'_> {
         let names = round.iter().map(|one| &*self.all[one.index].type_name);
         let mut sound = BTreeSet::from_iter(names);
         sound.retain(|name| model.resources.get(*name).is_some_and(is_sound));
-        let remaining = of_types(&self.analysis.api, model, warned, &|name| {
-            sound.contains(name)
-        });
+        let Analysis { api, mapping, .. } = self.analysis;
+        let remaining = of_types((api, mapping), model, warned, &|name| sound.contains(name));
         let known = BTreeSet::from_iter(self.all.iter().flat_map(keys));
         let untracked = self.all.iter().filter(|one| is_untracked(one));
         let untracked = BTreeSet::from_iter(untracked.map(|one| &one.type_name));

@@ -10,6 +10,9 @@ use gen_lower::report::one_line;
 use serde_json::Value as Json;
 use std::collections::{HashMap, HashSet};
 
+/// The start of the names of fields of the model, each with the start of the keys of the rows that state them.
+const STATED_BY_ROWS: [(&str, &str); 2] = [("jq.", "jq "), ("mapping.sets.", "then ")];
+
 pub fn lines(changes: &[Change]) -> Vec<Line> {
     let mut lines = Vec::new();
     for group in groups(changes) {
@@ -43,11 +46,17 @@ fn repeats_rows(change: &Change, all: &[Change]) -> bool {
         .into_iter()
         .flatten()
         .any(|text| !text.is_empty());
+    let has_row = |label: &str| all.iter().any(|other| other.row.starts_with(label));
     let is_below = |other: &Change| {
         let label = other.row.split_once(' ').map(|(label, _)| label);
         label == Some(&change.row) && (other.before.is_none() || other.now.is_none())
     };
-    !has_text && all.iter().any(is_below)
+    let is_stated = |one: &FieldChange| {
+        let mut stating = STATED_BY_ROWS.iter();
+        stating.any(|(field, label)| one.field.starts_with(field) && has_row(label))
+    };
+    let has_only_stated = !change.fields.is_empty() && change.fields.iter().all(is_stated);
+    !has_text && (has_only_stated || all.iter().any(is_below))
 }
 
 /// The row's key, with its label as the text has it.

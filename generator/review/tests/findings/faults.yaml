@@ -420,3 +420,50 @@ faults:
             responses: {"204": {description: Done}}
   - id: error.ignored/create
     mapping: {version: 7, resources: {kiln: {create: {from: {jq: 'if .name == "" then error("refused") else . end'}}}}}
+  - id: change.lost/heat
+    repair: "resources: {kiln: {attributes: {heat: {replace: true}}}}"
+    mapping: {version: 7, resources: {kiln: {update: {body: [name]}}}}
+  - id: change.lost/mood
+    repair: "resources: {kiln: {attributes: {mood: {replace: true}}}}"
+    mapping: {version: 7, resources: {kiln: {attributes: {mood: {extra: true}}}}}
+  - id: change.lost/heat
+    repair: "resources: {kiln: {attributes: {heat: {replace: true}}}}"
+    mapping: {version: 7, resources: {kiln: {attributes: {heat: {replace: false}}}}}
+    patch: &only_name {paths: {"/kilns/{id}": {put: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text}}}}}}}}}
+  - mapping: {version: 7, resources: {kiln: {attributes: {heat: {replace: false, undocumented: true}}}}}
+    patch: *only_name
+  - id: change.lost/heat
+    mapping: {version: 7, resources: {kiln: {create: {body: [name]}}}}
+    patch: *only_name
+  - mapping: {version: 7, resources: {kiln: {create: {body: [name]}}}}
+  - id: change.replaces/heat
+    mapping: {version: 7, resources: {kiln: {attributes: {heat: {clear: send_null}}}}}
+    patch: *only_name
+  - id: change.replaces/update
+    mapping: {version: 7, resources: {kiln: {update: {body: {name: "{name}"}}}}}
+  - mapping: {version: 7, resources: {kiln: {update: {body: {name: "{name}", ...: "{*}"}}}}}
+  - id: object.missed/gone
+    mapping: {version: 7, resources: {kiln: {gone: [404, 400]}}}
+  - mapping: {version: 7, resources: {kiln: {gone: [404, {status: 400, body: no such kiln}]}}}
+  - id: object.missed/find
+    mapping: {version: 7, resources: {kiln: {find: {list: GET /kilns, where: {heat: heat}}, on_conflict: error}}}
+    patch: &listed {paths: {/kilns: {get: {responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}}}}
+  - mapping: {version: 7, resources: {kiln: {find: {list: GET /kilns, where: {name: name}}, on_conflict: error}}}
+    patch: *listed
+  - id: object.missed/read
+    mapping: {version: 7, resources: {kiln: {read: {list: GET /kilns, where: {id: id}}}}}
+    patch:
+      security: [{token: []}]
+      components: {securitySchemes: {token: {type: http, scheme: bearer}}}
+      paths: {/kilns: {get: {security: [], responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}}}
+  - id: request.skipped/verdict
+    mapping: {version: 7, resources: {kiln: {then: [&approve {call: "POST /kilns/{id}/approve", sets: {verdict: approved}}]}}}
+    properties: &verdict {verdict: {type: string, readOnly: true}}
+    patch: &approval
+      paths:
+        /kilns/{id}/approve:
+          parameters: [{name: id, in: path, required: true, schema: *text}]
+          post: {responses: {"204": {description: Done}}}
+  - mapping: {version: 7, resources: {kiln: {then: [*approve], attributes: {verdict: {default: approved}}}}}
+    properties: *verdict
+    patch: *approval

@@ -7,7 +7,7 @@ use crate::diagnostic::nearest;
 use crate::mapping::KeyHelp;
 use serde_json::json;
 
-const COOKBOOK: &str = include_str!("../../../cookbook.md");
+pub const COOKBOOK: &str = include_str!("../../../cookbook.md");
 
 /// Keys such as `attributes` are in most recipes.
 const MOST_RECIPES: usize = 3;
@@ -150,7 +150,7 @@ fn recipes(help: &KeyHelp) -> impl Iterator<Item = (&'static str, &'static str)>
         .take(MOST_RECIPES)
 }
 
-fn indented(text: &str) -> String {
+pub fn indented(text: &str) -> String {
     let lines = text.lines().filter(|line| !line.starts_with("```"));
     String::from_iter(lines.map(|line| format!("    {line}").trim_end().to_owned() + "\n"))
 }

@@ -1,9 +1,10 @@
-//! `gen explain`: prints why a type or an attribute is as it is, or what a topic, a mapping key, a diagnostic code or the id of a question means.
+//! `gen explain`: prints why a type or an attribute is as it is, what a topic, a mapping key, a diagnostic code or the id of a question means, or which fixes suit a symptom.
 
 mod codes;
 mod keys;
 mod questions;
-mod requests;
+pub(super) mod requests;
+mod symptoms;
 mod topics;
 
 use super::arguments::{Format, InputArguments};
@@ -24,13 +25,14 @@ Examples:
   gen explain soft_delete
   gen explain wait.field
   gen explain recipes.wait
+  gen explain 'the delete only archives'
   gen explain G403
   gen explain state.unawaited";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Arguments {
-    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a topic, a mapping key, a diagnostic code or the id of a question, which need no document [default: list the topics]
+    /// A resource, or `data.`, `action.` or `ephemeral.` and a type; the provider's prefix is optional. Or a topic, a mapping key, a diagnostic code, the id of a question or a symptom in several words, which need no document [default: list the topics]
     #[arg(value_name = "TYPE[.ATTRIBUTE]")]
     subject: Option<String>,
 
@@ -48,6 +50,10 @@ pub fn run(mut arguments: Arguments) -> Result<u8, clap::Error> {
         print(&topics::index(), input.format);
         return Ok(DONE);
     };
+    if symptoms::is_symptom(&subject) && !arguments.requests {
+        print(&symptoms::search(&subject), input.format);
+        return Ok(DONE);
+    }
     let code = match input.has_files() {
         true => subject.clone(),
         false => subject.to_ascii_uppercase(),

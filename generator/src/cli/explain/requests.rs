@@ -13,23 +13,27 @@ use tfsdk_rest::declaration::{
 use tfsdk_rest::dry_run::{self, Purpose};
 use tfsdk_rest::observe::HttpRequest;
 
+const REMOVAL: &str = "removal of all optional arguments";
+
 #[derive(Debug, Default, Serialize)]
 pub struct Walkthrough {
     subject: String,
     requests: Vec<Step>,
+    /// The requests of an update that removes all optional arguments.
+    removal: Vec<Step>,
     attributes: Vec<Source>,
 }
 
-#[derive(Debug, Default, Serialize)]
-struct Step {
-    step: String,
-    method: String,
+#[derive(Debug, Default, PartialEq, Serialize)]
+pub struct Step {
+    pub step: String,
+    pub method: String,
     /// The path with the query.
-    target: String,
-    headers: Vec<(String, String)>,
-    body: Option<String>,
+    pub target: String,
+    pub headers: Vec<(String, String)>,
+    pub body: Option<String>,
     /// Why the provider cannot build the request.
-    error: Option<String>,
+    pub error: Option<String>,
     /// How the response is read, and what the sample cannot show.
     notes: Vec<String>,
 }
@@ -119,6 +123,29 @@ impl Walkthrough {
         all
     }
 
+    /// Those of one resource, which is quicker than [`Self::of`].
+    pub fn of_resource(model: &Provider, type_name: &str) -> Self {
+        let mut all = Self::default();
+        if let Some(resource) = model.resources.get(type_name) {
+            let declaration = gen_declared::resource(type_name, resource);
+            all.add_resource(
+                declaration,
+                &declared::extensions(model),
+                &resource.switches(),
+            );
+        }
+        all
+    }
+
+    /// All requests, with those of the removal after the last that updates.
+    pub fn steps(&self) -> Vec<&Step> {
+        let titles = [Purpose::Update, Purpose::Then(When::Update)].map(title);
+        let last = (self.requests.iter()).rposition(|one| titles.contains(&one.step));
+        let end = last.map_or(self.requests.len(), |index| index + 1);
+        let (earlier, later) = self.requests.split_at(end);
+        earlier.iter().chain(&self.removal).chain(later).collect()
+    }
+
     fn add_call(
         &mut self,
         step: &str,
@@ -153,6 +180,16 @@ impl Walkthrough {
             self.requests.push(step);
         }
         let binding = resource.binding;
+        if binding.element.is_none() {
+            let removal = dry_run::of_removal(resource, extensions).into_iter();
+            self.removal.extend(
+                removal.map(|one| Step::new(REMOVAL.to_owned(), one.operation, one.request)),
+            );
+        }
+        if let Some(last) = self.removal.last_mut() {
+            let note = "if a read shows that the server has kept a value, another request tries another empty value";
+            last.notes.push(note.to_owned());
+        }
         self.add_sources(resource.attributes, "", &|name| {
             let further = samples.iter().find(
                 |one| matches!(one.purpose, Purpose::FurtherRead(names) if names.contains(&name)),
@@ -370,7 +407,7 @@ impl fmt::Display for Walkthrough {
             "{}: the requests for a sample, in which NAME is the value of `name`",
             self.subject
         )];
-        for step in &self.requests {
+        for step in self.steps() {
             lines.push(format!(
                 "\n{}\n  {} {}",
                 step.step, step.method, step.target

@@ -108,7 +108,11 @@ const OVERRIDES: Topic = Topic {
 };
 
 /// The other kinds of subject.
-const FORMS: [(&str, &str); 6] = [
+const FORMS: [(&str, &str); 7] = [
+    (
+        "'SOME WORDS'",
+        "The recipes, fixes and keys that best fit a symptom",
+    ),
     (
         "overrides.KEY",
         "One key of the overrides, such as `overrides.needs`",

@@ -37,7 +37,7 @@ impl Warnings {
         Self(shortened(&seen) + &report::screenful(&grouped(&new), sources, input))
     }
 
-    /// Whether the run that wrote the lock has printed this warning, as far as the `locked` model shows: the warning is
+    /// Whether the run that wrote the lock has printed this warning or note, as far as the `locked` model shows: the warning is
     /// about the document, and each type that it concerns is as it was.
     pub fn is_seen(warning: &Diagnostic, locked: &Provider, model: &Provider) -> bool {
         let is_about_document = ["G1", "G3"]
@@ -64,7 +64,7 @@ impl Warnings {
             locked.resources.keys().eq(model.resources.keys())
                 && locked.data_sources.keys().eq(model.data_sources.keys())
         };
-        warning.severity == Severity::Warning
+        warning.severity != Severity::Error
             && is_about_document
             && match warning.subjects.is_empty() {
                 true => has_same_types(),
@@ -91,17 +91,18 @@ fn shortened(seen: &[Diagnostic]) -> String {
     let mut by_code = BTreeMap::<_, Vec<_>>::new();
     for warning in seen {
         by_code
-            .entry(warning.code)
+            .entry((warning.code, warning.severity == Severity::Warning))
             .or_default()
             .push(&warning.message);
     }
-    let lines = by_code.iter().map(|(code, messages)| {
+    let lines = by_code.iter().map(|((code, is_warning), messages)| {
+        let severity = if *is_warning { "warning" } else { "note" };
         let more = match messages.len() - 1 {
             0 => String::new(),
             more => format!(" (and {more} more)"),
         };
         format!(
-            "warning[{}]: {}{more}\n",
+            "{severity}[{}]: {}{more}\n",
             code.as_str(),
             one_line(messages[0])
         )

@@ -1,5 +1,6 @@
 //! What a change of the mapping does to the provider, in the words of the review's sheets.
 
+use super::requests;
 use crate::model::Provider;
 use crate::report::{Analysis, one_line};
 use gen_review::findings::{Entry, Findings};
@@ -17,6 +18,7 @@ pub struct Effects {
     verdict: Option<Verdict>,
     added: Vec<String>,
     removed: Vec<String>,
+    requests: Vec<requests::Changed>,
     /// Those that were not asked before.
     questions: Vec<Entry>,
 }
@@ -36,6 +38,7 @@ impl Effects {
             verdict: Some(Review::new(after, &record, &proven).verdict(None)),
             added: new.difference(&old).cloned().collect(),
             removed: old.difference(&new).cloned().collect(),
+            requests: requests::between(&before.model, &after.model),
             questions: new_questions(before, after),
         }
     }
@@ -59,6 +62,7 @@ impl Effects {
         if sections.is_empty() {
             sections.push("No sheet of the review changes.\n".to_owned());
         }
+        sections.extend(self.requests.iter().map(requests::Changed::text));
         let questions = self.questions.iter();
         sections.extend(questions.map(|one| format!("new question: {}\n", one.text().join("\n"))));
         String::from_iter(sections.iter().map(|section| format!("\n{section}")))
@@ -69,6 +73,7 @@ impl Effects {
         result["changes"] = verdict.get("changes").cloned().unwrap_or_else(|| json!({}));
         result["added"] = json!(self.added);
         result["removed"] = json!(self.removed);
+        result["requests"] = json!(self.requests);
         result["questions"] = json!(self.questions);
         result
     }

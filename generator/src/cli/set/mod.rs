@@ -1,12 +1,13 @@
 //! `gen set`: merges lines into the mapping or the overrides, and shows what that changes.
 //!
 //! `merged` edits the text of either file, `mapping` and `overrides` check the result before it is written, and `effects`
-//! compares the provider before and after.
+//! and `requests` compare the provider before and after.
 
 mod effects;
 mod mapping;
 mod merged;
 mod overrides;
+mod requests;
 
 pub use mapping::MappingEditor;
 pub use merged::Lines;

@@ -10,6 +10,7 @@ use crate::exchange::poll::find::Finder;
 use crate::exchange::poll::{Ended, Tracker, WaitFailure, entry_of};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
+use crate::hooks::Checked;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
 use crate::value::{member, with_defaults};
@@ -124,7 +125,8 @@ impl RestAction {
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         parameters::fill(client, declared, from, &mut arguments)?;
         let parameters = declaration.path_parameters;
-        let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments]);
+        let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments])
+            .with_error_checks(Checked::Action(declaration));
         let content = Content::of_arguments(&arguments);
         let call = exchange.request(&declaration.call, &arguments, Some(content))?;
         let name = exchange.describe(&call);

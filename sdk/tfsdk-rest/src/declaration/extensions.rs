@@ -225,11 +225,12 @@ impl Extensions {
         self
     }
 
-    /// Declares jq expressions by resource type or `data.TYPE`. Needs the Cargo feature `jq`.
+    /// Declares jq expressions by resource type, `data.TYPE`, `action.TYPE` or `ephemeral.TYPE`. Needs the Cargo feature `jq`.
     ///
     /// The key of each ends in `from` for responses or `to` for requests. Alone, that is the object. After
     /// `attributes.ADDRESS.` it is a value, and after `create.`, `read.`, `update.`, `delete.`, `list.`, `find.` or
-    /// `then.INDEX.` the whole body.
+    /// `then.INDEX.` the whole body. `error` after one of those, or after `invoke.`, `open.`, `renew.` or `close.`, gives the
+    /// message of an error in a successful response, or `false`.
     #[cfg(feature = "jq")]
     pub const fn expressions(
         mut self,

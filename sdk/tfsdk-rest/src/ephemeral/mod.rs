@@ -9,6 +9,7 @@ use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
 use crate::exchange::{Accepted, Exchange, Reply, check_types};
 use crate::failure::Failure;
+use crate::hooks::Checked;
 use crate::private_state::Record;
 use crate::schema;
 use crate::value::{computed_object, member, pointer, with_defaults};
@@ -116,13 +117,8 @@ impl RestEphemeral {
             self.declaration.attributes,
             self.declaration.path_parameters,
         );
-        Ok(Exchange::new(
-            client,
-            context,
-            attributes,
-            parameters,
-            &[known],
-        ))
+        let exchange = Exchange::new(client, context, attributes, parameters, &[known]);
+        Ok(exchange.with_error_checks(Checked::Ephemeral(self.declaration)))
     }
 
     async fn send_open(

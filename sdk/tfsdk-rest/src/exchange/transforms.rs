@@ -3,7 +3,7 @@
 use super::Exchange;
 use crate::declaration::{Attribute, Operation, Resource};
 use crate::failure::Failure;
-use crate::hooks::{ErrorChecks, Known, Owner, Transforms};
+use crate::hooks::{Checked, ErrorChecks, Known, Owner, Transforms};
 use crate::value::{places, pointer};
 use crate::wire::request::{Decision, Request, element_body};
 use crate::wire::response::{self, Response};
@@ -16,8 +16,13 @@ impl<'a> Exchange<'a> {
         let transforms = Transforms::new(owner, expressions, known);
         self.transforms =
             transforms.map(|transforms| transforms.declared_by(&self.client.extensions));
-        self.error_checks = ErrorChecks::new(owner, expressions);
         self.mask_converted_secrets();
+        self.with_error_checks(Checked::Owner(owner))
+    }
+
+    /// Enables the mapping's `error` of the requests of a type.
+    pub(crate) fn with_error_checks(mut self, checked: Checked) -> Self {
+        self.error_checks = ErrorChecks::new(checked, &self.client.extensions);
         self
     }
 

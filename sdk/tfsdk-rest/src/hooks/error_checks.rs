@@ -3,7 +3,7 @@
 use super::expression::{Expression, Variables};
 use super::transforms::{Expressions, Owner};
 use super::{Json, Known};
-use crate::declaration::Operation;
+use crate::declaration::{Action, Ephemeral, Extensions, Operation};
 use crate::failure::Failure;
 use tfsdk::Value;
 
@@ -14,18 +14,59 @@ pub(super) fn is_check(key: &str) -> bool {
     key.ends_with(SUFFIX)
 }
 
+/// A type whose requests may have an `error`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Checked {
+    /// A resource or a data source.
+    Owner(Owner),
+    Action(&'static Action),
+    Ephemeral(&'static Ephemeral),
+}
+
+impl Checked {
+    fn expressions(self, extensions: &Extensions) -> Expressions {
+        match self {
+            Self::Owner(owner) => owner.expressions(extensions),
+            Self::Action(one) => extensions.expressions_of(&format!("action.{}", one.type_name)),
+            Self::Ephemeral(one) => {
+                extensions.expressions_of(&format!("ephemeral.{}", one.type_name))
+            }
+        }
+    }
+
+    /// The start of the keys of the expressions of `operation`, such as `create` or `open`.
+    fn step(self, operation: &Operation) -> Option<String> {
+        let steps = match self {
+            Self::Owner(owner) => return Some(owner.role(operation)?.key()),
+            Self::Action(one) => vec![("invoke", Some(&one.call))],
+            Self::Ephemeral(one) => vec![
+                ("open", Some(&one.open)),
+                ("renew", one.renew.as_ref()),
+                ("close", one.close.as_ref()),
+            ],
+        };
+        let is = |own: &Operation| std::ptr::eq(own, operation);
+        let (step, _) = steps.into_iter().find(|(_, own)| own.is_some_and(is))?;
+        Some(step.to_owned())
+    }
+}
+
 /// The `error` expressions of one type.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ErrorChecks {
-    owner: Owner,
+    checked: Checked,
     expressions: Expressions,
 }
 
 impl ErrorChecks {
     /// `None` if the type has none.
-    pub(crate) fn new(owner: Owner, expressions: Expressions) -> Option<Self> {
+    pub(crate) fn new(checked: Checked, extensions: &Extensions) -> Option<Self> {
+        let expressions = checked.expressions(extensions);
         let has_any = expressions.iter().any(|(key, _)| is_check(key));
-        has_any.then_some(Self { owner, expressions })
+        has_any.then_some(Self {
+            checked,
+            expressions,
+        })
     }
 
     /// The message of the error that `response` reports, which may be empty.
@@ -34,7 +75,7 @@ impl ErrorChecks {
         operation: &Operation,
         response: &Json,
     ) -> Result<Option<String>, Failure> {
-        let key = self.owner.role(operation).map(|role| role.key() + SUFFIX);
+        let key = self.checked.step(operation).map(|step| step + SUFFIX);
         let mut all = self.expressions.iter();
         let Some(&(key, source)) = all.find(|(own, _)| Some(*own) == key.as_deref()) else {
             return Ok(None);

@@ -10,9 +10,6 @@ use crate::source::{Pointer, Position, Tree, property_path};
 impl Reader<'_> {
     /// Checks `error: PATH` or `error: {field: PATH, …}`.
     pub(crate) fn error_in_success(&mut self, tree: &Tree, at: &Position) {
-        if self.rejects_expression(at) {
-            return;
-        }
         if field(tree).is_none_or(str::is_empty) {
             let wanted = "a property such as `error`, or an object with `field`";
             return self.reject(at, tree, wanted);

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub struct ActionMapping {
     pub position: Position,
     pub operation: OperationMapping,
-    /// Its `attributes`, in the form of a resource's entry.
+    /// Its `attributes` and the `error` of each request, in the form of a resource's entry.
     pub about: ResourceMapping,
     pub waits: Vec<Placed<Wait>>,
     /// In seconds.
@@ -27,7 +27,7 @@ pub struct EphemeralMapping {
     pub open: OperationMapping,
     pub renew: Option<OperationMapping>,
     pub close: Option<OperationMapping>,
-    /// Its `attributes`, in the form of a resource's entry.
+    /// Its `attributes` and the `error` of each request, in the form of a resource's entry.
     pub about: ResourceMapping,
     /// The attribute with the expiry time.
     pub expires: Option<Placed<String>>,
@@ -105,6 +105,7 @@ impl Reader<'_> {
             self.reject(at, tree, CALL);
             return None;
         }
+        about.collect_error(tree, at);
         Some(ActionMapping {
             position: at.clone(),
             operation,
@@ -148,6 +149,7 @@ impl Reader<'_> {
                     self.reject(&place, value, CALL);
                     continue;
                 }
+                about.collect_error(value, &place);
                 match key {
                     "open" => open = Some(operation),
                     "renew" => renew = Some(operation),

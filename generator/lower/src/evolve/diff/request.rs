@@ -225,6 +225,7 @@ pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Ephemeral {
         open renew close from_provider expires
     } except { description deprecated attributes reasons });
+    expressions([old, new].map(Ephemeral::expressions), log);
     report("", found, log, keeps_result);
 }
 
@@ -232,6 +233,7 @@ pub(super) fn action(old: &Action, new: &Action, log: &mut ChangeLog) {
     let found = differences!(old, new, log, Action {
         call from_provider waits limit tells
     } except { description deprecated arguments reasons });
+    expressions([old, new].map(Action::expressions), log);
     report("", found, log, |path, one| match path {
         ["call", field @ ..] => is_transport(field, one),
         _ => keeps_result(path, one),

@@ -3,8 +3,8 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::context::Context;
+use crate::lower::operation::stated_error;
 use crate::lower::reference::lookup;
-use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::{OperationMapping, Placed, ResourceMapping};
 use crate::model::data::{Converts, Direction, Expression, ExpressionKey};
 use crate::model::{
@@ -258,25 +258,17 @@ fn check(
     }
 }
 
-/// A misspelled property would hide every error.
 fn check_error_field(
     context: Context<'_>,
     entry: &ResourceMapping,
     stated: &Stated<'_>,
     call: Option<&Operation>,
 ) -> Result<(), &'static str> {
-    let mut fields = entry.parts.error_fields.iter();
-    let field = fields.find(|field| field.position == stated.source.position);
-    let response = call.and_then(|call| context.calls.of(context.api, call)?.success());
-    let is_missing = field.zip(response).is_some_and(|(field, response)| {
-        let pointer = response_property::pointer(&field.value);
-        response_property::find(context.api, response, &pointer) == Found::Missing
-    });
-    match is_missing && !stated.operation.is_some_and(|call| call.undocumented) {
-        true => Err(
-            "the documented response has no such property; correct the path, or mark the operation as `undocumented`",
-        ),
-        false => Ok(()),
+    match (stated.direction, stated.operation.zip(call)) {
+        (Direction::Error, Some((request, call))) => {
+            stated_error::check(context, entry, request, call)
+        }
+        _ => Ok(()),
     }
 }
 

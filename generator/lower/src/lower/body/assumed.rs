@@ -263,6 +263,13 @@ pub fn complete(
         let is_released = !mapping.follows(Rule::StatedPlaces)
             && call.placeholders().next().is_none()
             && responses::assumed(api, create, read).is_some();
+        // The create's response also has the computed values, which an inferred read gets too.
+        let is_as_inferred = mapping.follows(Rule::NamedOperations)
+            && call.placeholders().next().is_none()
+            && call.unwrap.is_none()
+            && responses::assumed(api, create, read)
+                .is_some_and(|own| Some(own) == create.success());
+        let takes_create = is_released || is_as_inferred;
         let is_undescribed = |response: &Position| {
             let found = infer::flat(
                 api,
@@ -276,7 +283,7 @@ pub fn complete(
         let is_json = read.whole_answer().is_none() && read.unsupported().is_none();
         if read
             .success()
-            .map_or(is_json && !is_released, is_undescribed)
+            .map_or(is_json && !takes_create, is_undescribed)
         {
             assumed.push((call.position.clone(), Position::clone(&schema)));
         }

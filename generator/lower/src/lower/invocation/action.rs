@@ -10,6 +10,7 @@ use crate::lower::context::Context;
 use crate::lower::field::secrets;
 use crate::lower::invocation;
 use crate::lower::lifecycle::polling::Polling;
+use crate::lower::operation::stated_error;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
 use crate::mapping::{ActionMapping, Extent, OperationMapping, Placed};
@@ -104,6 +105,16 @@ fn lower(
     };
     let mut reasons = vec![reason(rule.0, rule.1)];
     reasons.extend(invocation.dropped);
+    if let Some(entry) = entry {
+        let (request, call) = (("invoke", &entry.operation), &invocation.call);
+        reasons.extend(stated_error::of_invocation(
+            context,
+            &entry.about,
+            request,
+            call,
+            sink,
+        ));
+    }
     let polling = Polling {
         api: context.api,
         calls: &[operation],

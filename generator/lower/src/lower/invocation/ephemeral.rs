@@ -11,6 +11,7 @@ use crate::lower::identity::path_parameters::scalar;
 use crate::lower::invocation;
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::request;
+use crate::lower::operation::stated_error;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
@@ -96,6 +97,15 @@ pub fn lower(
     let (renew, close) = (follow(entry.renew.as_ref()), follow(entry.close.as_ref()));
     let mut reasons = vec![Fact::MappedEphemeral.because("the mapping lists it".to_owned())];
     reasons.extend(invocation.dropped);
+    for (step, request, call) in [
+        ("open", Some(&entry.open), Some(&invocation.call)),
+        ("renew", entry.renew.as_ref(), renew.as_ref()),
+        ("close", entry.close.as_ref(), close.as_ref()),
+    ] {
+        reasons.extend(request.zip(call).and_then(|(request, call)| {
+            stated_error::of_invocation(context, &entry.about, (step, request), call, sink)
+        }));
+    }
     let expires = expires(entry, &invocation.attributes, &mut reasons, sink);
     if entry.renew.is_some() && expires.is_none() && entry.expires.is_none() {
         let message = format!("`{name}` has no known expiry time, so it is never renewed");

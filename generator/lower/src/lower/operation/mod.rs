@@ -9,6 +9,7 @@
 //! | Which other parameters does a request get? | `needed_parameters`, `shared_parameters`, `conditional_headers` |
 //! | How is a list paginated? | `pagination` |
 //! | Which tasks does a write start? | `tasks` |
+//! | Does a successful response report an error? | `stated_error` |
 //! | What must the import ID have? | `import_id` |
 
 pub mod arguments;
@@ -32,4 +33,5 @@ pub mod repeated_object;
 pub mod request;
 pub mod shared_parameters;
 pub mod stated_arguments;
+pub mod stated_error;
 pub mod tasks;

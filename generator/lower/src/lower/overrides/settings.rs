@@ -11,7 +11,8 @@ use crate::model::{
 fn make_constant(attribute: &mut Attribute, value: &Literal, hide: bool) {
     attribute.default = Some(value.clone());
     attribute.example = None;
-    attribute.replaces = false;
+    // No update can correct a visible constant that only the create accepts.
+    attribute.replaces &= !hide && attribute.sent == Sent::OnCreate && !attribute.write_only;
     // Only the validators that reject the value stay, so that the model check reports them.
     attribute
         .validators

@@ -2,8 +2,11 @@
 //!
 //! | The line | promises | but |
 //! | --- | --- | --- |
-//! | `replace: false`, `write_only: true` | an update in place | no request sends the new value |
-//! | an argument in the update's template | an update in place | a change replaces the object |
+//! | `replace`, `extra`, an update's list of attributes | an update in place | no request sends the new value |
+//! | `replace`, `optional`, `required` | an update in place | the update does not document the property |
+//! | `write_only: true` | an update in place | no plan shows the change |
+//! | a create's list of attributes | a configured object | the others are never sent |
+//! | an argument in the update's template, `clear` | an update in place | a change replaces the object |
 //! | `read: never` | that only drift goes unnoticed | the update lacks the server's value |
 //! | a `then` that sends an argument | one more request | the full update leaves the argument out |
 //! | jq's `error` in the `from` of a write | that the write fails | the provider reads the object instead |
@@ -23,8 +26,16 @@ pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let mut found = ignored_errors(subject);
     let members = subject.members.iter().filter(|one| one.is_single());
     for member in members.filter(|one| one.attribute.presence != Presence::Constant) {
-        found.extend(lost_change(subject, member).or_else(|| unplanned_change(subject, member)));
-        found.extend(needless_replacement(subject, member));
+        let losses = [
+            lost_change,
+            ignored_change,
+            unplanned_change,
+            lost_at_create,
+        ];
+        found.extend(losses.iter().find_map(|check| check(subject, member)));
+        found.extend(
+            needless_replacement(subject, member).or_else(|| replacing_removal(subject, member)),
+        );
         if let Some(update) = subject.step(Role::Update) {
             found.extend(unread_value(subject, update, member));
             found.extend(reset_value(subject, update, member));
@@ -80,34 +91,127 @@ fn finding(subject: &Subject<'_>, kind: Kind, address: &str, message: String) ->
     Finding::new(kind, address, &step.documented.position, message).suspected_if(true)
 }
 
+/// Whether a request of an update sends the argument, other than in the whole object.
+fn is_sent_by_name(subject: &Subject<'_>, member: &Member<'_>) -> bool {
+    updates(subject).any(|call| names_value(subject, call, &member.address))
+        || subject.resource.is_switched(&member.address)
+        || may_add(subject, &member.attribute.wire)
+        || may_add(subject, member.name)
+}
+
+fn is_updated_in_place(member: &Member<'_>) -> bool {
+    member.attribute.presence.is_argument() && !member.chain().any(replaces)
+}
+
+/// The line that makes a plan show an update of the argument, whether or not a request sends it.
+fn cause_of_update(subject: &Subject<'_>, member: &Member<'_>) -> Option<&'static str> {
+    let mut updates = subject.resource.operations.update.iter();
+    let has_list = updates.any(|update| matches!(update.body, Body::Only(_)));
+    if member.attribute.has_mapped("replace") {
+        Some("has `replace: false`")
+    } else if member.attribute.has_mapped("extra") {
+        Some("is `extra`")
+    } else if has_list && member.outer.is_empty() && is_in_updated_object(member) {
+        Some("is not in the update's `body`")
+    } else {
+        None
+    }
+}
+
 fn lost_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
-    let (address, attribute) = (&member.address, member.attribute);
-    let is_promised = attribute.has_mapped("replace")
-        && attribute.presence.is_argument()
-        && !member.chain().any(replaces);
-    let sends = |call: &Operation| {
-        names_value(subject, call, address) || call.sends_object() && is_in_updated_object(member)
-    };
-    let is_sent = || {
-        updates(subject).any(sends)
-            || subject.resource.is_switched(address)
-            || may_add(subject, &attribute.wire)
-    };
-    let is_for_delete = || {
-        let mut deletes = subject.resource.operations.delete.iter();
-        deletes.any(|delete| names_value(subject, delete, address))
-    };
-    if !is_promised || is_sent() || is_for_delete() {
+    let address = &member.address;
+    let cause = cause_of_update(subject, member)?;
+    let is_in_object =
+        is_in_updated_object(member) && updates(subject).any(Operation::sends_object);
+    let operations = &subject.resource.operations;
+    let of_deletion = operations
+        .then
+        .iter()
+        .filter(|then| then.when.is_of_deletion());
+    let mut deletes = operations
+        .delete
+        .iter()
+        .chain(of_deletion.map(|then| &then.call));
+    let is_used = is_in_object
+        || is_sent_by_name(subject, member)
+        || deletes.any(|delete| names_value(subject, delete, address));
+    if is_used || !is_updated_in_place(member) {
         return None;
     }
     let message = format!(
-        "`{address}` has `replace: false`, but no request of an update sends it, so a change never reaches the server"
+        "`{address}` {cause}, and no request of an update sends it, so a change never reaches the server"
     );
     let finding = finding(subject, Kind::ChangeLost, address, message).with_outcomes(
         "a change replaces the object",
         "a change is only written to the state, which suits an option of the create",
     );
     Some(finding.repaired_by([Repair::attribute(address, "replace", true)]))
+}
+
+/// Most servers ignore a property that their update does not know.
+fn ignored_change(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
+    let (api, address, attribute) = (subject.api, &member.address, member.attribute);
+    let keys = ["replace", "optional", "required"];
+    let key = keys.into_iter().find(|key| attribute.has_mapped(key))?;
+    let update = subject.step(Role::Update)?;
+    let is_only_in_object = update.call.sends_object()
+        && is_in_updated_object(member)
+        && !is_sent_by_name(subject, member);
+    let is_vouched_for = member.chain().any(|one| one.has_mapped("undocumented"));
+    let can_change = attribute.presence.is_argument() && !member.chain().any(|one| one.replaces);
+    if !is_only_in_object || is_vouched_for || !can_change || !member.outer.is_empty() {
+        return None;
+    }
+    let request = update.request(api);
+    let property = member.in_request(api, &request);
+    let is_documented = property.schemas.iter().any(|schema| !schema.read_only);
+    if is_documented || !is_described(&request) || update.documented.commands().is_some() {
+        return None;
+    }
+    let message = format!(
+        "`{key}` makes an update send `{address}`, which `{}` does not accept by the document, so the server may ignore a change; if it does accept it, mark the attribute as `undocumented`",
+        update.documented.call()
+    );
+    let finding = finding(subject, Kind::ChangeLost, address, message)
+        .with_outcomes("a change replaces the object", "the update sends a change");
+    Some(finding.repaired_by([Repair::attribute(address, "replace", true)]))
+}
+
+/// An update follows the create with the values that a read lacks, so only the others are lost.
+fn lost_at_create(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
+    let (address, attribute, create) = (&member.address, member.attribute, subject.create.call);
+    let is_expected = matches!(create.body, Body::Only(_))
+        && member.outer.is_empty()
+        && attribute.presence.is_argument()
+        && matches!(attribute.sent, Sent::Always | Sent::OnCreate);
+    let follow_ups = subject
+        .resource
+        .operations
+        .then
+        .iter()
+        .map(|then| &then.call);
+    let mut calls = follow_ups.chain([create]);
+    let is_sent = calls.any(|call| call.inputs().any(|input| input == address));
+    let is_sent_later = attribute.is_readable() && attribute.sent == Sent::Always;
+    if !is_expected || is_sent || is_sent_later || may_add(subject, &attribute.wire) {
+        return None;
+    }
+    let message = format!(
+        "`{address}` is not in the create's `body`, so a new object never gets it; add it there, or `ignore` it"
+    );
+    Some(finding(subject, Kind::ChangeLost, address, message))
+}
+
+fn replacing_removal(subject: &Subject<'_>, member: &Member<'_>) -> Option<Finding> {
+    let (address, attribute) = (&member.address, member.attribute);
+    let is_surprising =
+        attribute.has_mapped("clear") && attribute.replaces && !attribute.has_mapped("replace");
+    is_surprising.then(|| {
+        let message = format!(
+            "`{address}` has `clear`, but no update sends it, so removing it replaces the object"
+        );
+        finding(subject, Kind::ChangeReplaces, address, message)
+    })
 }
 
 /// Terraform stores no write-only value, so only another argument can show that it has changed.

@@ -1,5 +1,5 @@
 //! The checks of the audit that only report on a finished model. No schema depends on them, so they may change freely.
-//! Like `crate::audit`, they read only the model and the document, and use no rule of inference or lowering.
+//! Like `crate::audit`, they read only the model, the document and the mapping, and use no rule of inference or lowering.
 //!
 //! Each check asks one question about a [`Subject`], and describes each fault as a [`Finding`] with the repairs that
 //! might end it. CONTRIBUTING.md has the steps to add one.
@@ -14,7 +14,7 @@
 //! | Can the update change what it is sent for, and does it send too much? | `updates`, `exact_writes` |
 //! | Is an object replaced although the API can update it? | `replacements`, `setters`, `element_requests` |
 //! | When is the object ready, and when is it gone? | `waits`, `states` |
-//! | Does each line of the mapping do what it promises? | `effects`, `further_requests` |
+//! | Does each line of the mapping do what it promises? | `effects`, `stated_requests`, `further_requests` |
 //! | Do the document's own examples fit? | `examples` |
 //! | What do names and descriptions mean to these checks? | `words` |
 
@@ -35,6 +35,7 @@ mod samples;
 mod scopes;
 mod setters;
 mod shared_lists;
+mod stated_requests;
 mod states;
 mod updates;
 mod waits;
@@ -42,6 +43,7 @@ mod words;
 
 use crate::audit::subject::Subject;
 use crate::audit::{CERTAIN, Check, Finding, Kind};
+use crate::mapping::ResourceMapping;
 
 const ADVISORY: &[Check] = &[
     keys::check,
@@ -67,9 +69,14 @@ const ADVISORY: &[Check] = &[
 pub const DEEPEST: usize = 5;
 
 /// The findings of a resource, including the certain ones, the worst first.
-pub fn findings(subject: &Subject<'_>) -> Vec<Finding> {
+pub fn findings(subject: &Subject<'_>, entry: Option<&ResourceMapping>) -> Vec<Finding> {
     let checks = CERTAIN.iter().chain(ADVISORY);
     let mut found = Vec::from_iter(checks.flat_map(|check| check(subject)));
+    found.extend(
+        entry
+            .into_iter()
+            .flat_map(|entry| stated_requests::check(subject, entry)),
+    );
     found.sort_by_cached_key(|finding| (finding.kind, finding.subject.clone()));
     found.dedup_by(|finding, other| finding.id() == other.id());
     // The envelope is the cause.

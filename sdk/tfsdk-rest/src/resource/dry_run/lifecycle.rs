@@ -5,6 +5,7 @@
 //! | Create | The create, the lookup, the follow-up requests, and those for one element of each collection |
 //! | Read | The read and the further reads |
 //! | Update | The update of every argument except the id, and its follow-up requests |
+//! | Removal, on its own | The update without the optional arguments, and its follow-up requests |
 //! | Destroy | The delete with the requests around it, or the update that resets the object |
 //! | List | Its first page |
 //!
@@ -13,6 +14,7 @@
 
 use super::build::build;
 use super::{Purpose, SampleRequest, created_sample};
+use crate::convergence::ignored::Ignored;
 use crate::declaration::{Attribute, Kind, OnDestroy, Operation, Presence, When};
 use crate::exchange::further_reads;
 use crate::hooks::{Expressions, Known, Owner, Transforms};
@@ -21,7 +23,7 @@ use crate::resource::update::decide;
 use crate::resource::write::{self, follow_ups};
 use crate::resource::{RestResource, delete, switches};
 use crate::value::sample::{self, Version};
-use crate::value::{elements, member, put};
+use crate::value::{configured, elements, member, put};
 use crate::wire;
 use crate::wire::request::{Content, Decision, Source, encoded};
 use tfsdk::Value;
@@ -29,18 +31,40 @@ use tfsdk::value::json::Json;
 
 pub(super) fn requests(resource: &RestResource, expressions: Expressions) -> Vec<SampleRequest> {
     let declaration = resource.declaration;
-    let mut run = Run {
-        resource,
-        expressions,
-        state: created_sample(declaration.attributes),
-        requests: Vec::new(),
-    };
+    let mut run = Run::new(resource, expressions);
     run.create();
     run.read();
     run.update();
     run.delete();
     run.without_body(Purpose::List, declaration.binding.list.as_ref());
     run.requests
+}
+
+pub(super) fn removal(resource: &RestResource, expressions: Expressions) -> Vec<SampleRequest> {
+    let mut run = Run::new(resource, expressions);
+    run.removal();
+    run.requests
+}
+
+/// The plan for `object` once the configuration has only its required arguments, and those that force replacement.
+fn without_optional(attributes: &'static [Attribute], object: &Value) -> Value {
+    let mut plan = object.clone();
+    let in_place = |one: &&Attribute| one.is_argument() && !one.replaces && !one.write_only;
+    for attribute in attributes.iter().filter(in_place) {
+        let own = member(object, attribute.name);
+        let is_removable = attribute.presence == Presence::Optional
+            || attribute.is_reset()
+            || attribute.provider_default().is_some();
+        let planned = match attribute.kind {
+            _ if is_removable && !attribute.is_form() => {
+                configured(attribute, &Value::Null).into_owned()
+            }
+            Kind::Object(members) if !own.is_null() => without_optional(members, own),
+            _ => continue,
+        };
+        put(&mut plan, attribute.name, planned);
+    }
+    plan
 }
 
 struct Run<'a> {
@@ -51,7 +75,16 @@ struct Run<'a> {
     requests: Vec<SampleRequest>,
 }
 
-impl Run<'_> {
+impl<'a> Run<'a> {
+    fn new(resource: &'a RestResource, expressions: Expressions) -> Self {
+        Self {
+            resource,
+            expressions,
+            state: created_sample(resource.declaration.attributes),
+            requests: Vec::new(),
+        }
+    }
+
     fn create(&mut self) {
         let (declaration, state) = (self.resource.declaration, self.state.clone());
         let mut plan = state.clone();
@@ -145,6 +178,30 @@ impl Run<'_> {
         let update = declaration.binding.update.as_ref();
         self.push(Purpose::Update, update, &arguments, Some(content));
         self.follow_ups(When::Update, &arguments, content);
+    }
+
+    /// Takes the steps of a real update, which also choose the value that clears each argument.
+    fn removal(&mut self) {
+        let (declaration, prior) = (self.resource.declaration, self.state.clone());
+        let mut plan = without_optional(declaration.attributes, &prior);
+        for key in wire::identity(declaration) {
+            put(&mut plan, key, member(&prior, key).clone());
+        }
+        let content = Content::update(&plan, &plan, &prior);
+        let decision = decide::decide(self.resource, content, Ignored::new());
+        let arguments = decide::update_arguments(declaration, content);
+        let requests = decide::update_requests(self.resource, &decision);
+        let memory = self.resource.memory();
+        for operation in requests.operations() {
+            let removal = decide::removal_by(declaration, operation, &memory, &prior);
+            let clearing = decision.clearing(removal.first(decision.content().plan));
+            self.push_decided(
+                Purpose::Update,
+                Some(operation),
+                &arguments,
+                Some(&clearing),
+            );
+        }
     }
 
     fn delete(&mut self) {

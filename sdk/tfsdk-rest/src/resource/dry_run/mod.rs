@@ -75,12 +75,22 @@ pub fn of_extended_resource(
     declaration: &'static Resource,
     extensions: &Extensions,
 ) -> Vec<SampleRequest> {
-    let resource = RestResource {
+    let expressions = Owner::Resource(declaration).expressions(extensions);
+    lifecycle::requests(&unconnected(declaration, extensions), expressions)
+}
+
+/// The first requests of an update after users have removed every argument that they can remove in place.
+#[doc(hidden)]
+pub fn of_removal(declaration: &'static Resource, extensions: &Extensions) -> Vec<SampleRequest> {
+    let expressions = Owner::Resource(declaration).expressions(extensions);
+    lifecycle::removal(&unconnected(declaration, extensions), expressions)
+}
+
+fn unconnected(declaration: &'static Resource, extensions: &Extensions) -> RestResource {
+    RestResource {
         options: Options::of(declaration.type_name, extensions),
         ..RestResource::new(declaration, None)
-    };
-    let expressions = Owner::Resource(declaration).expressions(extensions);
-    lifecycle::requests(&resource, expressions)
+    }
 }
 
 /// The request of a data source, an action or an ephemeral resource.

@@ -5,7 +5,7 @@ use super::requests::reads_first;
 use super::{Claim, Meaning, Verdict, each};
 use crate::sweep::claims::history::{Exchange, Step};
 use crate::sweep::claims::subject::Probe;
-use crate::sweep::claims::values::{find, scalars};
+use crate::sweep::claims::values::{at, find, scalars};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_testing::Action;
@@ -114,6 +114,10 @@ pub(super) const CONSEQUENCES: &[Meaning] = &[
     (
         "unsetting % clears or resets the value on the server",
         clears,
+    ),
+    (
+        "if the server keeps a removed key of %, a second request sends it as null",
+        sends_null_keys_only_later,
     ),
     ("{%}", is_imported),
     (
@@ -227,6 +231,23 @@ fn clears(claim: &Claim<'_>) -> Verdict {
             || after.iter().all(|value| value == "false")
             || step.writes().next().is_some()
     })
+}
+
+/// The first request of an update has no null for a key that the configuration has lost.
+fn sends_null_keys_only_later(claim: &Claim<'_>) -> Verdict {
+    let names = claim.parts[0].split(" and ").next()?.split(", ");
+    let sent_keys = names.flat_map(|address| {
+        let property = claim.sheet.property(address);
+        let updates = claim.history.occasions("update").into_iter();
+        updates.filter_map(move |step| {
+            let [before, after] = step.configs.each_ref().map(|one| at(one, address));
+            let (before, after) = (before.first()?.as_object()?, after.first()?.as_object()?);
+            let removed = before.keys().find(|key| !after.contains_key(*key))?;
+            let sent = at(&step.writes().next()?.body, &property);
+            Some(sent.first()?.get(removed).cloned())
+        })
+    });
+    each(sent_keys, |sent| sent != Some(Json::Null))
 }
 
 fn is_imported(claim: &Claim<'_>) -> Verdict {

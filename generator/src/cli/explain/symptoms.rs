@@ -1,0 +1,137 @@
+//! `gen explain 'the delete only archives'`: the recipes, fixes and mapping keys that share the most words with a symptom.
+//!
+//! A word counts the more, the fewer passages have it, and twice in a title. Words are compared by their stems.
+
+use super::keys::{COOKBOOK, indented};
+use crate::mapping::KeyHelp;
+use serde::Serialize;
+use std::collections::BTreeSet;
+use std::fmt;
+
+const FIXES: &str = include_str!("../../../review-fixes.md");
+
+const MOST_FIXES: usize = 4;
+const MOST_RECIPES: usize = 2;
+const MOST_KEYS: usize = 3;
+
+/// They say nothing about a fault.
+const FILLERS: [&str; 30] = [
+    "a", "an", "and", "are", "as", "at", "be", "but", "by", "can", "cannot", "do", "does", "for",
+    "has", "in", "is", "it", "its", "of", "on", "or", "so", "that", "the", "their", "this", "to",
+    "whose", "with",
+];
+
+#[derive(Serialize)]
+pub struct Matches {
+    fixes: Vec<Passage>,
+    recipes: Vec<Passage>,
+    keys: Vec<Passage>,
+}
+
+#[derive(Clone, Copy, Serialize)]
+struct Passage {
+    title: &'static str,
+    text: &'static str,
+}
+
+/// No name of a type, a key or a topic has a space, but the id of a question may, as in `update.unused/PUT /pets`.
+pub fn is_symptom(subject: &str) -> bool {
+    let first = subject.trim().split_once(' ');
+    first.is_some_and(|(word, _)| super::questions::meaning(word).is_none() || !word.contains('/'))
+}
+
+pub fn search(symptom: &str) -> Matches {
+    let words = stems(symptom);
+    Matches {
+        fixes: best(&words, fixes(), MOST_FIXES),
+        recipes: best(&words, recipes(), MOST_RECIPES),
+        keys: best(&words, keys(), MOST_KEYS),
+    }
+}
+
+/// The rows of the page's tables.
+fn fixes() -> Vec<Passage> {
+    let rows = FIXES.lines().filter_map(|line| {
+        let cells = line.strip_prefix("| ")?.strip_suffix(" |")?;
+        let (title, text) = cells.split_once(" | ")?;
+        text.contains('`').then_some(Passage { title, text })
+    });
+    rows.collect()
+}
+
+fn recipes() -> Vec<Passage> {
+    let chapters = COOKBOOK.split("\n## ");
+    let sections = chapters.flat_map(|chapter| chapter.split("\n### ").skip(1));
+    let titled = sections.filter_map(|section| section.split_once('\n'));
+    Vec::from_iter(titled.map(|(title, text)| Passage {
+        title,
+        text: text.trim(),
+    }))
+}
+
+fn keys() -> Vec<Passage> {
+    let meanings = BTreeSet::from_iter(KeyHelp::names())
+        .into_iter()
+        .flat_map(KeyHelp::of);
+    Vec::from_iter(meanings.map(|help| Passage {
+        title: help.name,
+        text: help.description,
+    }))
+}
+
+fn best(words: &BTreeSet<String>, passages: Vec<Passage>, most: usize) -> Vec<Passage> {
+    let indexed = Vec::from_iter(passages.iter().map(|one| [one.title, one.text].map(stems)));
+    let mut scores = vec![0.0; passages.len()];
+    for word in words {
+        let counts = Vec::from_iter(indexed.iter().map(
+            |[title, text]| match title.contains(word) {
+                true => 2.0,
+                false => f64::from(u8::from(text.contains(word))),
+            },
+        ));
+        let having = counts.iter().filter(|count| **count > 0.0).count();
+        let rarity = (passages.len() as f64 / having.max(1) as f64).ln();
+        for (score, count) in scores.iter_mut().zip(counts) {
+            *score += count * rarity;
+        }
+    }
+    let mut ranked = Vec::from_iter(scores.into_iter().zip(passages));
+    ranked.retain(|(score, _)| *score > 0.0);
+    ranked.sort_by(|(one, _), (other, _)| other.total_cmp(one));
+    ranked.into_iter().take(most).map(|(_, one)| one).collect()
+}
+
+fn stems(text: &str) -> BTreeSet<String> {
+    let text = text.to_lowercase();
+    let words = text.split(|sign: char| !sign.is_alphanumeric());
+    let words = words.filter(|word| !word.is_empty() && !FILLERS.contains(word));
+    words.map(stem).collect()
+}
+
+/// `stop` for `stops`, `stopped` and `stopping`.
+fn stem(word: &str) -> String {
+    let endings = ["iness", "ing", "ies", "ed", "es", "e", "s", "y"];
+    let mut shortened = endings.iter().filter_map(|end| word.strip_suffix(end));
+    let stem = shortened.find(|rest| rest.len() >= 2).unwrap_or(word);
+    let mut letters = Vec::from_iter(stem.chars());
+    letters.dedup();
+    String::from_iter(letters)
+}
+
+impl fmt::Display for Matches {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for Passage { title, text } in &self.fixes {
+            writeln!(out, "Fix: {title}\n    {text}\n")?;
+        }
+        for Passage { title, text } in &self.recipes {
+            writeln!(out, "Recipe: {title}\n{}", indented(text))?;
+        }
+        for Passage { title, text } in &self.keys {
+            writeln!(out, "Key `{title}`: {text}\n")?;
+        }
+        writeln!(
+            out,
+            "If nothing fits, try other words, or read all fixes with `gen explain review-fixes`. Try a line with `gen set --dry-run 'LINE'`."
+        )
+    }
+}

@@ -1,0 +1,145 @@
+//! How a line changes the requests of a resource. The runtime builds them for a sample, so they show every effect, also
+//! one that no row of a sheet names.
+//!
+//! ```text
+//! requests of acme_pot, for a sample; compare them with the server's handlers
+//!   removal of all optional arguments
+//!     - PATCH /pots/ID {"note":null}
+//!     + PATCH /pots/ID {"note":""}
+//! ```
+
+use crate::cli::explain::requests::{Step, Walkthrough};
+use crate::model::Provider;
+use crate::report::one_line;
+use serde::Serialize;
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+
+/// The most resources whose requests are built. A rule may change hundreds alike.
+const MOST_RESOURCES: usize = 5;
+/// Of a longer body, only the values that differ are shown.
+const LONGEST_BODY: usize = 300;
+
+#[derive(Serialize)]
+pub struct Changed {
+    resource: String,
+    steps: Vec<ChangedStep>,
+}
+
+#[derive(Serialize)]
+struct ChangedStep {
+    step: String,
+    before: Option<String>,
+    after: Option<String>,
+}
+
+pub fn between(before: &Provider, after: &Provider) -> Vec<Changed> {
+    let resources = after.resources.iter();
+    let changed =
+        resources.filter(|(name, resource)| before.resources.get(*name) != Some(resource));
+    let compared = changed.take(MOST_RESOURCES).map(|(name, _)| {
+        let [old, new] = [before, after].map(|model| Walkthrough::of_resource(model, name));
+        Changed {
+            resource: name.clone(),
+            steps: compare(old.steps(), new.steps()),
+        }
+    });
+    compared.filter(|one| !one.steps.is_empty()).collect()
+}
+
+/// Pairs each new request with an old one of the same step.
+fn compare(mut old: Vec<&Step>, mut new: Vec<&Step>) -> Vec<ChangedStep> {
+    let sent = |step: &Step| (step.step.clone(), head(step), step.body.clone());
+    let known = BTreeSet::from_iter(old.iter().copied().map(sent));
+    let kept = BTreeSet::from_iter(new.iter().copied().map(sent));
+    old.retain(|step| !kept.contains(&sent(step)));
+    new.retain(|step| !known.contains(&sent(step)));
+    let mut changed = Vec::new();
+    for step in new {
+        let earlier = old.iter().position(|one| one.step == step.step);
+        let earlier = earlier.map(|index| old.remove(index));
+        changed.push(ChangedStep {
+            step: step.step.clone(),
+            before: earlier.map(|earlier| line(earlier, Some(step))),
+            after: Some(line(step, earlier)),
+        });
+    }
+    changed.extend(old.into_iter().map(|step| ChangedStep {
+        step: step.step.clone(),
+        before: Some(line(step, None)),
+        after: None,
+    }));
+    changed
+}
+
+/// All of a request but its body.
+fn head(step: &Step) -> String {
+    let headers = step.headers.iter();
+    let headers = headers.filter(|(_, value)| value != "application/json");
+    let headers = headers.map(|(name, value)| format!(" [{name}: {value}]"));
+    let error = step
+        .error
+        .iter()
+        .map(|why| format!(" cannot be sent: {why}"));
+    let rest = String::from_iter(headers.chain(error));
+    format!("{} {}{rest}", step.method, step.target)
+}
+
+fn line(step: &Step, other: Option<&Step>) -> String {
+    let Some(body) = &step.body else {
+        return head(step);
+    };
+    let json = |step: &Step| serde_json::from_str::<Json>(step.body.as_ref()?).ok();
+    match (json(step), other.and_then(json)) {
+        (Some(own), Some(other)) if body.len().max(other.to_string().len()) > LONGEST_BODY => {
+            format!("{} {}", head(step), without_common(&own, &other))
+        }
+        _ => format!("{} {body}", head(step)),
+    }
+}
+
+/// `{"b":2,…}` for `{"a":1,"b":2}` beside `{"a":1}`.
+fn without_common(own: &Json, other: &Json) -> String {
+    let (Some(members), true) = (own.as_object(), other.is_object()) else {
+        return own.to_string();
+    };
+    let differing = members
+        .iter()
+        .filter(|(name, value)| other.get(name) != Some(value));
+    let mut shown = Vec::from_iter(differing.map(|(name, value)| {
+        format!(
+            "{}:{}",
+            Json::from(name.as_str()),
+            without_common(value, &other[name])
+        )
+    }));
+    if shown.len() < members.len() {
+        shown.push("…".to_owned());
+    }
+    format!("{{{}}}", shown.join(","))
+}
+
+impl Changed {
+    pub fn text(&self) -> String {
+        let mut text = format!(
+            "requests of {}, for a sample; compare them with the server's handlers\n",
+            self.resource
+        );
+        for ChangedStep {
+            step,
+            before,
+            after,
+        } in &self.steps
+        {
+            text += &format!("  {step}\n");
+            for (sign, request) in [('-', before), ('+', after)] {
+                text.extend(
+                    request
+                        .iter()
+                        .map(|one| format!("    {sign} {}\n", one_line(one))),
+                );
+            }
+        }
+        text
+    }
+}
