@@ -128,3 +128,47 @@ fn a_line_that_the_user_has_removed_is_only_suggested() {
         "matt"
     );
 }
+
+#[test]
+fn the_dry_run_asks_for_the_values_of_a_singleton() {
+    let shop = Shop::start(|call| call.usual());
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Settings"]["properties"]["size"] =
+            json!({"type": "integer"});
+    });
+    shop.project.write(
+        "mapping.yaml",
+        "version: 6\nresources: {settings: /settings}",
+    );
+    let text = printed(&shop.project.output("settings --dry-run", 0));
+    assert!(
+        text.contains("`size` (settings): needs a value from you"),
+        "{text}"
+    );
+    assert!(!text.contains("`title` (settings)"), "{text}");
+}
+
+#[test]
+fn a_long_run_says_at_once_why_a_type_is_incomplete() {
+    let shop = vans("force: {type: boolean}", &[], |call| call.usual());
+    shop.project.edit_document(|document| {
+        for name in [
+            "ants", "bees", "cats", "dogs", "eels", "figs", "hats", "jars",
+        ] {
+            for end in ["", "/{id}"] {
+                let item = document["paths"][format!("/shelves{end}")].clone();
+                document["paths"][format!("/{name}{end}")] = item;
+            }
+        }
+    });
+    let output = shop.project.output("--yes", 0);
+    let progress = String::from_utf8_lossy(&output.stderr);
+    let mut lines = progress
+        .lines()
+        .skip_while(|line| !line.contains("shop_van: incomplete"));
+    let reason = lines.nth(1).unwrap_or_default();
+    assert!(
+        reason.contains("not verified: `force`: needs a value from you"),
+        "{progress}"
+    );
+}

@@ -16,6 +16,7 @@ mod locked;
 mod nested_references;
 mod observed;
 mod obstacles;
+mod order;
 mod own_code;
 mod passes;
 mod proof;

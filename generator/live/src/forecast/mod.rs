@@ -226,11 +226,14 @@ fn add_fixture(planner: &Planner, type_name: &str, fixtures: &mut BTreeSet<Strin
 fn lacks(planner: &Planner, sampler: &Sampler) -> Vec<(String, Lack)> {
     let test_plan = sampler.test_plan;
     let config = sampler.configuration().unwrap_or_default();
+    let is_shared = test_plan.is_singleton() && !test_plan.is_nested();
     let mut changed = Vec::new();
     for path in candidates(test_plan) {
         let configured = body::get(&config, &path);
+        let may_change_freely = !is_shared || body::mentions(configured, MARKER);
         let value = sampler
             .probe(&path)
+            .filter(|probe| may_change_freely || probe.suits_singleton())
             .and_then(|probe| probe.new_value(configured, None, MARKER));
         changed.extend(value.map(|value| (path, value)));
     }

@@ -43,6 +43,7 @@ impl Lifecycle<'_> {
         let names = name.map(|path| vec![path.clone()]).collect();
         if !(self.change_groups([paths].into()).await
             && self.apply_subsets().await
+            && self.reorder_lists().await
             && self.change_groups(names).await)
         {
             return false;

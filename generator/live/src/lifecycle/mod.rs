@@ -11,6 +11,7 @@
 //! | Is the plan empty after an import? | `import` |
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
 //! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
+//! | Does the server keep the order of a list? | `order` |
 //! | Does a destroy delete the object? | `destroy` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
 //! | Does the provider wait until a write has finished? | `wait` |
@@ -31,6 +32,7 @@ mod groups;
 mod import;
 mod listed_values;
 mod lists;
+mod order;
 mod raw_reads;
 mod removal_result;
 mod remove;

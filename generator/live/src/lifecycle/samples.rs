@@ -83,9 +83,7 @@ impl Lifecycle<'_> {
             // first write had to make up are changed.
             let is_made_up =
                 body::mentions(body::get(&self.base, path), &self.context.server.token);
-            probe.is_some_and(|one| {
-                self.original.is_none() || one.is_text() || one.is_given || is_made_up
-            })
+            probe.is_some_and(|one| self.original.is_none() || one.suits_singleton() || is_made_up)
         });
         let references = test_plan.references.keys().map(String::as_str);
         let references = references.filter(|path| self.reference(path).is_some());
@@ -96,7 +94,7 @@ impl Lifecycle<'_> {
     }
 
     /// The type that the argument refers to, if the test may point it at another object.
-    fn reference(&self, path: &str) -> Option<Reference> {
+    pub(super) fn reference(&self, path: &str) -> Option<Reference> {
         let test_plan = self.test_plan;
         let reference = test_plan.references.get(path).cloned()?;
         let may_change =

@@ -16,14 +16,10 @@ impl Lifecycle<'_> {
     pub(super) async fn apply_subsets(&mut self) -> bool {
         let mut paths = self.sampled_paths();
         paths.retain(|path| self.has_passed_update(path) && !self.changes_others(path));
-        let recorded = self.context.recorded.get(&self.test_plan.type_name);
-        let was_proven = |path: &String| {
-            recorded.is_some_and(|all| !all.is_stale && all.proven.contains_key(path))
-        };
         if !self.is_screening
             || self.outcome.has_interplay
             || paths.len() < 2
-            || paths.iter().all(was_proven)
+            || paths.iter().all(|path| self.is_recorded(path))
         {
             return true;
         }
@@ -60,6 +56,12 @@ impl Lifecycle<'_> {
         // These updates mix removals with new values, so they do not show which argument an adaptation is for.
         self.outcome.adaptations = adaptations;
         is_usable
+    }
+
+    /// Whether a fresh record has the argument as proven.
+    pub(super) fn is_recorded(&self, path: &str) -> bool {
+        let recorded = self.context.recorded.get(&self.test_plan.type_name);
+        recorded.is_some_and(|all| !all.is_stale && all.proven.contains_key(path))
     }
 
     pub(super) fn has_passed_update(&self, path: &str) -> bool {

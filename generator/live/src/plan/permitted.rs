@@ -16,6 +16,4 @@ pub(crate) struct Listed {
 pub(crate) struct Permitted {
     pub listed: Vec<Listed>,
     pub ignored: Vec<Listed>,
-    /// Whether hooks run, whose requests no list can foresee.
-    pub has_hooks: bool,
 }

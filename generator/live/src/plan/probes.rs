@@ -70,6 +70,11 @@ impl Probe {
         self.class == Class::Text && !self.path.contains('.')
     }
 
+    /// Whether it may change a singleton that existed before the test, on which others rely.
+    pub fn suits_singleton(&self) -> bool {
+        self.is_text() || self.is_given
+    }
+
     /// Whether its values are the members of an enumeration.
     pub fn is_choice(&self) -> bool {
         self.class == Class::Choice && !self.is_given

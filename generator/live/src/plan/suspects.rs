@@ -37,6 +37,12 @@ impl Changes {
         *known = sample.max(*known);
     }
 
+    /// The arguments that the object was sent after its first configuration.
+    pub fn of_object(&self, marker: &str) -> Vec<String> {
+        let changes = self.0.get(marker).into_iter();
+        changes.flat_map(BTreeMap::keys).cloned().collect()
+    }
+
     /// The arguments of `type_name` to leave out. `stuck` has the type and the marker of each undeletable object.
     ///
     /// Nothing shows which change was the cause; even a reverted one may be.

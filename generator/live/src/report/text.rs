@@ -173,8 +173,11 @@ impl Status {
 }
 
 impl ResourceReport {
-    /// The remedy or the evidence of its first failure, unless another resource has shown the same.
+    /// The remedy or the evidence of its first failure, or why it is incomplete, unless another resource has shown the same.
     pub(super) fn first_evidence(&self, causes: &Causes) -> Vec<String> {
+        if self.verdict == Status::Incomplete {
+            return untried(self, causes).into_iter().take(1).collect();
+        }
         let mut problems = self.problems().map(|(_, problem)| problem);
         let first = problems.find(|one| one.fault != Fault::Parent && !causes.is_shared(one));
         first

@@ -3,7 +3,7 @@
 use super::history::deletion_mark;
 use super::route::is_below;
 use super::{Lookup, Object, Server, Stage};
-use crate::body::{self, members};
+use crate::body::{self, Member, members};
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_conventions::Template;
@@ -13,17 +13,28 @@ const POLL: Duration = Duration::from_millis(200);
 const LONGEST_POLL: Duration = Duration::from_secs(2);
 /// How long an object whose create was not confirmed may take to appear.
 const APPEARANCE: Duration = Duration::from_secs(10);
+/// The noun comes first.
+const DELETING: [&str; 5] = [
+    "deletion",
+    "deleting",
+    "terminating",
+    "destroying",
+    "removing",
+];
 
+/// Whether it has a status such as `"state": "deleting"`, or a property such as `deletionTimestamp` with a value. A flag
+/// such as `deletion_protection` is a setting.
 fn is_deleting(object: &Json) -> bool {
-    [
-        "deleting",
-        "deletion",
-        "terminating",
-        "destroying",
-        "removing",
-    ]
-    .iter()
-    .any(|word| body::mentions(object, word))
+    let has_word = |text: &str, words: &[&str]| {
+        let text = text.to_lowercase();
+        words.iter().any(|word| text.contains(word))
+    };
+    let is_sign = |member: &Member| match member.value {
+        Json::Bool(true) => has_word(&member.key(), &DELETING[1..]),
+        value => !body::is_empty(value) && has_word(&member.key(), &DELETING),
+    };
+    let mut texts = body::texts(object).into_iter();
+    texts.any(|text| has_word(text, &DELETING)) || members(object).iter().any(is_sign)
 }
 
 impl Object {
@@ -367,6 +378,28 @@ impl Server {
                 }
             }
             pause = (pause * 3 / 2).min(LONGEST_POLL);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_deleting;
+    use serde_json::json;
+
+    #[test]
+    fn a_setting_about_deletion_is_no_deletion() {
+        for (object, expected) in [
+            (json!({"status": {"phase": "Terminating"}}), true),
+            (
+                json!({"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}),
+                true,
+            ),
+            (json!({"is_deleting": true}), true),
+            (json!({"is_deleting": false, "deletion_time": null}), false),
+            (json!({"deletion_protection": true}), false),
+        ] {
+            assert_eq!(is_deleting(&object), expected, "{object}");
         }
     }
 }

@@ -26,7 +26,7 @@ impl Server {
     /// The list lacks this write.
     pub(super) fn expect_listed(&self, request: &HttpRequest) -> Result<(), String> {
         match self.run.permitted.get() {
-            Some(all) if !all.has_hooks && !self.is_among(request, &all.listed) => {
+            Some(all) if !self.is_among(request, &all.listed) => {
                 Err("it is not among the operations that `--dry-run` lists".to_owned())
             }
             _ => Ok(()),

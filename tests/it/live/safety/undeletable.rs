@@ -67,3 +67,39 @@ fn an_enum_value_is_not_repeated_although_it_was_taken_back() {
     let schema = json!({"type": "string", "enum": ["final", "draft"]});
     check(Latch::Lasts, &schema, "final".into());
 }
+
+#[test]
+fn a_protection_is_turned_off_although_another_value_cannot_go_back() {
+    let properties = json!({
+        "name": {"type": "string"},
+        "size": {"type": "integer", "default": 10},
+        "protected": {"type": "boolean", "default": false},
+    });
+    let shop = shop_of(&properties, &["name"], |call| {
+        let stored = call.objects.get(call.path).cloned().unwrap_or_default();
+        if call.method == "DELETE" && stored["protected"] == true {
+            return (409, json!({"message": "it is protected"}));
+        }
+        if call.method == "POST" && call.body["size"].is_null() {
+            call.body["size"] = 10.into();
+        }
+        let size = call
+            .body
+            .get("size")
+            .map(|size| size.as_u64().unwrap_or(10));
+        if call.method == "PATCH" && size.is_some() && size < stored["size"].as_u64() {
+            return (422, json!({"message": "size can only grow"}));
+        }
+        call.usual()
+    });
+    let rules = "rules: [{match: 'van:protected', values: [true, false]}, {match: 'van:size', values: [20, 30]}]";
+    let report = shop.project.overridden("van", rules, 1);
+    assert_eq!(report["leftovers"], json!([]), "{report}");
+    let checks = &report["resources"]["shop_van"]["arguments"]["protected"];
+    assert_eq!(
+        [&checks["create"], &checks["remove"]],
+        ["proven"; 2],
+        "{report}"
+    );
+    shop.assert_untouched();
+}

@@ -68,7 +68,7 @@ impl Experiment<'_> {
             let test_values = self
                 .fixture
                 .test_values(&self.object.instance.marker, &path);
-            if test_values.is_some_and(|values| values.is_text() || values.is_given)
+            if test_values.is_some_and(|values| values.suits_singleton())
                 && let Some(value) = self.new_test_value(&path)
             {
                 self.measure_argument(&path, value).await;

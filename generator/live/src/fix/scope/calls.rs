@@ -40,9 +40,6 @@ impl Searches {
         let fixtures = created
             .iter()
             .flat_map(|name| self.of_resource(analysis, name));
-        let mut resources = created
-            .iter()
-            .filter_map(|name| analysis.model.resources.get(*name));
         let ignored = Ignored::new(analysis);
         let operations = analysis.api.operations.iter();
         Permitted {
@@ -51,7 +48,6 @@ impl Searches {
                 .filter(|one| ignored.has(one))
                 .map(documented)
                 .collect(),
-            has_hooks: resources.any(|resource| !resource.hooks.is_empty()),
         }
     }
 
