@@ -36,7 +36,10 @@ fn a_server_that_reorders_a_list_fails_until_fix_has_written_the_line() {
     for store in [sorts, keeps_places] {
         let shop = with_lists(store);
         let report = shop.project.overridden("van", RULES, 1);
-        assert_eq!(report["failed"], 1, "{report}");
+        for name in ["stops", "shelf_ids"] {
+            let checks = &report["resources"]["shop_van"]["arguments"][name];
+            assert_eq!(checks["update"]["failed"], "reordered", "{report}");
+        }
 
         let report = shop.project.overridden("van --fix", RULES, 0);
         assert_eq!(

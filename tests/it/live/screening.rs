@@ -165,3 +165,62 @@ fn a_size_that_only_grows_replaces_nothing_and_is_left_to_the_server() {
         "{report}"
     );
 }
+
+#[test]
+fn drift_is_proven_for_a_size_that_cannot_go_back() {
+    let shop = vans("size: {type: integer, minimum: 10}", &[], |call| {
+        let stored = call
+            .objects
+            .get(call.path)
+            .and_then(|van| van["size"].as_u64());
+        match call.body["size"].as_u64() {
+            Some(size) if Some(size) < stored => return (422, json!("size can only grow")),
+            None if call.method == "POST" => call.body["size"] = 10.into(),
+            _ => {}
+        }
+        call.usual()
+    });
+    let mapping = "version: 6\nresources: {van: {attributes: {size: {default: server}}}}";
+    shop.project.write("mapping.yaml", mapping);
+    let report = shop
+        .project
+        .overridden("van", "rules: [{match: 'van:size', values: [20]}]", 0);
+    let van = &report["resources"]["shop_van"];
+    assert_eq!(van["verdict"], "passed", "{report}");
+    assert!(
+        van["notes"]
+            .to_string()
+            .contains("refused to change the value back"),
+        "{report}"
+    );
+}
+
+#[test]
+fn a_singleton_gets_the_line_that_clears_its_list() {
+    let shop = Shop::start(|call| {
+        if let Some(body) = call.body.as_object_mut() {
+            body.retain(|_, value| !value.is_null());
+        }
+        call.usual()
+    });
+    shop.store()
+        .insert("/settings".to_owned(), json!({"networks": [], "size": 3}));
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Settings"]["properties"] = json!({
+            "networks": {"type": "array", "nullable": true, "uniqueItems": true, "default": [], "items": {"type": "string"}},
+            "size": {"type": "integer", "default": 3},
+        });
+        let item = document["paths"]["/settings"].as_object_mut().unwrap();
+        let update = item.remove("put").unwrap();
+        item.insert("patch".to_owned(), update);
+    });
+    let mapping = "version: 7\nresources: {settings: /settings}";
+    shop.project.write("mapping.yaml", mapping);
+    let rules = "rules: [{match: 'settings:networks', values: [[a], [b]]}, {match: 'settings:size', values: [4, 5]}]";
+    let report = shop.project.overridden("settings --fix", rules, 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    assert_eq!(
+        shop.objects()["/settings"],
+        json!({"networks": [], "size": 3})
+    );
+}

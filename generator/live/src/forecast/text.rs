@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 pub const SKIP_VARIANT: &str = "skip: another run tests this variant";
 
 const MOST_SHOWN: usize = 10;
+const MOST_CHOICES: usize = 10;
 const LONGEST_DESCRIPTION: usize = 120;
 
 const HEAD: &str = "\
@@ -175,7 +176,10 @@ pub(super) fn hint(attribute: &Attribute) -> String {
             .chars()
             .take(LONGEST_DESCRIPTION),
     );
-    let kind = type_name(&attribute.kind);
+    let kind = match crate::plan::choices(attribute) {
+        Some(all) if all.len() <= MOST_CHOICES => format!("one of {}", one_line(&all.join(", "))),
+        _ => type_name(&attribute.kind),
+    };
     if description.is_empty() {
         kind
     } else {

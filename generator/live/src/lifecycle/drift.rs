@@ -9,6 +9,13 @@ use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
+/// The subject at one moment.
+pub(super) struct Snapshot {
+    state: State,
+    attributes: Json,
+    config: Json,
+}
+
 impl Lifecycle<'_> {
     /// Simulates drift: applies each sample's second value, then puts back the earlier state. The next plan must show
     /// the change, and its apply must revert it.
@@ -54,6 +61,40 @@ impl Lifecycle<'_> {
         self.record_failure(Step::Drift, samples, noticed)?;
         let repaired = self.update(&own).await;
         self.record_failure(Step::Drift, samples, repaired)
+    }
+
+    pub(super) fn snapshot(&self) -> Snapshot {
+        Snapshot {
+            state: self.fixture.terraform.state(&self.subject.address),
+            attributes: self.state(),
+            config: self.subject.config.clone(),
+        }
+    }
+
+    /// For a value that cannot go back, such as a size that only grows: to the `earlier` state, its update is drift.
+    pub(super) async fn drift_since(&mut self, mut earlier: Snapshot, sample: &Sample) {
+        let path = &sample.path;
+        let is_open = self
+            .outcome
+            .cell(Step::Drift, path)
+            .is_some_and(Cell::is_open);
+        // Without an earlier value in the state, the plan would show a change even if the provider read nothing.
+        let value = body::get(&earlier.attributes, path);
+        if is_open && !value.is_null() {
+            body::set(&mut earlier.config, path, value.clone());
+            let (current, samples) = (self.snapshot(), std::slice::from_ref(sample));
+            // If the plan fails, the check stays open.
+            let _ = self
+                .expect_drift_in_plan(samples, earlier.state, earlier.config)
+                .await;
+            self.fixture
+                .terraform
+                .set_state(&self.subject.address, current.state);
+            self.subject.config = current.config;
+        }
+        if self.outcome.is_proven(Step::Drift, path) {
+            self.outcome.note(format!("a plan shows drift in `{path}`, but the server has refused to change the value back"));
+        }
     }
 
     pub(super) fn is_visible(&self, path: &str) -> bool {

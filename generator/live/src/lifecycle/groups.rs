@@ -232,6 +232,7 @@ impl Lifecycle<'_> {
         if samples.is_empty() {
             return Ok(());
         }
+        let earlier = self.snapshot();
         for part in <[_; 2]>::from(changed.split_at(changed.len().min(1))) {
             let result = self.update(part).await;
             self.record_failure(
@@ -255,6 +256,9 @@ impl Lifecycle<'_> {
         match self.drift(samples).await {
             // The removal can still be tried.
             Err(failure) if samples.len() == 1 => {
+                if failure.cause == Cause::Rejected {
+                    self.drift_since(earlier, &samples[0]).await;
+                }
                 let is_ready = self
                     .restore_config(config.clone(), Some(failure.clone()))
                     .await;

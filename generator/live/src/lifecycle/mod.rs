@@ -171,6 +171,7 @@ pub async fn run(
                 _ => None,
             },
             own_steps: own_steps.map(|(path, step)| (path.clone(), step)).collect(),
+            is_singleton: test_plan.is_singleton(),
             ..Outcome::default()
         },
     };

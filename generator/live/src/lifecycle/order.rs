@@ -23,7 +23,7 @@ impl Lifecycle<'_> {
             if let Some(failure) = &failure
                 && self.is_due_to_order(&path, failure).await
             {
-                self.record(Step::Plan, &path, Err(reordered(&path, failure)));
+                self.record(Step::Update, &path, Err(reordered(&path, failure)));
             }
             // The provider has sent the reordered list again, which no mapping line about requests would spare it.
             self.outcome.adaptations = adaptations;
@@ -103,6 +103,7 @@ impl Lifecycle<'_> {
 /// The failure with its cause in words, and the line that accepts any order.
 fn reordered(path: &str, failure: &Failure) -> Box<Failure> {
     let failure = Failure {
+        cause: Cause::Reordered,
         message: format!("the server returns the elements of `{path}` in another order"),
         advice: vec![json!({"attributes": {path: {"order": "ignore"}}})],
         ..failure.clone()

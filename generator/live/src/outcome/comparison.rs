@@ -64,6 +64,14 @@ impl Outcome {
                 let is_read = |outcome: &Self| outcome.is_proven(Step::Import, &failure.attribute);
                 is_read(other) || !is_read(self)
             }
+            // No line makes a server reorder a list. It can only make the provider read the list.
+            (Cell::Proven, Some(Cell::Failed(failure))) if failure.cause == Cause::Reordered => {
+                false
+            }
+            // The first write of a singleton repeats the values of its import, and a line may make an empty one null.
+            (Cell::Proven, Some(Cell::NotApplicable(_))) if key.0 == Step::Create => {
+                !self.is_singleton
+            }
             (Cell::Proven, Some(new)) => !matches!(new, Cell::Proven),
             (Cell::NotApplicable(_), Some(Cell::Failed(_))) => key.0 == Step::Update,
             _ => false,

@@ -39,6 +39,8 @@ pub enum Cause {
     Replaced,
     /// A write has changed an argument of an object that it refers to.
     SharedValue,
+    /// The server returns the elements of a list in another order.
+    Reordered,
 }
 
 impl Cause {
@@ -52,6 +54,7 @@ impl Cause {
                 | Self::UnexpectedPlan
                 | Self::NotRead
                 | Self::SharedCollection
+                | Self::Reordered
         )
     }
 }

@@ -142,6 +142,7 @@ pub struct Outcome {
     pub scope: Option<BTreeSet<String>>,
     /// The arguments whose update is reported as a step of its own: the name and the references.
     pub own_steps: BTreeMap<String, Step>,
+    pub is_singleton: bool,
     pub notes: Vec<String>,
     /// Notes that ask nothing of the user.
     pub remarks: Vec<String>,

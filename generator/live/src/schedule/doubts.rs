@@ -70,7 +70,9 @@ fn may_be_disturbed(failure: &Failure) -> bool {
     let is_about_number = body::get(&failure.config, &failure.attribute).is_number()
         || failure.values.iter().flatten().any(Json::is_number);
     match failure.cause {
-        Cause::InvalidConfiguration | Cause::Replaced | Cause::SharedValue => false,
+        Cause::InvalidConfiguration | Cause::Replaced | Cause::SharedValue | Cause::Reordered => {
+            false
+        }
         cause if cause.is_about_value() => is_about_number,
         _ => true,
     }
