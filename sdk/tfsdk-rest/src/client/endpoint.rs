@@ -89,7 +89,6 @@ impl Endpoint {
         })
     }
 
-    #[cfg(unix)]
     pub(crate) fn socket(&self) -> Option<&str> {
         self.socket.as_deref()
     }

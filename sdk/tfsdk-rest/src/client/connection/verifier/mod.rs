@@ -116,7 +116,7 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     (
         "UnknownIssuer",
-        "the issuer is not trusted; set `ca_certificate` or SSL_CERT_FILE to its certificate",
+        "the issuer is not trusted; set `ca_certificate`, or on Linux SSL_CERT_FILE, to its certificate",
     ),
     (
         "not valid for any names",
@@ -134,6 +134,11 @@ const ADVICE: &[(&str, &str)] = &[
     (
         "CertificateRequired",
         "the server requires a client certificate",
+    ),
+    // Windows and macOS report most unknown issuers by a code of their own.
+    (
+        "invalid peer certificate: Other(",
+        "if a private CA has issued the certificate, set `ca_certificate` to that CA's",
     ),
 ];
 

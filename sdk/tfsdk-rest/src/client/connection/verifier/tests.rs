@@ -72,3 +72,11 @@ fn versions_are_recognised_and_truncated_certificates_are_errors() {
         assert!((0..certificate.len()).all(|end| x509::parse(&certificate[..end]).is_err()));
     }
 }
+
+#[test]
+fn a_rejection_by_the_operating_system_names_the_argument() {
+    let code = std::io::Error::other("OS Error -2146762486");
+    let other = rustls::OtherError(std::sync::Arc::new(code));
+    let error = rustls::Error::from(rustls::CertificateError::Other(other));
+    assert!(advice(&error.to_string()).is_some_and(|text| text.contains("`ca_certificate`")));
+}
