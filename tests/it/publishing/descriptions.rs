@@ -4,6 +4,7 @@ use super::assert_has;
 use crate::golden::{model_of, sdk};
 use generator::files::FileSet;
 use generator::generate;
+use serde_json::json;
 
 const NURSERY: &str = include_str!("nursery.yaml");
 
@@ -184,5 +185,85 @@ fn more_than_thirty_types_are_grouped_by_their_tags_unless_the_mapping_does_it()
             Some(format!("\"{wanted}\"")),
             "{path}"
         );
+    }
+}
+
+#[test]
+fn a_page_states_the_limits_that_the_provider_validates() {
+    let files = files(include_str!("limits.yaml"), "");
+    let page = files.get("docs/resources/crate.md").expect("a page");
+    assert_has(
+        page,
+        &[
+            "The name. Must be 3 to 63 characters long and match `^[a-z]+$`.",
+            "Must be non-empty.",
+            "Must be exactly 2 characters long.",
+            "Must be greater than `0` and at most `12.5`.",
+            "Must be at least `2` and a multiple of `2`.",
+            "Must have 1 to 5 elements. Each element must be at most 8 characters long.",
+            "Each key must be at most 4 characters long. Each value must be at most 9 characters long.",
+            r"Must match `^[^\u0060<b>\u0009]*$`.",
+        ],
+    );
+    for unlimited in ["- `id` ", "- `wood` "] {
+        let line = page.lines().find(|line| line.starts_with(unlimited));
+        assert!(!line.expect(unlimited).contains("Must"), "{page}");
+    }
+}
+
+/// A document with a resource of each name, whose schemas all have the same description.
+fn sharing(description: &str, names: &[&str]) -> String {
+    let mut paths = serde_json::Map::new();
+    for name in names {
+        let properties =
+            json!({"id": {"type": "string", "readOnly": true}, "name": {"type": "string"}});
+        let schema =
+            json!({"type": "object", "description": description, "properties": properties});
+        let body =
+            json!({"description": "Done", "content": {"application/json": {"schema": schema}}});
+        let id =
+            json!({"name": "id", "in": "path", "required": true, "schema": {"type": "string"}});
+        paths.insert(
+            format!("/{name}s"),
+            json!({"post": {"requestBody": body, "responses": {"200": body}}}),
+        );
+        paths.insert(
+            format!("/{name}s/{{id}}"),
+            json!({
+                "parameters": [id],
+                "get": {"responses": {"200": body}},
+                "delete": {"responses": {"204": {"description": "Done"}}},
+            }),
+        );
+    }
+    json!({"openapi": "3.0.3", "info": {"title": "Green", "version": "1"}, "paths": paths})
+        .to_string()
+}
+
+#[test]
+fn the_docstring_of_a_base_class_describes_no_type() {
+    let docstring = "Adds support for custom fields and notes to a model.";
+    let about_all = "A valve opens when the soil has been dry for an hour.";
+    let mapped = format!("resources: {{pump: {{description: {docstring}}}}}");
+    for (text, names, mapping, is_shown) in [
+        (docstring, &["pump", "hose", "note"][..], "", false),
+        (docstring, &["pump", "hose"], "", true),
+        (docstring, &["pump", "hose", "rake", "pot"], &mapped, true),
+        (
+            about_all,
+            &["bed_valve", "pot_valve", "lawn_valve"],
+            "",
+            true,
+        ),
+    ] {
+        let files = files(&sharing(text, names), mapping);
+        let has_text = |folder: &str| {
+            let path = format!("docs/{folder}/{}.md", names[0]);
+            files.get(&path).expect(&path).contains(text)
+        };
+        assert_eq!(has_text("resources"), is_shown, "{names:?}");
+        assert!(is_shown || !has_text("data-sources"), "{names:?}");
+        // Locks and records compare the model, which keeps the text.
+        assert_has(files.get("model.yaml").expect("a model"), &[text]);
     }
 }

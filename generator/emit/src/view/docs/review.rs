@@ -2,14 +2,12 @@
 
 use super::Documentation;
 use super::attribute::own_description;
-use super::lead::introduction;
+use super::lead::{LEAST_SHARED, introduction};
 use crate::model::{Attribute, AttributeMap, Fact, Provider};
 use crate::view::references::{has_reference_shape, is_in_path};
 use serde::Serialize;
 use std::collections::{BTreeSet, HashMap};
 
-/// A text that describes this many different things comes from a base schema.
-const LEAST_SHARED: usize = 3;
 /// The most arguments that a reason names.
 const MOST_NAMED: usize = 5;
 
@@ -35,7 +33,7 @@ enum Flaw {
     NoDescription,
 }
 
-/// The names that each text describes.
+/// The arguments that each text describes.
 type Uses<'a> = HashMap<&'a str, BTreeSet<&'a str>>;
 
 /// `has_own_example` recognises the resource types whose example is handwritten.
@@ -51,7 +49,7 @@ pub fn review_pages(
         if !Fact::MappedDescription.is_among(&resource.reasons) {
             if introduction(&title, &resource.description, &resource.reasons).is_empty() {
                 findings.push(docs.finding(name, Flaw::NoDescription, Vec::new()));
-            } else if is_shared(&resource.description) {
+            } else if docs.leads.is_inherited(&resource.description) {
                 findings.push(docs.finding(name, Flaw::SharedDescription, Vec::new()));
             }
         }
@@ -94,10 +92,7 @@ fn arguments(attributes: &AttributeMap) -> impl Iterator<Item = (&String, &Attri
 
 fn uses(provider: &Provider) -> Uses<'_> {
     let mut uses = Uses::new();
-    for (type_name, resource) in &provider.resources {
-        uses.entry(&resource.description)
-            .or_default()
-            .insert(provider.entry_of(type_name));
+    for resource in provider.resources.values() {
         for (name, argument) in arguments(&resource.attributes) {
             uses.entry(own_description(argument))
                 .or_default()

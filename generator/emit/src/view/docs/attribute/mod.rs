@@ -1,6 +1,7 @@
 //! Composes the description of one attribute on a registry page: the OpenAPI description, a link to the resource that
-//! it refers to, its allowed values and its rules.
+//! it refers to, its allowed values, its limits and its rules.
 
+mod limits;
 mod rules;
 #[cfg(test)]
 mod tests;

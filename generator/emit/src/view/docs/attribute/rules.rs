@@ -1,7 +1,8 @@
-//! Generates the sentences that follow an argument's description on a registry page: relations to other arguments, an
-//! example, the default, the changes that force replacement, and the allowed values. Rules for all arguments are in the
-//! guide to resource behavior instead.
+//! Generates the sentences that follow an argument's description on a registry page: relations to other arguments,
+//! limits, an example, the default, the changes that force replacement, and the allowed values. Rules for all arguments
+//! are in the guide to resource behavior instead.
 
+use super::limits;
 use crate::model::{Attribute, Change, Fact, Kind, Literal, Validator};
 use crate::view::docs::prose::{code, series};
 use crate::view::examples::{literals, sample};
@@ -20,6 +21,7 @@ pub fn sentences(name: &str, attribute: &Attribute) -> impl Iterator<Item = Stri
         )
     });
     relations
+        .chain(limits::sentences(attribute))
         .chain(example(name, attribute))
         .chain(default(attribute))
         .chain(replacements)

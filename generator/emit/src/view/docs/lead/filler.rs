@@ -12,7 +12,7 @@ const MOST_WORDS: usize = 12;
 const JOINING: &str = "a about all an and be by everything for given in of on one our related single specific that the this to your";
 /// What documents call their schemas and operations.
 const OF_THE_API: &str = "api controller crud data detail dto endpoint entity id info information manage management \
-    managing model object operation representation represent request resource response returned route schema";
+    managing model object operation representation represent request resource response returned route schema serializer";
 /// A title that ends in one of these names a group of operations.
 const GROUPS: &str = "api controller endpoint operation route";
 
@@ -76,6 +76,7 @@ fn text_about_the_api_is_filler() {
         "Returns a list of Order.",
         "getCollectionResource-order-get.",
         "Represents an order.",
+        "Order Serializer.",
     ] {
         assert!(is_filler(text, &known), "{text}");
     }

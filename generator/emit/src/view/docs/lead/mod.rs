@@ -3,9 +3,11 @@
 
 mod filler;
 mod grammar;
+mod inherited;
 mod vocabulary;
 
 pub use grammar::{plural, stems};
+pub use inherited::LEAST_SHARED;
 
 use super::markdown::{Block, Links, parse, print};
 use super::prose::{code, plain, series};
@@ -16,7 +18,7 @@ use crate::naming;
 use crate::view::name::without_prefix;
 use crate::view::references::parents::Parents;
 use grammar::{indefinite, inflected, with_article};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use tfsdk_conventions::Template;
 use tfsdk_conventions::id;
 use vocabulary::Vocabulary;
@@ -27,6 +29,7 @@ pub struct Leads<'a> {
     pub vocabulary: Vocabulary<'a>,
     /// By resource type.
     nouns: BTreeMap<&'a str, String>,
+    inherited: HashSet<&'a str>,
 }
 
 impl<'a> Leads<'a> {
@@ -35,6 +38,7 @@ impl<'a> Leads<'a> {
             provider,
             vocabulary: Vocabulary::new(provider),
             nouns: BTreeMap::new(),
+            inherited: inherited::descriptions(provider),
         };
         let noun = |(name, one): (&'a String, &Resource)| {
             (
@@ -61,7 +65,7 @@ impl<'a> Leads<'a> {
                 with_article(&words, is_one_of_many(resource))
             )
         });
-        with_description(type_name, lead, &resource.description, &resource.reasons)
+        self.with_description(type_name, lead, &resource.description, &resource.reasons)
     }
 
     /// The lead of an association, if its other side is known to be an object of its own.
@@ -162,7 +166,7 @@ impl<'a> Leads<'a> {
                 series(&keys, "or")
             ),
         };
-        with_description(type_name, lead, &source.description, &source.reasons)
+        self.with_description(type_name, lead, &source.description, &source.reasons)
     }
 
     /// " of an account" for `/accounts/{account_id}/members`, where no resource manages accounts.
@@ -216,6 +220,39 @@ impl<'a> Leads<'a> {
         section
     }
 
+    /// Whether a description is that of a base class, which pages do not show.
+    pub fn is_inherited(&self, description: &str) -> bool {
+        self.inherited.contains(description)
+    }
+
+    /// The opening sentence and the description. A description that is written for Terraform's users stands alone.
+    fn with_description(
+        &self,
+        type_name: &str,
+        lead: String,
+        description: &str,
+        reasons: &[Reason],
+    ) -> Vec<Block> {
+        let openings = [
+            "Manages ",
+            "Provides a ",
+            "Provides an ",
+            "Use this data source ",
+        ];
+        if Fact::MappedDescription.is_among(reasons) {
+            return parse(description, Links::Resolvable);
+        }
+        if self.is_inherited(description) {
+            return vec![Block::Paragraph(lead)];
+        }
+        if openings.iter().any(|one| description.starts_with(one)) {
+            return parse(description, Links::Resolvable);
+        }
+        let mut blocks = introduction(&format!("{type_name} {lead}"), description, reasons);
+        blocks.insert(0, Block::Paragraph(lead));
+        blocks
+    }
+
     fn short<'n>(&self, type_name: &'n str) -> &'n str {
         without_prefix(&self.provider.name, type_name)
     }
@@ -241,29 +278,6 @@ impl<'a> Leads<'a> {
             None => self.vocabulary.words(&in_order_of(description, name)),
         }
     }
-}
-
-/// The opening sentence and the description. A description that is written for Terraform's users stands alone.
-fn with_description(
-    type_name: &str,
-    lead: String,
-    description: &str,
-    reasons: &[Reason],
-) -> Vec<Block> {
-    let openings = [
-        "Manages ",
-        "Provides a ",
-        "Provides an ",
-        "Use this data source ",
-    ];
-    if Fact::MappedDescription.is_among(reasons)
-        || openings.iter().any(|one| description.starts_with(one))
-    {
-        return parse(description, Links::Resolvable);
-    }
-    let mut blocks = introduction(&format!("{type_name} {lead}"), description, reasons);
-    blocks.insert(0, Block::Paragraph(lead));
-    blocks
 }
 
 /// A type's description, without the paragraphs that add nothing to the words in `shown`.
