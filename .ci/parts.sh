@@ -40,7 +40,7 @@ shell_scripts() {
 }
 
 part_format() {
-  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade)
+  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade .ci/cross/lifecycle)
   needs programs
   mapfile -t scripts < <(shell_scripts)
   check "rustfmt" cargo fmt --all --check
@@ -205,6 +205,23 @@ part_further_fixes() {
 part_nautobot() {
   needs root programs optimised_build
   check "the recorded live test of Nautobot" env PORT=18100 tests/servers/nautobot/sample
+}
+
+# emulated PLATFORM
+emulated() {
+  local executable
+  executable=$(.ci/cross/build "$1") && .ci/cross/lifecycle "$1" "$executable"
+}
+
+part_emulated() {
+  needs root programs cross_tools linted_tests
+  check "the example provider for Windows, under Wine" emulated windows_amd64
+  check "the example provider for ARM64 Linux, under QEMU" emulated linux_arm64
+}
+
+part_targets() {
+  needs root cross_tools
+  check "types for macOS and Windows" .ci/cross/build check
 }
 
 static_package() {

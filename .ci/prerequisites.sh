@@ -20,6 +20,8 @@ provide_histories() {
 
 provide_musl() { step "the target of a static gen" .ci/install-musl; }
 
+provide_cross_tools() { step "compilers and emulators for other platforms" .ci/cross/install; }
+
 # The wrapper stays set for the tests, which call Cargo and would otherwise compile the workspace again.
 provide_linted_tests() {
   unset OPTIMISED_TESTS TESTED_GEN
