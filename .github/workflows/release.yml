@@ -50,7 +50,13 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes musl-tools && .ci/install-musl
       - run: pipx install maturin==1.12.6
-      - run: scripts/release/packages "$GITHUB_REF_NAME" "$REPOSITORY" target/packages
+      # The script fetches the SDK as a new crate does. From a private repository, that needs the job's read-only token.
+      - env:
+          GH_TOKEN: ${{ github.token }}
+          CARGO_NET_GIT_FETCH_WITH_CLI: "true"
+        run: |
+          gh auth setup-git
+          scripts/release/packages "$GITHUB_REF_NAME" "$REPOSITORY" target/packages
       - uses: actions/upload-artifact@v6
         with:
           name: packages-${{ matrix.runner }}
@@ -92,7 +98,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: scripts/release/publish "$GITHUB_REF_NAME" "$REPOSITORY" target/packages
 
-  # A pre-release, such as v1.0.0-rc1, leaves the book as it is.
+  # A pre-release, such as v1.0.0-rc1, leaves the book as it is. The environment must allow tags: see MAINTAINING.md.
   pages:
     needs: publish
     if: ${{ !contains(github.ref_name, '-') }}

@@ -2,14 +2,15 @@
 # shellcheck shell=bash
 # Prints a pull request comment: whether the crate is up to date, the changes since BASE, and API coverage.
 #
-#   bash scripts/regeneration.sh BASE --spec openapi.yaml [--mapping FILE ...]
+#   bash scripts/regeneration.sh BASE [--spec FILE] [--mapping FILE] ...
 #
+# Without options, gen uses the project of the current folder.
 # Exit codes: 0 fine, 1 an error, 3 the crate is out of date, 4 breaking changes (unless ALLOW_BREAKING=true),
 # 5 stale proofs (only if DENY_STALE=true).
 # GEN is the path of `gen`, and SDK the value of its `--sdk`.
 set -euo pipefail
 
-base=${1:?give the git revision to compare with, then the input arguments of gen}
+base=${1:?give the git revision to compare with}
 shift
 gen=${GEN:-gen}
 crate=$(dirname "$0")/..
@@ -63,8 +64,8 @@ if ! git -C "$crate" rev-parse --quiet --verify "$base^{commit}" >/dev/null; the
   exit 1
 elif git -C "$crate" show "$base:./model.yaml" >"$scratch/model.yaml" 2>/dev/null; then
   # The committed model is what gets released. While that is out of date, the document stands in for it.
-  if [[ $status == 0 ]]; then new=("$crate"); else new=("$@"); fi
-  run diff --format markdown "$scratch/model.yaml" "${new[@]}"
+  compare=(diff --format markdown "$scratch/model.yaml")
+  if [[ $status == 0 ]]; then run "${compare[@]}" "$crate"; else run "${compare[@]}" "$@"; fi
   [[ $code == 0 || $status != 0 || ${ALLOW_BREAKING:-} == true ]] || status=4
   changes=$(sed -e '/^### Review$/,$d' -e '/^### Stale proofs$/,$d' -e 1,2d "$scratch/out")
   excerpt '' <<<"${changes:-None.}"

@@ -1,4 +1,4 @@
-# This file is yours: `gen provider` wrote it once. Set SPEC to the path of your OpenAPI document.
+# This file is yours: `gen provider` wrote it once.
 name: Regeneration
 
 on:
@@ -18,7 +18,9 @@ defaults:
     shell: bash
 
 env:
-  SPEC: openapi.yaml
+  # gen finds the document and the mapping through gen.project.yaml, as it does on your machine. If your commands in
+  # this folder need options for that, such as `--mapping api/mapping.yaml` or `--allow-remote`, repeat them here.
+  GEN_INPUTS: ""
   # Where gen comes from: FILE#sha256=HEX, the URL or path of a prebuilt wheel or archive, or a git URL#REVISION to
   # compile. If it is empty, gen is compiled from the git revision that Cargo.toml takes the SDK from.
   GEN_SOURCE: ""
@@ -54,14 +56,16 @@ jobs:
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - name: Check
         if: github.event_name != 'pull_request'
-        run: gen provider --check --out . --spec "$SPEC"
+        run: |
+          read -ra inputs <<<"$GEN_INPUTS"
+          gen provider --check --out . "${inputs[@]}"
       - name: Report
         if: github.event_name == 'pull_request'
         env:
           ALLOW_BREAKING: ${{ contains(github.event.pull_request.labels.*.name, 'breaking-change') }}
-        run: >-
-          bash scripts/regeneration.sh "origin/$GITHUB_BASE_REF" --spec "$SPEC"
-          | tee report.md >>"$GITHUB_STEP_SUMMARY"
+        run: |
+          read -ra inputs <<<"$GEN_INPUTS"
+          bash scripts/regeneration.sh "origin/$GITHUB_BASE_REF" "${inputs[@]}" | tee report.md >>"$GITHUB_STEP_SUMMARY"
       # The token of a fork cannot comment; the job's summary has the same report.
       - name: Comment
         if: ${{ !cancelled() && hashFiles('report.md') != '' && github.event.pull_request.head.repo.full_name == github.repository }}

@@ -9,6 +9,7 @@ usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
   dry-run VERSION [BINARY]  build for this machine (or take BINARY), package, and fill dist/mirror
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
+  verify VERSION [OS_ARCH]  have terraform, or TERRAFORM_BINARY, read the schema of the build for this machine
   package VERSION           write zips, manifest and SHA256SUMS into dist/VERSION/release
   sign VERSION              sign SHA256SUMS with scripts/sign.sh if it exists, else with gpg
   mirror VERSION            copy the zips into dist/mirror, from which terraform and tofu can install
@@ -235,6 +236,31 @@ sbom() {
     }' >"$dist/sbom/${project}_${version}_$1.cdx.json"
 }
 
+# verify OS_ARCH. The address is made up, so that no rule about hosts or namespaces matters.
+verify() (
+  local scratch package terraform=${TERRAFORM_BINARY:-terraform} source=release.invalid/verify/$name
+  need "$terraform"
+  need jq
+  [[ -d $dist/bin/$1 ]] || fail "version $version has not been built for $1"
+  scratch=$(mktemp -d)
+  trap 'cd / && rm -rf "$scratch"' EXIT
+  cd "$scratch"
+  package=mirror/$source/$version/$1
+  mkdir -p "${package%/*}"
+  cp -R "$dist/bin/$1" "$package"
+  # Workflow artifacts lose their mode.
+  chmod -R 755 "$package"
+  printf 'terraform {\n  required_providers {\n    built = { source = "%s", version = "%s" }\n  }\n}\n' "$source" "$version" >main.tf
+  # The user's configuration may put another build in place of this one.
+  : >empty.tfrc
+  export TF_CLI_CONFIG_FILE=empty.tfrc CHECKPOINT_DISABLE=1
+  "$terraform" init -input=false -no-color -plugin-dir=mirror >/dev/null ||
+    fail "Terraform cannot install the build for $1: run this command on that platform"
+  "$terraform" providers schema -json >schema.json || fail "the build for $1 does not serve its schema"
+  jq -er --arg platform "$1" '.provider_schemas[]
+    | "\($platform) serves its schema. Resources: \(.resource_schemas | length), data sources: \(.data_source_schemas | length)"' <schema.json
+)
+
 sha256() {
   if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
@@ -270,6 +296,9 @@ package() {
   local folder LC_ALL=C
   need zip
   [[ -d $dist/bin ]] || fail "version $version has not been built"
+  if [[ $hosts == *registry.opentofu.org* ]] && ! compgen -G "$crate/[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*" >/dev/null; then
+    echo "warning: the repository has no LICENSE file, so the OpenTofu Registry will not show the provider's pages." >&2
+  fi
   rm -rf "$dist/release"
   mkdir "$dist/release"
   for folder in "$dist"/bin/*; do zip_platform "${folder##*/}"; done
@@ -350,6 +379,7 @@ case $1 in
   dry-run) dry_run "${3:-}" ;;
   build) build "${3:-}" ;;
   sbom) sbom "${3:-}" ;;
+  verify) verify "${3:-$(host_platform)}" ;;
   package) package ;;
   sign) sign ;;
   mirror) mirror ;;

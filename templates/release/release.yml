@@ -55,8 +55,39 @@ jobs:
           path: dist
           if-no-files-found: error
 
-  publish:
+  # Each executable serves its schema to Terraform on its own platform.
+  verify:
     needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { platform: linux_amd64, runner: ubuntu-24.04 }
+          - { platform: linux_arm64, runner: ubuntu-24.04-arm }
+          - { platform: darwin_amd64, runner: macos-26-intel }
+          - { platform: darwin_arm64, runner: macos-latest }
+          - { platform: windows_amd64, runner: windows-latest }
+          - { platform: windows_arm64, runner: windows-11-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 15
+    env:
+      PLATFORM: ${{ matrix.platform }}
+    steps:
+      - run: git config --global core.autocrlf false && git config --global core.longpaths true
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: hashicorp/setup-terraform@v4
+        with:
+          terraform_wrapper: false
+      - uses: actions/download-artifact@v7
+        with:
+          name: ${{ matrix.platform }}
+          path: dist
+      - run: bash scripts/release.sh verify "$GITHUB_REF_NAME" "$PLATFORM"
+
+  publish:
+    needs: verify
     runs-on: ubuntu-24.04
     permissions:
       contents: write

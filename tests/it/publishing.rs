@@ -10,6 +10,7 @@ pub(crate) mod registry;
 mod release_scripts;
 mod released_gen;
 mod review;
+mod runner;
 mod scripts;
 mod workflows;
 

@@ -62,6 +62,36 @@ fn terraform_installs_the_dry_run() {
 }
 
 #[test]
+#[ignore = "needs Terraform and jq"]
+fn only_a_build_that_serves_its_schema_on_this_machine_is_verified() {
+    let repository = Repository::new("provider: {registry: tf.example.com/my_org/prefect}");
+    let provider = build::program("terraform-provider-prefect");
+    let host = "$(terraform version -json | jq -r .platform)";
+    for (binary, platform, code, message) in [
+        (format!("{provider:?}"), host, 0, "serves its schema"),
+        (
+            format!("{provider:?}"),
+            "windows_arm64",
+            1,
+            "cannot install",
+        ),
+        (
+            "$(type -P true)".to_owned(),
+            host,
+            1,
+            "does not serve its schema",
+        ),
+    ] {
+        let script = format!(
+            "platform={platform}
+            install -D -m 644 {binary} dist/1.2.3-rc1/bin/$platform/terraform-provider-prefect_v1.2.3-rc1
+            bash scripts/release.sh verify v1.2.3-rc1 $platform"
+        );
+        assert_has(&repository.shell(&script, code), &[message]);
+    }
+}
+
+#[test]
 #[ignore = "needs zip, unzip, jq and sha256sum"]
 fn a_release_has_the_names_that_registries_expect() {
     let repository = with_local_dependencies();

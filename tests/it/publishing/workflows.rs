@@ -1,6 +1,7 @@
 //! The steps of the generated workflows, run outside GitHub.
 
-use super::{Repository, assert_has};
+use super::runner::{Event, Runner, TAG};
+use super::{GENERATE, Repository, assert_has};
 use serde_json::{Value as Json, json};
 
 const MAPPING: &str = "provider: {registry: acme/prefect}\n";
@@ -17,28 +18,152 @@ fn step(workflow: &Json, name: &str) -> Json {
     steps.find(|step| step["name"] == name).expect(name).clone()
 }
 
-#[test]
-fn a_release_waits_for_a_check_that_fails_when_the_crate_is_out_of_date() {
-    let repository = Repository::new(MAPPING);
-    let (release, checks) = (
-        workflow(&repository, "release"),
-        workflow(&repository, "regeneration"),
+const SHOP_MAPPING: &str = "provider: {name: shop, registry: acme/shop}
+resources: {order: {attributes: {quantity: {rename: amount}}}}";
+const COMMIT: &str = "git add --all; git commit --quiet --message change";
+
+/// A repository after its first push. It was made from `api.yaml`, and has its mapping in a subfolder.
+fn vendor(project_folder: &str, inputs: &str) -> Runner {
+    let machine = Repository(tempfile::tempdir().expect("a folder"));
+    machine.write("checkout/api.yaml", include_str!("shop.yaml"));
+    let mut runner = Runner {
+        machine,
+        settings: String::new(),
+    };
+    let begin = format!(
+        r#"git init --quiet --initial-branch main
+        mkdir terraform
+        up=$(realpath --relative-to {project_folder} .)
+        cd {project_folder}
+        "$GEN" init --spec $up/api.yaml --mapping $(realpath --relative-to . $up/terraform/shop.yaml)"#
     );
-    assert_eq!(release["jobs"]["build"]["needs"], "check");
+    runner.shell(&begin, 0);
+    runner
+        .machine
+        .write("checkout/terraform/shop.yaml", SHOP_MAPPING);
+    let push = format!(
+        r#""$GEN" provider --out . --sdk vendored {inputs}
+        {COMMIT}
+        git update-ref refs/remotes/origin/main HEAD
+        cd ~
+        mkdir -p release/bin
+        printf '#!/bin/sh\nexec "%s" "$@"\n' "$GEN" >release/bin/gen
+        tar -czf gen.tar.gz release"#
+    );
+    runner.shell(&push, 0);
+    runner.settings = format!(
+        "export GEN_INPUTS='{inputs}' GEN_SOURCE=~/gen.tar.gz#sha256=$(sha256sum ~/gen.tar.gz | cut -c 1-64)\n"
+    );
+    runner
+}
+
+#[test]
+fn the_checks_use_the_project_wherever_its_files_are() {
+    for (project_folder, inputs) in [(".", ""), ("terraform", "--mapping terraform/shop.yaml")] {
+        let runner = vendor(project_folder, inputs);
+        let checks = runner.workflow("regeneration");
+        let pull_request = |code, parts: &[&str]| {
+            runner.job(&checks, "report", Event::PullRequest, "", code);
+            assert_has(&runner.machine.read("summary"), parts);
+            runner.shell("git clean -qxdf", 0);
+        };
+        runner.job(&checks, "report", Event::Push, "", 0);
+        pull_request(0, &["Up to date.", "None.", "## API coverage"]);
+
+        let renamed = SHOP_MAPPING.replace("amount", "pieces");
+        runner
+            .machine
+            .write("checkout/terraform/shop.yaml", &renamed);
+        runner.shell(COMMIT, 0);
+        runner.job(&checks, "report", Event::Tag, "", 3);
+        pull_request(3, &["Out of date", "`pieces`"]);
+        runner.shell(&format!("\"$GEN\" provider --out . {inputs}; {COMMIT}"), 0);
+        pull_request(4, &["Up to date.", "`amount`"]);
+    }
+}
+
+#[test]
+fn a_release_waits_for_the_checks_and_for_a_start_on_each_platform() {
+    let repository = Repository::new(MAPPING);
+    let jobs = &workflow(&repository, "release")["jobs"];
     assert_eq!(
-        release["jobs"]["check"]["uses"],
+        jobs["check"]["uses"],
         "./.github/workflows/regeneration.yml"
     );
+    let checks = workflow(&repository, "regeneration");
     assert!(checks["on"].get("workflow_call").is_some());
-    let check = step(&checks, "Check");
-    let script = format!(
-        "gen() {{ \"$GEN\" \"$@\"; }}; SPEC={}; {}",
-        checks["env"]["SPEC"],
-        check["run"].as_str().expect("a script")
+    for (job, earlier) in [
+        ("build", "check"),
+        ("verify", "build"),
+        ("publish", "verify"),
+    ] {
+        assert_eq!(jobs[job]["needs"], earlier);
+    }
+    let platforms = |job: &str| {
+        let all = jobs[job]["strategy"]["matrix"]["include"].as_array();
+        Vec::from_iter(all.expect(job).iter().map(|one| &one["platform"]))
+    };
+    assert_eq!(platforms("verify"), platforms("build"));
+}
+
+#[test]
+#[ignore = "needs Terraform, OpenTofu, zip, jq and gpg, and compiles the SDK"]
+fn a_new_repository_passes_every_job_from_its_first_push_to_a_release() {
+    let platform = match std::env::consts::ARCH {
+        "aarch64" => "linux_arm64",
+        _ => "linux_amd64",
+    };
+    let mut runner = vendor(".", "");
+    let (checks, release) = (runner.workflow("regeneration"), runner.workflow("release"));
+    let jobs = |workflow: &Json| workflow["jobs"].as_object().map(serde_json::Map::len);
+    assert_eq!((jobs(&checks), jobs(&release)), (Some(2), Some(4)));
+
+    runner.job(&checks, "report", Event::Push, "", 0);
+    runner.job(&checks, "report", Event::PullRequest, "", 0);
+    for cli in ["terraform", "tofu"] {
+        let tested = runner.job(&checks, "test", Event::Push, cli, 0);
+        assert_has(&tested, &["shop_order", "test result: ok"]);
+    }
+
+    runner.job(&release, "build", Event::Tag, platform, 0);
+    let verified = runner.job(&release, "verify", Event::Tag, platform, 0);
+    assert_has(&verified, &["serves its schema. Resources: 4"]);
+
+    let key = r#"trap 'gpgconf --kill all' EXIT
+        gpg --batch --passphrase secret --quick-generate-key a@example.com rsa2048
+        gpg --batch --pinentry-mode loopback --passphrase secret --armor --export-secret-keys >~/key
+        gpg --batch --yes --delete-secret-keys "$(gpg --list-keys --with-colons | grep -m 1 ^fpr | cut -d : -f 10)""#;
+    runner.shell(key, 0);
+    runner.settings += "trap 'gpgconf --kill all' EXIT
+        SECRET_GPG_PRIVATE_KEY=$(<~/key) SECRET_GPG_PASSPHRASE=secret SECRET_GPG_FINGERPRINT=a@example.com";
+    let published = runner.job(&release, "publish", Event::Tag, "", 0);
+    assert_has(&published, &["no LICENSE file"]);
+    runner.shell("gpg --no-autostart --verify dist/*/release/*SUMS{.sig,}", 0);
+    assert_has(
+        &runner.machine.read("calls"),
+        &[
+            "--method POST repos/acme/terraform-provider-shop/issues/7/comments",
+            &format!("gh release create {TAG} --verify-tag --generate-notes --prerelease=true"),
+            &format!("_{platform}.zip"),
+            &format!("_{platform}.cdx.json"),
+            "_SHA256SUMS.sig",
+            "_manifest.json",
+        ],
     );
-    repository.shell(&script, 0);
-    repository.write("mapping.yaml", "provider: {registry: other/prefect}");
-    repository.shell(&script, 3);
+}
+
+#[test]
+fn dependabot_updates_only_the_lock_file_and_yields_to_the_vendors_configuration() {
+    let repository = Repository::new(MAPPING);
+    let file: Json =
+        serde_yaml::from_str(&repository.read(".github/dependabot.yml")).expect("YAML");
+    let cargo = &file["updates"][0];
+    assert_eq!(cargo["versioning-strategy"], "lockfile-only");
+    assert_eq!(cargo["allow"], json!([{"dependency-type": "all"}]));
+
+    repository.shell("mv .github/dependabot.{yml,yaml}", 0);
+    repository.shell(&format!("{GENERATE} --check; {GENERATE}"), 0);
+    assert!(!repository.path().join(".github/dependabot.yml").exists());
 }
 
 #[test]

@@ -72,6 +72,12 @@ impl Plan {
 
     pub fn put_once(&mut self, path: String, text: String) -> Decision {
         self.paths.admit_once(&path, &text)?;
+        // GitHub accepts both extensions, and ours must not compete with the user's file.
+        if path == ".github/dependabot.yml"
+            && self.output.file(".github/dependabot.yaml")?.is_some()
+        {
+            return Ok(None);
+        }
         Ok(match self.output.file(&path)? {
             Some(_) => None,
             None => update(path, None, text),

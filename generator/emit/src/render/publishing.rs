@@ -15,8 +15,9 @@ macro_rules! copied {
 }
 
 /// Copied verbatim, so no OpenAPI text can reach them. Those without the `@generated` marker are written once.
-const COPIED: [(&str, &str); 7] = [
+const COPIED: [(&str, &str); 8] = [
     copied!("", "terraform-registry-manifest.json"),
+    copied!(".github/", "dependabot.yml"),
     copied!(".github/workflows/", "regeneration.yml"),
     copied!(".github/workflows/", "release.yml"),
     copied!("scripts/.", "gitattributes"),
