@@ -296,7 +296,8 @@ package() {
   local folder LC_ALL=C
   need zip
   [[ -d $dist/bin ]] || fail "version $version has not been built"
-  if [[ $hosts == *registry.opentofu.org* ]] && ! compgen -G "$crate/[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*" >/dev/null; then
+  # An address with a host belongs to a private registry.
+  if [[ $address != */*/* ]] && ! compgen -G "$crate/[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*" >/dev/null; then
     echo "warning: the repository has no LICENSE file, so the OpenTofu Registry will not show the provider's pages." >&2
   fi
   rm -rf "$dist/release"

@@ -151,7 +151,7 @@ impl Context<'_> {
             name => self.word(name),
         };
         match action.split('@').next().unwrap_or_default() {
-            "actions/checkout" => "git clean -qxdf && git diff --exit-code HEAD".to_owned(),
+            "actions/checkout" => "git clean -qxdf && git reset -q --hard".to_owned(),
             "actions/upload-artifact" => format!(
                 "mkdir -p ~/artifacts && cp -RT --no-preserve=mode {path} ~/artifacts/{artifact}"
             ),
