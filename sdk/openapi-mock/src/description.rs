@@ -11,6 +11,15 @@ use std::collections::BTreeMap;
 /// The key at the document's root. Its value has a [`Resource`] for each type name.
 pub const KEY: &str = "x-mock-resources";
 
+/// Whether a property of a task has this name because it is the object that the task works on. The mock needs no
+/// description for those.
+pub fn is_target(name: &str) -> bool {
+    crate::words::among(
+        name,
+        "entity object reference resource result subject target",
+    )
+}
+
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }

@@ -13,7 +13,7 @@
 //! | What does it do to the stored objects? | `read`, `write`, `keyed`, `patch`, `store` |
 //! | Which values does the server add? | `complete`, `unsent`, `sample`, `etag` |
 //! | Where does a body have the object? | `envelope`, `locate`, `words` |
-//! | What else does a response have? | `respond`, `page`, `receipt`, `task`, `login`, `moves` |
+//! | What else does a response have? | `respond`, `page`, `receipt`, `task`, `progress`, `login`, `moves` |
 //! | How is a resource served that the mapping corrects? | `description`, `statement`, `stated`, `pointer`, `select` |
 
 pub mod codec;
@@ -32,6 +32,7 @@ mod moves;
 mod page;
 pub mod patch;
 mod pointer;
+mod progress;
 mod read;
 mod receipt;
 mod request;
@@ -54,6 +55,8 @@ mod write;
 
 pub use document::Document;
 pub use faults::Faults;
+#[doc(hidden)]
+pub use progress::Polled;
 pub use server::{Exchange, Mock, Options};
 pub use statement::Statement;
 pub use validate::Lack;

@@ -145,6 +145,19 @@ impl Mock {
         }
     }
 
+    /// Decides whether the tasks that start from now on fail, and resets [`Self::polled`].
+    #[doc(hidden)]
+    pub fn fail_tasks(&self, must_fail: bool) {
+        let tasks = &mut lock(&self.server).store.progress;
+        (tasks.must_fail, tasks.polled) = (must_fail, None);
+    }
+
+    /// What clients have seen of the tasks; `None` if they have polled none.
+    #[doc(hidden)]
+    pub fn polled(&self) -> Option<crate::Polled> {
+        lock(&self.server).store.progress.polled.clone()
+    }
+
     /// Stores an object without validation, as if someone else had written it.
     pub fn put(&self, path: &str, value: Value) {
         let store = &mut lock(&self.server).store;
@@ -259,7 +272,10 @@ impl Server {
 
     fn exchange(&mut self, head: &Parts, body: &[u8]) -> Reply {
         let mut violations = Vec::new();
-        let reply = self.reply(head, body, &mut violations);
+        let mut reply = self.reply(head, body, &mut violations);
+        if head.method == "GET" {
+            reply = self.store.progress.poll(self.options.relative(head), reply);
+        }
         let exchange = Exchange {
             method: head.method.to_string(),
             path: self.options.relative(head).to_owned(),
@@ -295,14 +311,9 @@ impl Server {
             );
         }
         let path = self.options.relative(head);
-        let mut tasks = self.store.tasks.iter_mut();
+        let mut tasks = self.store.tasks.iter();
         let task = tasks.find(|(own, _)| head.method == "GET" && store::same(own, path));
-        let task = task.map(|(_, bodies)| {
-            if bodies.len() > 1 {
-                return Reply::new(200, Some(bodies.remove(0))).with("retry-after", "0");
-            }
-            Reply::new(200, bodies.first().cloned())
-        });
+        let task = task.map(|(_, finished)| Reply::new(200, Some(finished.clone())));
         let mut request = match Request::new(&self.document.0, head, &self.options) {
             Ok(request) => request,
             Err(_) if let Some(reply) = task => return reply,

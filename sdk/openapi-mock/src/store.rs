@@ -49,8 +49,9 @@ impl Entry {
 pub struct Store {
     pub objects: BTreeMap<String, Entry>,
     pub operations: BTreeMap<String, Entry>,
-    /// The responses to the polls of a [`crate::description::Task`], by path. The last one repeats.
-    pub tasks: BTreeMap<String, Vec<Value>>,
+    /// The last response of each [`crate::description::Task`], by path.
+    pub tasks: BTreeMap<String, Value>,
+    pub progress: crate::progress::Tasks,
     pub deleted: BTreeSet<String>,
     /// The entry at a path before the last write, and how many reads still see it.
     pub stale: BTreeMap<String, (Option<Entry>, u64)>,

@@ -1,7 +1,9 @@
 //! Responds to a write on the mock. If the document describes asynchronous operations, it also stores a *task*: the
 //! operation object that the client polls afterwards.
 
+use crate::description::is_target;
 use crate::document::Index;
+use crate::progress::States;
 use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Route, Verb, split};
@@ -9,13 +11,12 @@ use crate::sample::{self, Sampler};
 use crate::schema::{Schema, members};
 use crate::store::{Entry, Store};
 use crate::words::{self, among, fold};
-use crate::{codec, complete, write};
-use serde_json::{Value, json};
+use crate::{codec, complete, envelope, patch, write};
+use serde_json::{Map, Value, json};
 
 const LINKS: [&str; 5] = ["url", "uri", "href", "link", "self"];
 const TASKS: [&str; 6] = ["status", "task", "operation", "job", "poll", "monitor"];
 const SUCCESSES: &str = "succeeded success successful completed complete done finished";
-const TARGETS: &str = "entity object reference resource subject target";
 
 /// An object that a request has written.
 pub struct Written<'a> {
@@ -114,6 +115,10 @@ fn returns_task(request: &Request, poll: &Route, written: &Written) -> bool {
     let names = returned.names();
     let refers =
         |id: &String| !among(id, words::IDS) && !written.schema.has(id) && returned.has(id);
+    // Another version of the API may read the object itself, such as a to-do item at `/v1/actions/{id}`.
+    if poll.noun() == request.route.noun() && names == written.schema.names() {
+        return false;
+    }
     poll.parameters.last().is_some_and(refers)
         || !names.is_empty() && request.document.payload(poll).names() == names
 }
@@ -140,26 +145,64 @@ fn names_task(name: &str) -> bool {
     TASKS.iter().any(|word| fold(name).starts_with(word))
 }
 
-/// Fills the section of a task that has the id or the URL of the object that it works on.
-fn name_target(request: &Request, schema: &Schema, written: &Written, task: &mut Value) {
+/// The properties of a task that are named after the object that it works on, with that object's id or URL: `target.id`,
+/// `buoy_id`, `resourceUrl`. An `assignee` with an id is not among them.
+fn target_of(request: &Request, schema: &Schema, written: &Written) -> Map<String, Value> {
     let id = json!(codec::decode(split(written.key).1));
-    let mut sections = schema.names();
-    sections.retain(|name| schema.property(name).has("id") && task[name].is_null());
-    if sections.len() > 1 {
-        sections.retain(|name| among(name, TARGETS));
-    }
-    for name in sections {
-        let section = schema.property(name);
-        task[name] = json!({"id": codec::typed(&section.property("id"), id.clone())});
-        for link in section.names().into_iter().filter(|link| is_link(link)) {
-            task[name][link] = json!(request.url(written.key));
+    let noun = words::stem(request.route.noun());
+    let is_owner = |name: &str| is_target(name) || words::stem(name) == noun;
+    let value_of = |name: &str, property: &Schema, suffix: &str| match among(suffix, words::IDS) {
+        true => Some(codec::typed(property, id.clone())),
+        false => is_link(name).then(|| json!(request.url(written.key))),
+    };
+    let values = schema.names().into_iter().filter_map(|name| {
+        let property = schema.property(name);
+        if is_owner(name) {
+            let members = property.names().into_iter().filter_map(|own| {
+                Some((own.to_owned(), value_of(own, &property.property(own), own)?))
+            });
+            let section = Map::from_iter(members);
+            return (!section.is_empty()).then(|| (name.to_owned(), section.into()));
+        }
+        let folded = fold(name);
+        let mut suffixes = words::IDS.split(' ').chain(LINKS);
+        let suffix = suffixes.find(|end| folded.strip_suffix(end).is_some_and(is_owner))?;
+        Some((name.to_owned(), value_of(name, &property, suffix)?))
+    });
+    values.collect()
+}
+
+/// What a task with `schema` says about the object: its target, also in a section such as `outcome`, and its result.
+fn about_object(request: &Request, schema: &Schema, written: &Written) -> Map<String, Value> {
+    let mut task = target_of(request, schema, written);
+    for name in schema.names() {
+        let inner = target_of(request, &schema.property(name), written);
+        let mut section = task.remove(name).unwrap_or_default();
+        if matches!(name, "response" | "result") {
+            section.clone_from(&written.entry.value);
+        }
+        if !inner.is_empty() {
+            patch::merge(&mut section, &inner.into());
+        }
+        if !section.is_null() {
+            task.insert(name.to_owned(), section);
         }
     }
-    for name in schema.names().into_iter().filter(|name| is_link(name)) {
-        if TARGETS.split(' ').any(|word| fold(name).starts_with(word)) {
-            task[name] = json!(request.url(written.key));
-        }
+    task
+}
+
+/// The states of the task that `poll` returns.
+fn states_of(document: &Index, poll: &Route) -> States {
+    let (body, task) = (document.body(poll.success(false).1), document.payload(poll));
+    let mut at = document.undocumented_envelope().to_owned();
+    if body.names() != task.names() {
+        at.extend(
+            envelope::around(&body, &task)
+                .iter()
+                .map(|name| format!("/{name}")),
+        );
     }
+    States::by_document(&task, &at)
 }
 
 /// A stored operation object.
@@ -174,23 +217,12 @@ impl<'a> Task<'a> {
     fn start(request: &'a Request, store: &mut Store, poll: &'a Route, written: &Written) -> Self {
         let (document, object_id) = (request.document, split(written.key).1);
         let schema = document.payload(poll);
+        let mut value = target_of(request, &document.payload(request.route), written);
+        value.extend(about_object(request, &schema, written));
         let mut entry = Entry {
-            value: json!({"response": written.entry.value, "result": written.entry.value}),
+            value: value.into(),
             ..store.new_entry("")
         };
-        let subjects = [
-            "resource",
-            "target",
-            "entity",
-            &words::stem(request.route.noun()),
-        ];
-        for name in [schema.names(), document.payload(request.route).names()].concat() {
-            let folded = fold(name);
-            if subjects.iter().any(|word| folded.starts_with(word)) && folded.ends_with("id") {
-                entry.value[name] = json!(codec::decode(object_id));
-            }
-        }
-        name_target(request, &schema, written, &mut entry.value);
         let parents = request.arguments.iter().cloned();
         let mut values: Vec<_> = parents
             .chain(std::iter::repeat(object_id.to_owned()))
@@ -204,6 +236,10 @@ impl<'a> Task<'a> {
         let path = poll.expand(&values);
         complete::new_object(request, &mut entry, &schema);
         store.operations.insert(path.clone(), entry.clone());
+        // The task may be the object itself, and the fault `pending_reads` has its own count of polls.
+        if schema.names() != written.schema.names() && request.faults.pending_reads == 0 {
+            store.progress.start(&path, states_of(document, poll));
+        }
         Self {
             request,
             poll,

@@ -2,6 +2,7 @@
 //! a mock API or a real server, and checks the plan after each.
 
 mod data_source;
+mod failed_task;
 mod remove;
 
 use crate::driver::{Driver, Plan};
@@ -26,7 +27,7 @@ pub(crate) struct Subject<'a> {
     pub mock: Option<&'a Mock>,
 }
 
-/// A step of the case, or an additional check that runs before `disappears`.
+/// A step of the case, or an additional check.
 #[derive(Clone, Copy)]
 enum Stage<'a> {
     Step(Step),
@@ -75,6 +76,9 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         let deadline = Instant::now() + limit;
         let mut report = Report::default();
         for stage in self.stages() {
+            if matches!(stage, Stage::Check(Check::FailedTask, _)) && !self.has_polled_task() {
+                continue;
+            }
             let result = timeout_at(deadline, self.stage(stage)).await;
             let result = result.unwrap_or_else(|_| {
                 Err(Cause::Timeout.with(format!("not finished after {limit:?}")))
@@ -112,10 +116,13 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         let mut stages = Vec::new();
         for step in Step::ALL {
             if let (Step::Disappears, Some(checks)) = (step, self.checks) {
-                stages.extend(Check::ALL.iter().map(|check| Stage::Check(*check, checks)));
+                stages.extend(
+                    [Check::DataSource, Check::Remove].map(|one| Stage::Check(one, checks)),
+                );
             }
             stages.push(Stage::Step(step));
         }
+        stages.extend(self.checks.map(|all| Stage::Check(Check::FailedTask, all)));
         stages
     }
 
@@ -150,6 +157,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             (Some(reason), _) => not_applicable(reason),
             (_, Stage::Step(step)) => self.step(step).await,
             (_, Stage::Check(Check::Remove, checks)) => self.remove(&checks.remove).await,
+            (_, Stage::Check(Check::FailedTask, _)) => self.fail_tasks().await,
             (_, Stage::Check(_, checks)) => self.read_data_sources(&checks.data_sources).await,
         }
     }

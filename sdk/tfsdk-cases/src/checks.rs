@@ -22,7 +22,7 @@ const LIVE_STEPS: [&str; 3] = ["rename", "reference", "list"];
 /// Sections of the overrides that only `gen test --live` reads.
 pub(crate) const LIVE_SECTIONS: [&str; 2] = ["rules", "fixtures"];
 
-/// A step that runs between `drift` and `disappears`.
+/// A further step. The first two run between `drift` and `disappears`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -31,11 +31,13 @@ pub enum Check {
     DataSource,
     /// An optional argument is set and removed, and the server no longer has its value.
     Remove,
+    /// The mock makes the task of each write fail, and the apply fails too. It runs last, if the provider polls tasks.
+    FailedTask,
 }
 
 impl Check {
     /// In the order in which they run.
-    pub const ALL: &[Self] = &[Self::DataSource, Self::Remove];
+    pub const ALL: &[Self] = &[Self::DataSource, Self::Remove, Self::FailedTask];
 }
 
 impl fmt::Display for Check {

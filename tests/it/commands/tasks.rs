@@ -49,6 +49,72 @@ fn a_wait_that_lacks_its_result_does_not_pass() {
     );
 }
 
+/// The verdict of the step in which the mock makes each task fail.
+fn failed_task(project: &Project, exit_code: i32) -> serde_json::Value {
+    let output = project.output("test --format json", exit_code);
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    let mut resources = report["resources"].as_object().expect("resources").values();
+    resources.next().expect("a resource")["steps"]["failed_task"].clone()
+}
+
+fn with_wait(document: &str, version: u8, wait: &str) -> Project {
+    let project = Project::new(document);
+    let wait = format!("{{url: '/tasks/{{id}}', field: state, result: target.id, {wait}}}");
+    let mapping = format!("{{version: {version}, defaults: {{wait: {{operation: {wait}}}}}}}");
+    project.write("mapping.yaml", &mapping);
+    project
+}
+
+#[test]
+fn an_inferred_wait_fails_the_apply_whose_task_fails() {
+    let linked = include_str!("../../../generator/review/tests/findings/linked_tasks.yaml");
+    for document in [DOCUMENT, linked] {
+        assert_eq!(failed_task(&Project::new(document), 0), "passed");
+    }
+}
+
+#[test]
+fn the_mock_takes_no_to_do_item_for_a_task() {
+    let chores = include_str!("../../../generator/review/tests/findings/chores.yaml");
+    assert!(failed_task(&Project::new(chores), 0).is_null());
+}
+
+#[test]
+fn a_wait_that_takes_another_state_for_success_does_not_pass() {
+    let project = with_wait(DOCUMENT, 7, "done: [success], fail: [failure]");
+    assert_eq!(failed_task(&project, 0), "passed");
+
+    for done in ["done: [success, failure]", "done: [success, pending]"] {
+        let verdict = failed_task(&with_wait(DOCUMENT, 7, done), 1).to_string();
+        assert_has(&verdict, &["succeeds although its task fails"]);
+    }
+}
+
+#[test]
+fn an_older_wait_without_its_failure_is_reported_and_passes() {
+    let verdict = failed_task(&with_wait(DOCUMENT, 6, "done: [success]"), 0);
+    assert_has(
+        verdict["not_applicable"].as_str().expect("a reason"),
+        &["polls until its timeout if `state` is `failure`"],
+    );
+}
+
+#[test]
+fn the_mock_gives_no_other_object_in_a_task_the_id() {
+    let mut document: serde_json::Value = serde_yaml::from_str(DOCUMENT).expect("YAML");
+    let collection = document["paths"]["/buoys"].as_object_mut();
+    collection.expect("a path").remove("get");
+    let document = document.to_string().replace("target", "assignee");
+    let project = Project::new(&document);
+    project.write("mapping.yaml", "{version: 7, resources: {buoy: /buoys}}");
+    let report = String::from_utf8(project.output("test", 1).stdout).expect("UTF-8");
+    assert_has(&report, &["0 passed", "its wait has no `result`"]);
+
+    // Version 6 takes that id for the result, which the mock follows as an assumption.
+    project.write("mapping.yaml", "{version: 6, resources: {buoy: /buoys}}");
+    assert_has(&project.text("test"), &["1 passed, 0 failed"]);
+}
+
 #[tokio::test]
 async fn the_id_may_appear_only_in_the_finished_task() -> Result<(), Failure> {
     let api = FakeApi::scripted(|line, _| match line {

@@ -9,9 +9,11 @@ use tfsdk_acceptance::{Cause, Check, Report, Step, Verdict};
 
 pub fn table(reports: &Reports, found: &Found) -> String {
     let steps = Step::ALL.iter().map(Step::to_string);
-    let titles: Vec<_> = steps
-        .chain(Check::ALL.iter().map(Check::to_string))
-        .collect();
+    let has_column = |check: &&Check| {
+        **check != Check::FailedTask || reports.values().any(|one| one.checks.contains_key(check))
+    };
+    let checks = Check::ALL.iter().filter(has_column);
+    let titles: Vec<_> = steps.chain(checks.map(Check::to_string)).collect();
     let width = reports
         .keys()
         .map(String::len)

@@ -1,9 +1,9 @@
-//! Starts the operation object that the description has clients poll after a write. Its polls show each
-//! documented state of unfinished work, and then success.
+//! Starts the operation object that the description has clients poll after a write.
 
 use super::Exchange;
 use super::write::enter_state;
 use crate::description::{Location, Task};
+use crate::progress::States;
 use crate::respond::{self, Reply};
 use crate::route::{Route, split};
 use crate::sample::Sampler;
@@ -12,7 +12,6 @@ use crate::store::Store;
 use crate::task::Written;
 use crate::{codec, envelope, pointer, write};
 use serde_json::{Value, json};
-use tfsdk_conventions::status::{Progress, of_task};
 
 impl Exchange<'_> {
     /// Stores the task, and adds its URL to `reply`.
@@ -60,27 +59,25 @@ impl Exchange<'_> {
             }
         };
         let finished = self.finished(task, &schema, written, serial);
-        let mut bodies = self.unfinished(task, &schema, &finished);
-        bodies.push(finished);
-        store.tasks.insert(path, bodies);
+        store.progress.start(&path, self.states(task, &schema));
+        store.tasks.insert(path, finished);
         reply
     }
 
-    /// `finished` without its result, in each state that means running.
-    fn unfinished(&self, task: &Task, schema: &Schema, finished: &Value) -> Vec<Value> {
-        let at = self.request.document.inside_envelope(&task.done.at);
-        let Some(status) = pointer::schema_at(schema, at).filter(|_| !at.is_empty()) else {
-            return Vec::new();
+    /// The states of the status that the description names, or else of the documented one.
+    fn states(&self, task: &Task, schema: &Schema) -> States {
+        let document = self.request.document;
+        let schema_at = |at: &str| {
+            pointer::schema_at(schema, document.inside_envelope(at)).unwrap_or(schema.unknown())
         };
-        let is_running =
-            |state: &&Value| state.as_str().and_then(of_task) == Some(Progress::Running);
-        let bodies = status.values().iter().filter(is_running).map(|state| {
-            let mut body = finished.clone();
-            pointer::remove(&mut body, &task.result);
-            pointer::set(&mut body, &task.done.at, state.clone());
-            body
-        });
-        bodies.collect()
+        let mut states = match task.done.at.rsplit_once('/') {
+            Some((at, status)) => States::of(&schema_at(at), at, status, &task.done.values),
+            None => States::by_document(schema, document.undocumented_envelope()),
+        };
+        if !task.error.is_empty() && schema_at(&task.done.at).values().is_empty() {
+            states = states.with_error(&task.error, &schema_at(&task.error));
+        }
+        states.with_result(&task.result)
     }
 
     /// Whether the response to the write is nothing but the `task`.
