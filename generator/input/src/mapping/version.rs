@@ -187,6 +187,8 @@ pub enum Rule {
     TypedUploads,
     /// Tasks are recognised by their structure alone, and an unknown outcome of one is no success.
     KnownOutcomes,
+    /// No resource is drafted with a property path that the document lacks.
+    DocumentedPaths,
     /// An operation that the mapping names gets its required inputs, its keys and its replacements like an inferred one.
     NamedOperations,
     /// Removing a nullable argument sends the default that only the response's schema documents.
@@ -281,6 +283,7 @@ impl Rule {
             | Self::NamedLogins
             | Self::TypedUploads
             | Self::KnownOutcomes
+            | Self::DocumentedPaths
             | Self::NamedOperations
             | Self::ResponseDefaults
             | Self::SuspectedSecrets

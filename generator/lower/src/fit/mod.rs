@@ -2,11 +2,13 @@
 //! decisions still work, and the audit whether a finished model does.
 //!
 //! `index` finds the documented operation of a request, and `body` the schemas at a property path. `requirements` lists
-//! what each variant requires, and `members` compares attributes with both.
+//! what each variant requires, and `members` compares attributes with both. `paths` finds the property paths that the
+//! document lacks.
 
 pub mod body;
 pub mod index;
 mod members;
+pub mod paths;
 pub mod requirements;
 
 use crate::model::{AttributeMap, Literal, Sent};

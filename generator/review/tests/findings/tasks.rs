@@ -223,6 +223,18 @@ fn no_id_is_read_from_a_property_of_the_simulated_server() {
 }
 
 #[test]
+fn a_draft_asks_for_an_id_that_only_a_key_of_a_map_may_have() {
+    let document = patched(
+        &line(include_str!("linked_tasks.yaml")),
+        &line("{components: {schemas: {Task: {properties: {outcome: null}}}}}"),
+    );
+    let analysis = try_analyse(&document, &line("version: 7")).unwrap();
+    let kiln = &analysis.model.resources["acme_studio_kiln"];
+    assert_eq!(kiln.operations.create.told, None);
+    assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing/id"));
+}
+
+#[test]
 fn the_id_of_a_nested_task_is_not_that_of_the_object() {
     let nested = "{responses: {'200': {content: {application/json: {schema:
         {$ref: null, properties: {task: {$ref: '#/components/schemas/Task'}}}}}}}}";

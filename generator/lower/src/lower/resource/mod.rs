@@ -1,5 +1,5 @@
-//! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm, and lets `lint`
-//! add its doubts.
+//! Lowers managed resources. [`lower`] chooses one of four forms, rejects a resource that could do harm or has an
+//! undocumented path, and lets `lint` add its doubts.
 //!
 //! After the lock, `assembly` runs `unoffered`, `list_resource` and `refresh` on the result, in this order.
 //!
@@ -29,6 +29,7 @@ mod unread;
 
 use crate::check::harm;
 use crate::diagnostic::Sink;
+use crate::fit::paths;
 use crate::infer::{Proposal, roles};
 use crate::lower::body::restated;
 use crate::lower::context::trial::{self, Isolation, Trial};
@@ -39,6 +40,7 @@ use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::mapping::ResourceMapping;
+use crate::mapping::version::Rule;
 use crate::model::{
     AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting,
 };
@@ -90,6 +92,7 @@ fn lower(subject: Subject<'_>, variant: Option<&str>, sink: &mut Sink) -> Result
     link::check(subject, create, &resource)?;
     if subject.user_entry().is_none() {
         reject_harm(subject, create, &resource)?;
+        reject_undocumented_paths(subject, &resource)?;
     }
     lint::review(subject, &mut resource);
     Ok(resource)
@@ -111,6 +114,26 @@ fn reject_harm(
     let delete = context.operation(proposal.delete);
     element_delete::check(context.api, create, delete, resource)?;
     Ok(())
+}
+
+/// Rejects an inferred resource with a property path that the document lacks, whichever rule has chosen it.
+fn reject_undocumented_paths(subject: Subject<'_>, resource: &Resource) -> Result<(), String> {
+    let Context { api, mapping, .. } = subject.context;
+    if !mapping.follows(Rule::DocumentedPaths) {
+        return Ok(());
+    }
+    let indexes = subject.proposal.operations();
+    let operations = Vec::from_iter(indexes.map(|index| &api.operations[index]));
+    let inferred_waits = match mapping.default_waits() {
+        [] => &resource.waiting.waits[..],
+        _ => &[],
+    };
+    let lack = paths::in_requests(api, resource, &operations).or_else(|| {
+        inferred_waits
+            .iter()
+            .find_map(|wait| paths::in_wait(api, wait))
+    });
+    lack.map_or(Ok(()), Err)
 }
 
 /// A resource whose lifecycle is yet to be decided.

@@ -1,13 +1,14 @@
 //! Merges the mapping entry that the pairing search produced for a resource with the user's entry, whose keys win.
 
+use crate::fit::paths;
 use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::operation::tasks;
 use crate::lower::reference::lookup;
 use crate::mapping::version::Rule;
-use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
-use crate::model::Reason;
+use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping};
 use crate::model::data::Paired;
+use crate::model::{Reason, Told};
 use crate::source::Sources;
 
 /// The user's entry, completed with the keys that the search found. `None` if the search found none.
@@ -51,7 +52,7 @@ pub fn with_paired(
         paired
             .identity
             .id
-            .take_if(|_| has_wrong_id(context, proposal));
+            .take_if(|id| is_wrong_id(context, proposal, &id.value));
     }
     if entry.identity.id.is_none() && entry.identity.find.is_none() {
         (entry.identity.id, entry.identity.find) = (paired.identity.id, paired.identity.find);
@@ -64,15 +65,22 @@ pub fn with_paired(
     Some(entry)
 }
 
-/// Whether the search has found the id in a property that only the simulated server has, or in place of a task's result.
-fn has_wrong_id(context: Context<'_>, proposal: &Proposal) -> bool {
-    let found = Reason::find(&proposal.reasons);
-    let is_invented = found.is_some_and(|Paired(entry)| gen_search::is_invented(&entry["id"]));
-    let task = context.operation(proposal.create).and_then(|create| {
-        let sent = infer::flat(context.api, create.body()?.schema.as_ref()?);
-        tasks::in_place_of_object(context, create, &sent)
+/// Whether the search has found the `id` at a path that the document lacks, such as a key of a map, or in place of a
+/// task's result.
+fn is_wrong_id(context: Context<'_>, proposal: &Proposal, id: &Id) -> bool {
+    let Some(create) = context.operation(proposal.create) else {
+        return false;
+    };
+    if let Id::Told(Told::Answer(pointer)) = id
+        && paths::response_lacks(context.api, create, pointer)
+    {
+        return true;
+    }
+    let sent = create.body().and_then(|body| body.schema.as_ref());
+    let task = sent.and_then(|sent| {
+        tasks::in_place_of_object(context, create, &infer::flat(context.api, sent))
     });
-    is_invented || task.is_some_and(|task| !task.wait.result.is_empty())
+    task.is_some_and(|task| !task.wait.result.is_empty())
 }
 
 /// Reads the entry that the search has found as if the mapping had it.

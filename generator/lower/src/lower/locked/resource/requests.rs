@@ -12,7 +12,7 @@ use super::paths;
 use crate::lower::locked::attribute::RequestNeeds;
 use crate::lower::locked::entry::Changed;
 use crate::lower::locked::role::{self, Role};
-use crate::model::{Operation, Resource};
+use crate::model::{Operation, Resource, Told};
 use std::collections::BTreeSet;
 
 /// Gives the requests of `resource` their locked form, except where the mapping has changed them. `key` says
@@ -48,7 +48,10 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
                 told,
                 ..
             } = request.call.clone();
-            (call.among, call.entries, call.told) = (among, entries, told);
+            (call.among, call.entries) = (among, entries);
+            if !is_invented(told.as_ref()) {
+                call.told = told;
+            }
         }
     }
     // `find` searches an object whose id is unknown. The inferred search stays if it gives the locked key.
@@ -59,6 +62,11 @@ fn restore_key(attempt: Attempt<'_>, resource: &mut Resource, changed: &Changed)
         resource.find = locked.find.clone().filter(is_documented);
     }
     resource.import.clone_from(&locked.import);
+}
+
+/// Older locks may have the id at a key that only the simulated server of inference has.
+fn is_invented(told: Option<&Told>) -> bool {
+    matches!(told, Some(Told::Answer(pointer)) if gen_search::is_invented(&pointer.as_str().into()))
 }
 
 /// Restores the requests on a copy of `inferred`, to learn what they will need of the merged attributes.

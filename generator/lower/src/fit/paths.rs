@@ -1,0 +1,77 @@
+//! Finds a property path in a resource's requests and waits that the document lacks. A map allows any key, but names
+//! none, so for `links: [{additionalProperties: {type: string}}]`:
+//!
+//! | Path | The document |
+//! | --- | --- |
+//! | `/links/0`, `/links/0/*` | Has it |
+//! | `/links/0/self`, `/id` | Lacks it |
+//!
+//! A body without a schema lacks nothing.
+
+use super::body::Body;
+use super::index;
+use crate::infer::key;
+use crate::model::{self, Resource, Sign, Told, Wait};
+use crate::openapi::{Additional, Api, Envelope, Method, Operation, Schema, Shape};
+use crate::source::property_path;
+use std::rc::Rc;
+
+/// The first such path in the requests of `resource`, as a sentence. `documented` has their operations.
+pub fn in_requests(api: &Api, resource: &Resource, documented: &[&Operation]) -> Option<String> {
+    let steps = resource.operations.steps().into_iter().flatten();
+    steps.chain(&resource.find).find_map(|call| {
+        let spelled = (call.method, call.path.clone());
+        let operation = documented
+            .iter()
+            .find(|one| index::spelled(one) == spelled)?;
+        let path = in_request(api, call, operation)?;
+        Some(format!("`{}` has no `{path}`", operation.call()))
+    })
+}
+
+fn in_request<'a>(api: &Api, call: &'a model::Operation, operation: &Operation) -> Option<&'a str> {
+    if lacks(api, &Body::request(api, Some(operation), ""), &call.wraps) {
+        return Some(&call.wraps);
+    }
+    let id = match &call.told {
+        Some(Told::Answer(pointer)) => pointer,
+        _ => "",
+    };
+    let mut in_response = [call.unwraps.as_str(), id].into_iter();
+    let element = Body::response(api, Some(operation), &call.unwraps);
+    // The elements of a map or a list of keys get properties that the document does not have.
+    let is_made_up = call.entries.is_some();
+    let mut in_element = call.among.keys().map(String::as_str);
+    in_response
+        .find(|path| response_lacks(api, operation, path))
+        .or_else(|| in_element.find(|path| !is_made_up && lacks(api, &element, path)))
+}
+
+/// The first such path in the task that `wait` polls, as a sentence.
+pub fn in_wait(api: &Api, wait: &Wait) -> Option<String> {
+    let Sign::Path(url) = &wait.sign else {
+        return None;
+    };
+    let mut operations = api.operations.iter();
+    let poll = operations.find(|one| one.method == Method::Get && key(&one.path) == key(url))?;
+    let path = [&wait.field, &wait.message, &wait.error, &wait.result]
+        .into_iter()
+        .find(|path| response_lacks(api, poll, &property_path::pointer(path)))?;
+    Some(format!("`{}` has no `{path}`", poll.call()))
+}
+
+/// `path` is a property's name or a JSON pointer.
+pub fn response_lacks(api: &Api, operation: &Operation, path: &str) -> bool {
+    let inside = match &api.envelope {
+        Some(Envelope::Undocumented(outer)) => path.strip_prefix(outer.as_str()).unwrap_or(path),
+        _ => path,
+    };
+    let body = Body::of(operation.success().map(|one| api.schema(one)));
+    lacks(api, &body, inside)
+}
+
+fn lacks(api: &Api, body: &Body, path: &str) -> bool {
+    let is_map = |schema: &Rc<Schema>| matches!(&schema.shape, Shape::Object(map) if matches!(map.additional, Additional::Schema(_)));
+    let is_described = super::is_described(body) || body.schemas.iter().any(is_map);
+    is_described && !body.at(api, path).exists()
+}
