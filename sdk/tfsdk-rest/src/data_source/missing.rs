@@ -3,7 +3,7 @@
 use super::RestDataSource;
 use crate::declaration::{self, Lookup};
 use crate::exchange::Exchange;
-use crate::exchange::origin::ancestors;
+use crate::exchange::origin::{Wording, ancestors};
 use crate::failure::Failure;
 use crate::wire::request::{Content, Request};
 use std::borrow::Cow;
@@ -51,23 +51,24 @@ impl RestDataSource {
         exchange: &Exchange<'_>,
         arguments: &Value,
         content: Content<'_>,
+        failure: &Failure,
     ) -> Result<(), Failure> {
-        let Some(missing) = exchange.take_not_found() else {
+        let Some(missing) = failure.not_found() else {
             return Ok(());
         };
         let read = &self.declaration.read;
         let list = self.declaration.search.map(|search| &search.list);
         // A list without parents cannot be missing because its parent is.
         let has_witness = list.is_some_and(|list| !Template::new(list.path).has_parameters());
-        if !has_witness && exchange.is_like_an_api(&missing) {
+        if !has_witness && Wording::of(&missing).is_like_an_api() {
             return Ok(());
         }
         let list = list.and_then(|list| exchange.request(list, arguments, Some(content)).ok());
-        let above = ancestors(read.path, &missing.0.path).into_iter();
+        let above = ancestors(read.path, &missing.path).into_iter();
         let is_listed = |path: &String| list.as_ref().is_some_and(|list| list.path == *path);
         let above = above.filter(|path| !is_listed(path)).map(|path| Request {
             path,
-            headers: missing.0.headers.clone(),
+            headers: missing.headers.clone(),
             ..Request::get(read)
         });
         let probes = list.iter().cloned().chain(above).collect();
@@ -76,9 +77,9 @@ impl RestDataSource {
             Failure::new(format!(
                 "{} returned 404 Not Found{tried}, and the provider cannot confirm that the response came from the \
                  API, so `{}` does not apply. Check the provider's `{}` and any proxy in front of the API.",
-                exchange.describe(&missing.0),
+                missing.call,
                 IGNORE_NOT_FOUND.name,
-                missing.0.address()
+                missing.endpoint
             ))
         })
     }

@@ -183,7 +183,8 @@ impl RestDataSource {
         let mut state = match declaration.lookup {
             Lookup::One => match self.found(&exchange, &arguments, sought).await {
                 Err(failure) if may_be_missing && failure.is_missing() => {
-                    Box::pin(self.confirm_missing(&exchange, &arguments, content)).await?;
+                    Box::pin(self.confirm_missing(&exchange, &arguments, content, &failure))
+                        .await?;
                     exists = false;
                     computed_object(declaration.attributes, &nothing(declaration.attributes))
                 }

@@ -74,7 +74,7 @@ impl Exchange<'_> {
         if echoed.is_empty() || !is_only_write {
             return;
         }
-        let now = plain_secrets(&self.last_json().unwrap_or_default());
+        let now = plain_secrets(&self.written_json().unwrap_or_default());
         let names = |secrets: BTreeSet<(String, String)>| {
             BTreeSet::from_iter(secrets.into_iter().map(|(name, _)| name))
         };

@@ -9,6 +9,7 @@ use crate::wire::request::{Decision, Phase, RewrittenSecrets};
 use std::collections::BTreeSet;
 use std::sync::MutexGuard;
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
@@ -113,11 +114,18 @@ pub(crate) struct Ledger {
     is_processing: bool,
     /// The failure that the API has reported while the provider waited for a repair.
     failed_wait: Option<Failure>,
+    /// The object as it was last seen since the first accepted write, and its pointer in that response.
+    object: Option<(Json, String)>,
 }
 
 impl Exchange<'_> {
     pub(crate) fn ledger(&self) -> MutexGuard<'_, Ledger> {
         self.ledger.lock()
+    }
+
+    /// The object as the writes have left it; `None` until a response since the first of them has shown it.
+    pub(crate) fn written_json(&self) -> Option<Json> {
+        Some(self.ledger().object.as_ref()?.0.clone())
     }
 
     /// Announces that the next write departs from the planned request. All its attempts report an adaptation once.
@@ -136,6 +144,14 @@ impl Exchange<'_> {
 }
 
 impl Ledger {
+    pub(super) fn set_object(&mut self, object: &Json, pointer: &str) {
+        self.object = Some((object.clone(), pointer.to_owned()));
+    }
+
+    pub(super) fn object(&self) -> Option<&(Json, String)> {
+        self.object.as_ref()
+    }
+
     pub(crate) fn expect_secrets(&mut self, secrets: RewrittenSecrets) {
         self.secrets = secrets;
     }

@@ -20,14 +20,6 @@ impl Exchange<'_> {
         Failure::new(misfit.describe(&self.secrets).to_string()).or_advise(UPGRADE)
     }
 
-    /// The value at, above or below `path` that was read as null because it does not match the schema.
-    pub(crate) fn unreadable(&self, path: &AttributePath) -> Option<Misfit> {
-        let misfits = self.misfits.lock().ok()?;
-        let mut misfits = misfits.iter().filter(|one| !one.path.is_root());
-        let found = misfits.find(|one| path.starts_with(&one.path) || one.path.starts_with(path));
-        found.cloned()
-    }
-
     /// Adds the mapping line that `observation` suggests, if the requests are for a managed resource.
     pub(super) fn suggest(&self, failure: Failure, observation: Option<Observation>) -> Failure {
         match self.resource {
@@ -46,7 +38,7 @@ impl Exchange<'_> {
         plan: &Value,
         choose: impl FnOnce(&Case<'_>) -> T,
     ) -> T {
-        let last = self.last_object.lock().ok();
+        let last = self.ledger().object().cloned();
         choose(&Case {
             resource,
             secrets: &self.secrets,
@@ -54,7 +46,7 @@ impl Exchange<'_> {
             config,
             prior,
             plan,
-            response: last.as_ref().and_then(|last| last.as_ref()),
+            response: last.as_ref(),
         })
     }
 

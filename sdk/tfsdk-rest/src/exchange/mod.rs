@@ -53,19 +53,18 @@ pub(crate) use misfits::{check_types, warn_of_misfits};
 pub(crate) use pre_read::{Guarded, Omission, PreRead};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 pub(crate) use retries::Retries;
+pub(crate) use shared::Shared;
 
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource};
 use crate::failure::Failure;
 use crate::hooks::{Draft, ErrorChecks, Transforms};
 use crate::private_state::Private;
-use crate::value::Misfit;
 use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
 use crate::wire::request::{Content, Decision, Others, Request, Source};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
-use shared::Shared;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Value};
@@ -85,9 +84,6 @@ pub(crate) struct Exchange<'a> {
     error_checks: Option<ErrorChecks>,
     /// Set by `adding`.
     is_adding: bool,
-    not_found: Arc<Mutex<Option<(Request, Response)>>>,
-    /// The values of the last decoded object that do not match the schema.
-    misfits: Arc<Mutex<Vec<Misfit>>>,
     ledger: Shared<ledger::Ledger>,
     pre_read: Shared<pre_read::PreRead>,
     omitted_secrets: Shared<pre_read::OmittedSecrets>,
@@ -102,8 +98,6 @@ pub(crate) struct Exchange<'a> {
     /// The resource's binding and private state, which has the `ETag`; `None` for anything but a managed resource.
     object: Option<(&'static Binding, Private)>,
     resource: Option<&'static Resource>,
-    /// The last object that was decoded after a write, and its pointer in the response.
-    last_object: Arc<Mutex<Option<(Json, String)>>>,
 }
 
 impl<'a> Exchange<'a> {
@@ -136,8 +130,6 @@ impl<'a> Exchange<'a> {
             transforms: None,
             error_checks: None,
             is_adding: false,
-            not_found: Arc::default(),
-            misfits: Arc::default(),
             ledger: Shared::default(),
             pre_read: Shared::default(),
             omitted_secrets: Shared::default(),
@@ -148,7 +140,6 @@ impl<'a> Exchange<'a> {
             after_write: Arc::default(),
             object: None,
             resource: None,
-            last_object: Arc::default(),
         }
     }
 
@@ -168,20 +159,10 @@ impl<'a> Exchange<'a> {
         let object = changed.as_ref().unwrap_or(object);
         let decoded = response::decode(attributes, object, base);
         self.capture_object(object);
-        if let Ok(mut misfits) = self.misfits.lock() {
-            misfits.clone_from(&decoded.misfits);
-        }
-        if self.after_write.get().is_some()
-            && let Ok(mut last) = self.last_object.lock()
-        {
-            *last = Some((object.clone(), base.to_owned()));
+        if self.after_write.get().is_some() {
+            self.ledger().set_object(object, base);
         }
         Ok(decoded)
-    }
-
-    /// The JSON of the last object that was decoded after a write.
-    pub(crate) fn last_json(&self) -> Option<Json> {
-        Some(self.last_object.lock().ok()?.as_ref()?.0.clone())
     }
 
     /// The failure for a 2xx response that has an error instead of the `wanted` content.
@@ -368,7 +349,6 @@ impl<'a> Exchange<'a> {
 
     /// Classifies the response to `request`.
     pub(crate) fn reply(&self, request: &Request, mut response: Response) -> Reply {
-        self.note_not_found(request, &response);
         let gone = response::says_gone(request.gone, &response)
             || request.method == Method::Get
                 && response::is_empty_for_null(request.gone, &response)
@@ -390,6 +370,7 @@ impl<'a> Exchange<'a> {
         } else {
             let failure = self.client.refusal(request, &response, &self.secrets);
             let failure = self.with_facts_of(&response, failure);
+            let failure = failure.with_not_found(self.bare_404(request, &response));
             let failure =
                 failure.in_use(request.method != Method::Get && self.says_in_use(&response));
             let failure = match response.status {

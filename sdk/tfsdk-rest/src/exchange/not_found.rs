@@ -1,27 +1,32 @@
-//! Responses for a missing object: the last 404, whose origin is checked before an object leaves the state, and
-//! the 400 that some APIs return instead.
+//! Responses for a missing object: the 404, and the 400 that some APIs return instead.
 
 use super::Exchange;
 use crate::declaration::Method;
+use crate::failure::NotFound;
 use crate::wire::request::Request;
 use crate::wire::response::{Response, says_gone};
+use std::sync::Arc;
 use tfsdk_conventions::absence::WITH_ID;
 
 impl Exchange<'_> {
-    /// Saves a 404 for `take_not_found`, unless the mapping recognises its body. Any other response clears it.
-    pub(super) fn note_not_found(&self, request: &Request, response: &Response) {
+    /// The facts about a 404, unless the mapping recognises its body.
+    pub(super) fn bare_404(&self, request: &Request, response: &Response) -> Option<Arc<NotFound>> {
         let mut by_body = request.gone.iter().filter(|gone| !gone.body.is_empty());
         let is_bare = response.status == 404 && !by_body.any(|gone| says_gone(&[*gone], response));
-        if let Ok(mut last) = self.not_found.lock() {
-            *last = is_bare.then(|| (request.clone(), response.clone()));
-        }
+        is_bare.then(|| self.not_found(request, response))
     }
 
-    /// Records a successful response without the object, to be checked like a 404.
-    pub(crate) fn note_nothing_found(&self, request: Request, response: Response) {
-        if let Ok(mut last) = self.not_found.lock() {
-            *last = Some((request, response));
-        }
+    /// The facts about a 404, or about a successful response without the object.
+    pub(crate) fn not_found(&self, request: &Request, response: &Response) -> Arc<NotFound> {
+        Arc::new(NotFound {
+            call: self.describe(request),
+            method: request.method.http(),
+            path: request.path.clone(),
+            headers: request.headers.clone(),
+            endpoint: request.address(),
+            is_success: response.is_success(),
+            body: self.error_body(response),
+        })
     }
 
     /// Whether a read was rejected with a message that names its id and says that there is no such thing.
@@ -37,11 +42,6 @@ impl Exchange<'_> {
         let id = percent_encoding::percent_decode_str(id).decode_utf8_lossy();
         self.message(response)
             .is_some_and(|message| says_missing(message.as_str(), &id))
-    }
-
-    /// The last request and its response, if that was a 404 or an empty result that the mapping does not identify.
-    pub(crate) fn take_not_found(&self) -> Option<(Request, Response)> {
-        self.not_found.lock().ok()?.take()
     }
 }
 

@@ -1,6 +1,7 @@
 //! Judges whether a 404 came from the API or from a proxy, by its wording and by the responses of nearby paths.
 
 use super::Exchange;
+use crate::failure::{ErrorBody, NotFound};
 use crate::wire::request::{Request, path};
 use crate::wire::response::Response;
 
@@ -8,13 +9,14 @@ use crate::wire::response::Response;
 const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
 
 impl Exchange<'_> {
-    /// Whether a 404 is worded like that of an API.
-    pub(crate) fn is_like_an_api(&self, missing: &(Request, Response)) -> bool {
-        self.wording(missing).is_like_an_api()
-    }
-
-    pub(crate) fn wording(&self, (request, response): &(Request, Response)) -> Wording {
-        Wording::of(self, response, &request.path)
+    pub(super) fn error_body(&self, response: &Response) -> ErrorBody {
+        let message = self.message(response);
+        let first = response.body.trim_ascii_start().first();
+        ErrorBody {
+            is_json_or_empty: matches!(first, None | Some(b'{' | b'[' | b'"')),
+            is_html: is_html(response),
+            message: message.map_or_else(String::new, |said| said.as_str().to_lowercase()),
+        }
     }
 
     /// Sends `probes` until one shows that the API itself responds near the path that returned 404.
@@ -24,7 +26,7 @@ impl Exchange<'_> {
     pub(crate) async fn reach_api(
         &self,
         probes: Vec<Request>,
-        (request, response): &(Request, Response),
+        missing: &NotFound,
         endpoint_changed: bool,
     ) -> Result<(), String> {
         let mut tried = String::new();
@@ -33,10 +35,11 @@ impl Exchange<'_> {
                 continue;
             };
             // A proxy has one 404 for all paths; an API distinguishes objects from routes.
-            let (method, probe_method) = (request.method.http(), probe.method.http());
-            let paths = format!("{method} {} {probe_method} {}", request.path, probe.path);
+            let (method, probe_method) = (&missing.method, probe.method.http());
+            let paths = format!("{method} {} {probe_method} {}", missing.path, probe.path);
             let differs = other.status == 404
-                && Wording::of(self, &other, &paths) != Wording::of(self, response, &paths);
+                && Wording::without(&self.error_body(&other), &paths)
+                    != Wording::without(&missing.body, &paths);
             if is_routed(&other) || differs && !endpoint_changed {
                 return Ok(());
             }
@@ -69,7 +72,7 @@ fn is_routed(response: &Response) -> bool {
     }
 }
 
-pub(crate) fn is_html(response: &Response) -> bool {
+fn is_html(response: &Response) -> bool {
     response.content_type.contains("html") && response.body.trim_ascii_start().starts_with(b"<")
 }
 
@@ -82,25 +85,26 @@ pub(crate) struct Wording {
 }
 
 impl Wording {
-    fn of(exchange: &Exchange<'_>, response: &Response, paths: &str) -> Self {
-        let message = exchange.message(response);
-        let message = message.map_or_else(String::new, |said| said.as_str().to_lowercase());
+    pub(crate) fn of(missing: &NotFound) -> Self {
+        Self::without(&missing.body, &missing.path)
+    }
+
+    fn without(body: &ErrorBody, paths: &str) -> Self {
         let paths = percent_encoding::percent_decode_str(paths).decode_utf8_lossy();
         let paths = paths.to_lowercase();
         let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_');
         // Echoed paths, times and request ids differ between two responses of one proxy.
-        let words = message.split(is_separator).filter(|word| {
+        let words = body.message.split(is_separator).filter(|word| {
             !word.contains(char::is_numeric) && !paths.split(is_separator).any(|part| part == *word)
         });
-        let first = response.body.trim_ascii_start().first();
         Self {
-            is_json_or_empty: matches!(first, None | Some(b'{' | b'[' | b'"')),
-            is_html: is_html(response),
+            is_json_or_empty: body.is_json_or_empty,
+            is_html: body.is_html,
             words: words.map(str::to_owned).collect(),
         }
     }
 
-    fn is_like_an_api(&self) -> bool {
+    pub(crate) fn is_like_an_api(&self) -> bool {
         let is_of_gateway = |word: &String| GATEWAY.contains(&word.as_str());
         self.is_json_or_empty && !self.words.iter().any(is_of_gateway)
     }

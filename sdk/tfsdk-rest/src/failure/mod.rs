@@ -1,11 +1,14 @@
 //! [`Failure`], the error type of this crate: what went wrong, and what the user and the maintainer can do.
 //!
-//! `advice` has the mapping lines that a failure suggests, and `rejection` the message of its error response.
+//! `advice` has the mapping lines that a failure suggests, `rejection` the message of its error response, and `not_found`
+//! what is needed to check a 404.
 
 mod advice;
+mod not_found;
 mod rejection;
 
 pub(crate) use advice::{Lookup, Observation, Place, Trait, paragraph};
+pub(crate) use not_found::{ErrorBody, NotFound};
 pub(crate) use rejection::Rejection;
 
 use std::fmt;
@@ -50,6 +53,7 @@ pub(crate) struct Failure {
     status: Option<u16>,
     rejection: Option<Arc<Rejection>>,
     retry: Option<Box<Retry>>,
+    not_found: Option<Arc<NotFound>>,
     /// The status of a successful response without a body.
     empty_status: Option<u16>,
     /// Whether the text already says how the new object was saved.
@@ -107,6 +111,17 @@ impl Failure {
     /// The message of the error response. Without such a response, it mentions nothing.
     pub(crate) fn rejection(&self) -> &Rejection {
         self.rejection.as_deref().unwrap_or(&rejection::NONE)
+    }
+
+    #[must_use]
+    pub(crate) fn with_not_found(mut self, not_found: Option<Arc<NotFound>>) -> Self {
+        self.not_found = not_found;
+        self
+    }
+
+    /// The response that has reported a missing object, unless the mapping identifies it as the API's own.
+    pub(crate) fn not_found(&self) -> Option<Arc<NotFound>> {
+        self.not_found.clone()
     }
 
     #[must_use]

@@ -36,8 +36,9 @@ impl Query<'_> {
         match outcome {
             Err(other) if seen.count > 0 || other.is_transient() => Err(other),
             // The server may require the filter.
-            Err(_) => Err(failure),
-            Ok(()) if seen.count == 0 && failure.is_missing() => Err(failure),
+            Err(other) => Err(failure.with_not_found(other.not_found())),
+            // The list has shown that the API responds.
+            Ok(()) if seen.count == 0 && failure.is_missing() => Err(failure.with_not_found(None)),
             Ok(()) => self.only_match(exchange, &elements, seen),
         }
     }

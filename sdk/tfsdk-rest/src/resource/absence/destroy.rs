@@ -17,27 +17,27 @@ use crate::wire::response::{parse_quietly, reports_error};
 use tfsdk::{Diagnostics, Value};
 
 /// Checks that the object is gone after `write`, a delete or a reset, got a response that means "not found".
-/// `not_found` is the error for that response.
+/// `gone` is the error for that response.
 pub(crate) async fn confirm_deleted(
     write: Write<'_>,
-    not_found: Failure,
+    gone: Failure,
     diagnostics: &mut Diagnostics,
 ) -> Result<(), Failure> {
     let resource = write.resource;
     let declaration = resource.declaration;
     let (exchange, operation, known) = (write.exchange, write.operation, write.arguments);
-    if not_found.is_forbidden() {
+    if gone.is_forbidden() {
         let listed = in_list::listed(declaration, exchange, known).await;
         return Box::pin(denial::check_mapped_403(
-            resource, exchange, not_found, known, listed,
+            resource, exchange, gone, known, listed,
         ))
         .await;
     }
-    // The exchange has no such response if the mapping identifies it as the API's own. That needs no check.
-    let Some(missing) = exchange.take_not_found() else {
+    // A response that the mapping identifies as the API's own needs no check.
+    let Some(missing) = gone.not_found() else {
         return Ok(());
     };
-    if proxy::is_suspect(resource, exchange, &missing) {
+    if proxy::is_suspect(resource, &missing) {
         proxy::reach_api(resource, exchange, operation, &missing, known).await?;
     }
     // A singleton stays readable, so a read proves nothing.
@@ -48,7 +48,7 @@ pub(crate) async fn confirm_deleted(
     // Some APIs return 404 for a missing permission.
     match occupant::occupant(declaration, exchange, known).await {
         Ok(Some(_)) => {
-            return Err(not_found.advise(
+            return Err(gone.advise(
                 "The object can still be read, so it stays in the state. Check that the \
              credentials have permission to delete it. If reads lag behind deletions, apply \
              again later.",
@@ -59,7 +59,7 @@ pub(crate) async fn confirm_deleted(
         Ok(None) | Err(_) => {}
     }
     match in_list::listed(declaration, exchange, known).await {
-        Listed::Yes => Err(not_found.advise(
+        Listed::Yes => Err(gone.advise(
             "The API's list still has the object, so it stays in the state. Apply again later. If the object is \
              really gone, remove it with `terraform state rm`.",
         )),

@@ -35,10 +35,7 @@ mod shared_walk;
 pub(super) use denial::means_gone;
 pub(super) use refresh::fetch_unless_gone;
 
-use crate::wire::request::Request;
-use crate::wire::response::{Decoded, Response};
-
-type Missing = (Request, Response);
+use crate::wire::response::Decoded;
 
 /// The result of a refresh.
 pub(crate) enum Existence {
@@ -46,12 +43,4 @@ pub(crate) enum Existence {
     /// The read does not find the object, but the list has it.
     Listed,
     Gone,
-}
-
-/// Describes a response that means "missing", as the continuation of "returned".
-fn as_missing(response: &Response) -> &'static str {
-    match response.is_success() {
-        true => "no object",
-        false => "404 Not Found",
-    }
 }

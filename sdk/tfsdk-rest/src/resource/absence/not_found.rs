@@ -9,10 +9,11 @@
 //! objects of one refresh share their evidence through a [`SharedWalk`].
 
 use super::shared_walk::SharedWalk;
-use super::{Existence, Missing, as_missing, proxy};
+use super::{Existence, proxy};
 use crate::declaration::{Operation, Resource};
+use crate::exchange::origin::Wording;
 use crate::exchange::{Exchange, Retries};
-use crate::failure::{Failure, Observation};
+use crate::failure::{Failure, NotFound, Observation};
 use crate::resource::identity::evidence::WHOLE_BODY;
 use crate::resource::identity::place::place;
 use crate::resource::lookup::in_list::{self, Listed, Listing};
@@ -31,12 +32,8 @@ pub(super) async fn verify_absence(
     diagnostics: &mut Diagnostics,
 ) -> Result<Existence, Failure> {
     let declaration = resource.declaration;
-    // `missing` is the request and its doubtful response. It is `None` if the API itself has reported the absence.
-    let last_not_found = exchange.take_not_found();
-    let missing = match lookup {
-        Lookup::NotFound => last_not_found,
-        _ => None,
-    };
+    // It is `None` if the API itself has reported the absence.
+    let missing = lookup.not_found();
     let Some(read) = &declaration.binding.read else {
         return Ok(Existence::Gone);
     };
@@ -81,7 +78,7 @@ pub(super) async fn verify_absence(
     }
 
     // Step 3.
-    if !proxy::is_suspect(resource, exchange, &missing) {
+    if !proxy::is_suspect(resource, &missing) {
         return Ok(Existence::Gone);
     }
     unfound.rule_out_proxy(&missing, listed, diagnostics).await
@@ -129,7 +126,7 @@ impl Unfound<'_> {
     /// Checks that the 404 came from the API. Other missing objects whose 404 is worded alike reuse the result.
     async fn rule_out_proxy(
         self,
-        missing: &Missing,
+        missing: &NotFound,
         listed: Listed,
         diagnostics: &mut Diagnostics,
     ) -> Result<Existence, Failure> {
@@ -140,7 +137,7 @@ impl Unfound<'_> {
             known,
             shared,
         } = self;
-        let wording = Some(exchange.wording(missing));
+        let wording = Some(Wording::of(missing));
         // The guard has the wording of the last 404 that passed this check, if any. While it is held, the other missing
         // objects wait for the result. There is no guard unless the shared walk has shown that the object is unlisted.
         let verified_404 = shared.verified_404(resource.declaration, known).await;
@@ -168,15 +165,15 @@ impl Unfound<'_> {
     /// Keeps the state and warns, for an object that is listed as `element` but cannot be read. An import fails instead.
     fn keep_in_state(
         self,
-        (request, response): &Missing,
+        missing: &NotFound,
         element: Option<&Json>,
         diagnostics: &mut Diagnostics,
     ) -> Result<Existence, Failure> {
         let declaration = self.resource.declaration;
         let failure = Failure::new(format!(
             "{} returned {}, but the API's list has the object.",
-            self.exchange.describe(request),
-            as_missing(response)
+            missing.call,
+            missing.returned()
         ));
         if import::is_first_read(self.resource) {
             return Err(failure.advise("Nothing was imported. Try again later."));

@@ -7,6 +7,7 @@
 //! ```
 
 use crate::declaration::{Hooks, Lookup, Method, Operation, Resource, SoftDelete};
+use crate::exchange::origin::Wording;
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::hooks::Known;
 use crate::resource::RestResource;
@@ -86,10 +87,9 @@ async fn status_of(
             return Status::Denied;
         }
         Ok(Reply::Refused(..)) | Err(_) => false,
-        Ok(Reply::Gone(_)) => {
-            // The exchange keeps a 404 only if it is in doubt, and not if the mapping identifies it as the API's own.
-            let doubtful = exchange.take_not_found();
-            let is_from_api = doubtful.is_none_or(|missing| exchange.is_like_an_api(&missing));
+        Ok(Reply::Gone(failure)) => {
+            let doubtful = failure.not_found();
+            let is_from_api = doubtful.is_none_or(|missing| Wording::of(&missing).is_like_an_api());
             is_from_api && !is_parent_listed(child, exchange, parent, probe).await
         }
         Ok(Reply::Accepted(accepted)) => is_marked_as_deleted(parent, &accepted),

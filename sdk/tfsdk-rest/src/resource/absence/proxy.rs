@@ -10,11 +10,11 @@
 //!
 //! If no probe reaches the API, the RPC fails and the object stays in the state.
 
-use super::{Missing, as_missing, endpoint};
+use super::endpoint;
 use crate::declaration::{Method, Operation, Resource, Safeguard};
 use crate::exchange::Exchange;
-use crate::exchange::origin::{ancestors, is_html};
-use crate::failure::{Failure, Observation};
+use crate::exchange::origin::{Wording, ancestors};
+use crate::failure::{Failure, NotFound, Observation};
 use crate::resource::lookup::in_list;
 use crate::resource::plan::provider_defaults;
 use crate::resource::{RestResource, import};
@@ -25,21 +25,17 @@ use tfsdk_conventions::Template;
 
 /// Whether to check that the 404 in `missing` came from the API before believing it. That is done if the check is
 /// cheap, if the provider's endpoint has changed, or if the 404 is not worded like that of an API.
-pub(super) fn is_suspect(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    missing: &Missing,
-) -> bool {
-    let (declaration, (_, response)) = (resource.declaration, missing);
+pub(super) fn is_suspect(resource: &RestResource, missing: &NotFound) -> bool {
+    let declaration = resource.declaration;
     // For a read that picks the object from a larger response, `200 []` is regular.
     let read = declaration.binding.read.as_ref();
-    if response.is_success() && read.is_some_and(may_lack_object) {
+    if missing.is_success && read.is_some_and(may_lack_object) {
         return false;
     }
     // A list without path parameters has no parent that could be deleted, so one request to it settles the question.
     let is_cheap_to_check = in_list::collection(declaration)
         .is_some_and(|list| !Template::new(list.path).has_parameters());
-    is_cheap_to_check || endpoint::has_changed(resource) || !exchange.is_like_an_api(missing)
+    is_cheap_to_check || endpoint::has_changed(resource) || !Wording::of(missing).is_like_an_api()
 }
 
 /// Fails unless the API itself responds near the path that returned 404.
@@ -47,21 +43,30 @@ pub(super) async fn reach_api(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     operation: &Operation,
-    missing: &Missing,
+    missing: &NotFound,
     known: &Value,
 ) -> Result<(), Failure> {
-    let (request, response) = missing;
+    let item = Request {
+        method: if missing.method == http::Method::GET {
+            Method::Get
+        } else {
+            operation.method
+        },
+        path: missing.path.clone(),
+        headers: missing.headers.clone(),
+        ..Request::get(operation)
+    };
     let is_new_endpoint = endpoint::has_changed(resource);
-    let probes = probes(resource, exchange, operation, request, known);
+    let probes = probes(resource, exchange, operation, &item, known);
     let Err(tried) = exchange.reach_api(probes, missing, is_new_endpoint).await else {
         return Ok(());
     };
-    let (call, returned) = (exchange.describe(request), as_missing(response));
+    let (call, returned) = (&missing.call, missing.returned());
     if let Some(advice) = import::import_advice(resource) {
         return Err(Failure::new(format!(
             "{call} returned {returned}, so nothing was imported. {advice} If the ID is \
              correct, check the provider's `{}`.",
-            request.address()
+            missing.endpoint
         )));
     }
     let change = if is_new_endpoint {
@@ -74,7 +79,7 @@ pub(super) async fn reach_api(
          came from the API. The object stays in the state. Check the provider's `{}`{change} and \
          any proxy in front of the API. If the object is really gone, remove it with \
          `terraform state rm`.",
-        request.address(),
+        missing.endpoint,
     )))
 }
 
@@ -84,19 +89,19 @@ pub(super) fn check_web_page(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     operation: &Operation,
-    (request, response): &Missing,
+    missing: &NotFound,
     diagnostics: &mut Diagnostics,
 ) -> Result<bool, Failure> {
     let path = operation.path.trim_end_matches('/');
     let (above, _) = path.rsplit_once('/').unwrap_or_default();
     let has_parent = Template::new(above).has_parameters();
-    if !is_html(response) || !has_parent || import::is_first_read(resource) {
+    if !missing.body.is_html || !has_parent || import::is_first_read(resource) {
         return Ok(false);
     }
     let type_name = resource.declaration.type_name;
     let doubt = format!(
         "{} returned an HTML page with 404, which may come from a gateway and not from the API",
-        exchange.describe(request)
+        missing.call
     );
     if exchange.has(Safeguard::Absence) {
         let failure = Failure::new(doubt).and(

@@ -37,7 +37,7 @@ pub(crate) async fn fetch_unless_gone(
             .await?;
             Ok(Existence::Gone)
         }
-        Ok(lookup @ (Lookup::Absent | Lookup::NotFound)) => {
+        Ok(lookup @ (Lookup::Absent | Lookup::NotFound(_))) => {
             Box::pin(not_found::verify_absence(
                 resource,
                 exchange,

@@ -23,6 +23,7 @@ use crate::resource::write::{self, FollowUp, Write, follow_ups, renewed_secrets}
 use crate::resource::{identity, members};
 use crate::value::at;
 use crate::wire::request::{Content, View};
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
@@ -220,7 +221,7 @@ async fn add_members(
 async fn save_state(
     creation: &Creation<'_>,
     object: &NewObject,
-    stored: Value,
+    stored: Decoded,
     response: &mut CreateResponse,
 ) -> Result<Vec<Enforced>, Failure> {
     let (resource, declaration) = (creation.resource, creation.declaration);

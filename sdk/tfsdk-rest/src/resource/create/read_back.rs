@@ -27,7 +27,7 @@ pub(super) async fn read_back(
     object: &mut NewObject,
     has_written_again: bool,
     diagnostics: &mut Diagnostics,
-) -> Result<Option<Value>, Failure> {
+) -> Result<Option<Decoded>, Failure> {
     let declaration = creation.declaration;
     let needs_new_read = has_written_again || read::has_further_reads(declaration);
     let earlier_read = object.read.take();
@@ -44,11 +44,8 @@ pub(super) async fn read_back(
         return Ok(None);
     };
     warn_of_misfits(creation.exchange, &stored, diagnostics);
-    Ok(Some(with_confirmed_id(
-        creation,
-        stored.value,
-        &object.state,
-    )))
+    let value = with_confirmed_id(creation, stored.value, &object.state);
+    Ok(Some(Decoded { value, ..stored }))
 }
 
 /// Whether the response to the create has the whole, final object, and the mapping asks for no check by a read.

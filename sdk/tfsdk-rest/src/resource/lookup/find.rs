@@ -67,7 +67,7 @@ pub(crate) async fn search(
             }
             Found::Element(_) => {}
             // The list's parent is gone.
-            Found::Gone(_) => return Ok(Lookup::NotFound),
+            Found::Gone(failure) => return Ok(Lookup::NotFound(failure.not_found())),
             // If the list has changed between two pages, an element may have been missed or seen twice. So a result
             // other than one match is checked by a second pass.
             Found::End if matches.count != 1 && !is_second_pass && elements.may_have_shifted() => {

@@ -133,7 +133,7 @@ pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision)
         .latest()
         .map(|read| read.captured.json.clone());
     // The response to an earlier write of this RPC is newer than the read.
-    decision.stored = exchange.last_json().or(read).map(Arc::new);
+    decision.stored = exchange.written_json().or(read).map(Arc::new);
 }
 
 /// Whether `follow_up` has a changed part of the top-level `attribute`, given that some part changes. The template

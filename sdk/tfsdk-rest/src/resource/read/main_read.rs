@@ -36,16 +36,18 @@ pub(super) async fn main_read(
     }
     let accepted = match exchange.call(read, known, None).await? {
         Reply::Gone(failure) if failure.is_forbidden() => return Ok(Lookup::Denied(failure)),
-        Reply::Gone(_) => return Ok(Lookup::NotFound),
+        Reply::Gone(failure) => return Ok(Lookup::NotFound(failure.not_found())),
         reply => reply.accepted()?,
     };
     let lookup = interpret_success(declaration, exchange, read, &accepted)?;
-    if matches!(lookup, Lookup::NotFound) {
-        // `absence` may have to check this response, as it does a 404.
-        let request = exchange.request(read, known, None)?;
-        exchange.note_nothing_found(request, accepted.response.clone());
+    if !matches!(lookup, Lookup::NotFound(_)) {
+        return Ok(lookup);
     }
-    Ok(lookup)
+    // `absence` may have to check this response, as it does a 404.
+    let request = exchange.request(read, known, None)?;
+    Ok(Lookup::NotFound(Some(
+        exchange.not_found(&request, &accepted.response),
+    )))
 }
 
 fn interpret_success(
@@ -87,7 +89,7 @@ fn interpret_success(
             ));
             Err(exchange.without_object(read, &accepted.response, failure))
         }
-        Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound),
+        Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound(None)),
         Err(failure) => Err(failure),
     }
 }
@@ -112,7 +114,7 @@ fn declared_absence(
     // A bare `null` or `[]` need not come from the API, unless the mapping says so.
     let is_mapped = read.gone.iter().any(|gone| gone.status == status);
     if !is_mapped && response::has_nothing(read, &json) {
-        return Some(Lookup::NotFound);
+        return Some(Lookup::NotFound(None));
     }
     Some(Lookup::Absent)
 }

@@ -25,10 +25,11 @@ pub(super) use shuffled::finds_shuffled;
 
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, NotFound};
 use crate::value::at;
 use crate::wire::response::Decoded;
 use main_read::main_read;
+use std::sync::Arc;
 use tfsdk::Value;
 
 /// The `address` for [`fetch_with`] when the caller needs no particular attribute.
@@ -40,17 +41,25 @@ pub(crate) enum Lookup {
     Found(Decoded),
     /// The API returned a list without the object, or the object marked as deleted.
     Absent,
-    /// The response was "not found", null or an empty list, which need not come from the API.
-    NotFound,
+    /// The response was "not found", null or an empty list. It is included if it need not come from the API.
+    NotFound(Option<Arc<NotFound>>),
     /// The response was a 403 that the mapping lists under `gone`.
     Denied(Failure),
 }
 
 impl Lookup {
+    /// The response that has reported the object as missing, unless that is certainly the API's.
+    pub(crate) fn not_found(&self) -> Option<Arc<NotFound>> {
+        match self {
+            Self::NotFound(missing) => missing.clone(),
+            _ => None,
+        }
+    }
+
     pub(crate) fn found(self) -> Option<Decoded> {
         match self {
             Self::Found(decoded) => Some(decoded),
-            Self::Absent | Self::NotFound | Self::Denied(_) => None,
+            Self::Absent | Self::NotFound(_) | Self::Denied(_) => None,
         }
     }
 }

@@ -68,7 +68,7 @@ pub(crate) struct Repair {
 }
 
 /// Sends the repair, and returns the object after it.
-pub(super) async fn repair(written: Written<'_>, repair: &Repair) -> Result<Value, Failure> {
+pub(super) async fn repair(written: Written<'_>, repair: &Repair) -> Result<Decoded, Failure> {
     let (resource, exchange, known) = (written.resource, written.exchange, written.known);
     let ways = repair.ways(written);
     let write = Write::new(
@@ -83,8 +83,7 @@ pub(super) async fn repair(written: Written<'_>, repair: &Repair) -> Result<Valu
         let _ = Box::pin(unmanaged::read_before_write(write)).await;
     }
     let reply = attempts::send_attempts(write, &ways, Target::Correction).await?;
-    let found = await_and_read(resource, exchange, &reply.accepted_write()?, known).await?;
-    Ok(found.value)
+    await_and_read(resource, exchange, &reply.accepted_write()?, known).await
 }
 
 /// Whether the object must be read for the unmanaged properties that the repair sends back. An update has read them

@@ -110,7 +110,7 @@ pub(crate) fn warn_of_reset(
     if was_compared(exchange) {
         return;
     }
-    let Some(json) = exchange.last_json() else {
+    let Some(json) = exchange.written_json() else {
         return;
     };
     let before = before::before_writes(resource, exchange);

@@ -43,7 +43,7 @@ pub(super) async fn warn_of_losses(
     // The losses that were noticed earlier in this RPC, as by `note_lost_foreign`.
     let mut paths = exchange.ledger().take_side_effects();
     let is_from_read = exchange.pre_read().is_read_since_write();
-    let last_object = exchange.last_json().unwrap_or_default();
+    let last_object = exchange.written_json().unwrap_or_default();
     if is_from_read {
         paths.extend(lost_unmanaged(rpc, &last_object, Source::Read));
     } else {

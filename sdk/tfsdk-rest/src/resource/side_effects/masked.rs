@@ -27,7 +27,7 @@ impl Masked {
             Some((masks, object)) => Self { masks, object },
             None => Self::baseline_if_state_has_masks(rpc)?,
         };
-        if let Some(response) = rpc.exchange.last_json()
+        if let Some(response) = rpc.exchange.written_json()
             && masked.masks.erased(&masked.object, &response).is_empty()
         {
             return None;

@@ -203,7 +203,7 @@ pub(crate) fn note_lost(
 /// The object as the last response has it, without the secrets that only the state has.
 fn last_returned(declaration: &'static Resource, exchange: &Exchange<'_>) -> Value {
     let attributes = declaration.attributes;
-    match exchange.last_json() {
+    match exchange.written_json() {
         Some(json) => response::decode(attributes, &json, "").value,
         None => nothing(attributes),
     }

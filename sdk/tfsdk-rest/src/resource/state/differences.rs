@@ -14,14 +14,15 @@ use crate::convergence::findings::{Finding, Mismatch};
 use crate::convergence::{Difference, observations};
 use crate::failure::paragraph;
 use crate::resource::write;
-use crate::value::Resemblance;
+use crate::value::{Misfit, Resemblance};
 use crate::wire::request::Content;
 use tfsdk::{Diagnostics, Value};
 
-/// Emits the warning for one difference between the plan and the stored object.
+/// Emits the warning for one difference between the plan and the stored object, whose response had the `misfits`.
 pub(super) fn warn(
     written: Written<'_>,
     difference: &Difference,
+    misfits: &[Misfit],
     diagnostics: &mut Diagnostics,
 ) -> Finding {
     let declaration = written.resource.declaration;
@@ -33,10 +34,13 @@ pub(super) fn warn(
         ..
     } = written.content;
     let address = observations::address(declaration, path);
-    if let Some(misfit) = exchange.unreadable(path) {
+    let mut nested = misfits.iter().filter(|one| !one.path.is_root());
+    if let Some(misfit) =
+        nested.find(|one| path.starts_with(&one.path) || one.path.starts_with(path))
+    {
         // The API has a value, but it does not match the schema and was decoded as null. That has its own warning.
-        exchange.warn_of(&misfit, plan, diagnostics);
-        let observation = exchange.observation_of(&misfit, plan);
+        exchange.warn_of(misfit, plan, diagnostics);
+        let observation = exchange.observation_of(misfit, plan);
         return Finding::new(address, difference.mismatch, observation.as_ref());
     }
     // A `case` has what an observation is made from: the three values at `path`, and the last response.

@@ -126,7 +126,7 @@ pub(crate) fn note_omitted(written: Written<'_>, differences: &[Difference], sto
                 .map(|attribute| pointer::of_attribute(attribute)),
         );
         // A null in the response says that the server has no value.
-        let response = written.exchange.last_json();
+        let response = written.exchange.written_json();
         if response.is_none_or(|json| json.pointer(&place).is_none()) {
             let mut record = written.resource.private.get();
             record.unconfirmed.insert(address(&chain));

@@ -111,7 +111,7 @@ async fn compare_with_plan(
         ..content
     };
     let written = Written { content, ..written };
-    let settled = settle::settle(written, stored.value, diagnostics).await;
+    let settled = settle::settle(written, stored, diagnostics).await;
     response.state = settled.state;
     problems.has_leftovers = settled.has_leftovers;
     unsent::warn_of_unsent(written, diagnostics).await;

@@ -9,9 +9,10 @@
 
 use super::Write;
 use crate::exchange::{Reply, further_reads};
-use crate::failure::Failure;
+use crate::failure::{Failure, RETRY};
 use crate::resource::identity;
 use crate::resource::preserve::reads::{self, Awaited, ObjectRead};
+use crate::resource::read::{self, Lookup};
 use crate::wire::request::Phase;
 use crate::wire::response;
 use tfsdk::value::json::Json;
@@ -29,16 +30,27 @@ pub(crate) async fn send_with_current(
         current = match Box::pin(read_current(write)).await? {
             Some(object) => Some(object),
             None if decision.phase == Phase::Create => Some(Json::Null),
-            None => {
-                let failure = Failure::new("The read before the request did not find the object.");
-                return Ok(Reply::Gone(failure));
-            }
+            None => return Box::pin(unfound(write)).await,
         };
     }
     let current = current.as_ref();
     exchange
         .call_onto(operation, arguments, Some(decision), echoed, current)
         .await
+}
+
+/// The reply for an object that `read_current` has not found. The caller of a delete must check the origin of a 404, so
+/// the read is repeated for its response.
+async fn unfound(write: Write<'_>) -> Result<Reply, Failure> {
+    let declaration = write.resource.declaration;
+    let failure = Failure::new("The read before the request did not find the object.");
+    if !identity::is_complete(declaration, write.arguments) {
+        return Ok(Reply::Gone(failure));
+    }
+    match read::look_up(declaration, write.exchange, write.arguments).await? {
+        Lookup::Found(_) => Err(failure.or_advise(RETRY)),
+        absent => Ok(Reply::Gone(failure.with_not_found(absent.not_found()))),
+    }
 }
 
 /// `None` if the object does not exist, or has no id yet.

@@ -24,11 +24,21 @@ pub(super) async fn read_current(
     exchange: &Exchange<'_>,
     arguments: &Value,
 ) -> Result<Option<Value>, Failure> {
-    let Some(found) = read::fetch(declaration, exchange, arguments).await? else {
-        return Ok(None);
-    };
-    check_types(exchange, &found)?;
-    Ok(Some(found.value))
+    let found = look_up(declaration, exchange, arguments).await?.found();
+    Ok(found.map(|found| found.value))
+}
+
+/// Like `read_current`, and also says in which way the object was not found.
+pub(super) async fn look_up(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    arguments: &Value,
+) -> Result<read::Lookup, Failure> {
+    let lookup = read::look_up(declaration, exchange, arguments).await?;
+    if let read::Lookup::Found(found) = &lookup {
+        check_types(exchange, found)?;
+    }
+    Ok(lookup)
 }
 
 /// A sentence that names the arguments which have neither their prior nor their planned value in `current`; `None` if

@@ -24,6 +24,7 @@ use crate::declaration::{IfMatch, Operation};
 use crate::exchange::{Accepted, Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::preserve::unmanaged;
+use crate::resource::read::Lookup;
 use crate::resource::write::element::{self, Intent};
 use crate::resource::write::{Write, echo};
 use crate::value::at;
@@ -105,10 +106,12 @@ async fn recover(write: Write<'_>, failure: Failure, refusal: Refusal) -> Recove
         return Recovery::Failed(failure);
     }
     let sent_etag = resource.private.etag();
-    let current = match drift::read_current(resource.declaration, exchange, arguments).await {
-        Ok(Some(current)) => current,
-        Ok(None) if is_delete(write) => return Recovery::Done(Reply::Gone(failure)),
-        Ok(None) => return Recovery::Failed(failure),
+    let current = match drift::look_up(resource.declaration, exchange, arguments).await {
+        Ok(Lookup::Found(current)) => current.value,
+        Ok(absent) if is_delete(write) => {
+            return Recovery::Done(Reply::Gone(failure.with_not_found(absent.not_found())));
+        }
+        Ok(_) => return Recovery::Failed(failure),
         Err(error) => {
             let sentence = format!("Reading the object again failed: {}", error.cause());
             return Recovery::Failed(failure.and(&sentence));

@@ -35,7 +35,9 @@ use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::side_effects::{losses, unplanned};
 use crate::resource::update::{shown, unconfirmed};
+use crate::value::Misfit;
 use crate::wire::request::{Content, Decision, Phase};
+use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
 
 /// The advice for a value that the server has stored in a similar spelling.
@@ -80,12 +82,12 @@ pub(crate) struct Settled {
 /// saves the findings and the new memory in the private state.
 pub(crate) async fn settle(
     mut written: Written<'_>,
-    stored: Value,
+    stored: Decoded,
     diagnostics: &mut Diagnostics,
 ) -> Settled {
     // This checks the elements that others have in a shared collection, before the comparison drops them.
-    losses::note_lost_foreign(written, &stored);
-    let mut observed = observe::observe_in_any_order(written, stored).await;
+    losses::note_lost_foreign(written, &stored.value);
+    let mut observed = observe::observe_in_any_order(written, stored.value).await;
     let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
 
     if survivors::needs_another_apply(written, &repairs) {
@@ -113,15 +115,21 @@ pub(crate) async fn settle(
     record_substitutes(written, &mut observed);
     // A sent value that the response lacks altogether may be stored all the same, so it is recorded as unconfirmed.
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
+    let misfits = repairs.misfits.unwrap_or(stored.misfits);
     Settled {
-        state: warn_and_save(written, observed, diagnostics),
+        state: warn_and_save(written, observed, &misfits, diagnostics),
         enforced: repairs.enforced,
         has_leftovers: repairs.has_leftovers,
     }
 }
 
 /// Warns of each remaining difference, and saves the findings and the new memory. Returns the state.
-fn warn_and_save(written: Written<'_>, observed: Observed, diagnostics: &mut Diagnostics) -> Value {
+fn warn_and_save(
+    written: Written<'_>,
+    observed: Observed,
+    misfits: &[Misfit],
+    diagnostics: &mut Diagnostics,
+) -> Value {
     let not_reset = not_reset::not_reset(written, &observed);
     let Compared {
         value,
@@ -131,7 +139,7 @@ fn warn_and_save(written: Written<'_>, observed: Observed, diagnostics: &mut Dia
     } = observed.compared;
     let differences = differences.iter().chain(&not_reset).chain(&similar);
     let findings: Vec<_> = differences
-        .map(|difference| differences::warn(written, difference, diagnostics))
+        .map(|difference| differences::warn(written, difference, misfits, diagnostics))
         .collect();
     let mut record = written.resource.private.get();
     record.findings = findings;

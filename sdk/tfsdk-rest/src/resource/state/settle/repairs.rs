@@ -14,7 +14,7 @@ use crate::declaration::{Operation, Resource, When};
 use crate::resource::ownership::shared_collections;
 use crate::resource::repair::{self, Round};
 use crate::resource::write::follow_ups;
-use crate::value::{declared, member};
+use crate::value::{Misfit, declared, member};
 use std::collections::BTreeSet;
 use tfsdk::Diagnostics;
 
@@ -27,6 +27,8 @@ pub(super) struct Repairs {
     pub has_leftovers: bool,
     /// Whether one has proven that the update resets the properties that it omits.
     pub proves_resets: bool,
+    /// Those of the read after the last repair, if there was one.
+    pub misfits: Option<Vec<Misfit>>,
     /// The values that the server has kept although a repair sent others.
     pub enforced: Vec<Enforced>,
     /// The addresses of the values that have had a warning.
@@ -73,7 +75,10 @@ impl Repairs {
                 return;
             };
             let mut stored = match Box::pin(repair::repair(written, &repair)).await {
-                Ok(stored) => stored,
+                Ok(found) => {
+                    self.misfits = Some(found.misfits);
+                    found.value
+                }
                 Err(failure) => {
                     if !has_failed_wait(written) {
                         repair.report(&failure, diagnostics);
