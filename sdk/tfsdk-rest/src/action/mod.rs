@@ -7,7 +7,7 @@ mod tests;
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
 use crate::exchange::poll::find::Finder;
-use crate::exchange::poll::{Ended, Tracker, WaitFailure, entry_of};
+use crate::exchange::poll::{Tracker, WaitFailure};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::hooks::Checked;
@@ -23,7 +23,6 @@ use tfsdk::Value;
 use tfsdk::action::{Action, ActionType, InvokeRequest, InvokeResponse, Progress};
 use tfsdk::schema::{AttributeKind, Presence, Schema};
 use tfsdk::timeouts::{self, Operation};
-use tfsdk_conventions::Safeguard;
 
 /// An action type backed by a declaration.
 #[derive(Clone, Copy, Debug)]
@@ -155,22 +154,18 @@ impl RestAction {
         arguments: &Value,
         progress: &Progress,
     ) -> Result<Option<Failure>, Failure> {
-        let (declaration, is_strict) = (self.declaration, exchange.has(Safeguard::KnownOutcomes));
+        let (declaration, is_strict) = (self.declaration, exchange.is_strict());
         let finder = Finder::new(declaration.waits, accepted, is_strict);
         let mut tasks = finder.declared(arguments, |_| true);
         if tasks.is_empty() {
-            let may_link = is_strict && declaration.waits.is_empty();
-            let unannounced = || {
-                finder
-                    .unannounced(declaration.call.path, |_, _| false)
-                    .filter(|_| may_link)
-            };
-            tasks.extend(finder.announced().or_else(unannounced));
+            tasks.extend(finder.announced());
+        }
+        if tasks.is_empty() && is_strict && declaration.waits.is_empty() {
+            tasks.extend(finder.unannounced(declaration.call.path, |_, _| false));
         }
         let tracker = Tracker {
             exchange,
-            type_name: declaration.type_name,
-            entry: entry_of("actions", declaration.type_name),
+            entry: ("actions", declaration.type_name),
             declared: declaration.waits,
             call: &declaration.call,
             item: "",
@@ -182,22 +177,16 @@ impl RestAction {
             arguments,
             progress: Some(progress),
         };
-        let (mut asked, mut unknown) = (accepted.response.asked_pause(), None);
-        for task in &tasks {
-            match tracker.track(task, asked.take()).await {
-                Ok(Ended::Succeeded { .. }) => {}
-                Ok(Ended::Unknown(failure)) if is_strict => return Err(failure),
-                Ok(Ended::Unknown(failure)) => unknown = Some(failure),
-                Err(WaitFailure::Stopped) => {
-                    return Err(Failure::new(
-                        "Terraform was interrupted, so the provider stopped waiting. The operation \
-                         continues in the API.",
-                    ));
-                }
-                Err(error) => return Err(error.failure()),
-            }
+        let tracked = tracker.track(&tasks, accepted.response.asked_pause()).await;
+        match tracked.map(|finished| finished.unknown) {
+            Ok(Some(unknown)) if is_strict => Err(unknown),
+            Ok(unknown) => Ok(unknown),
+            Err(WaitFailure::Stopped) => Err(Failure::new(
+                "Terraform was interrupted, so the provider stopped waiting. The operation \
+                 continues in the API.",
+            )),
+            Err(error) => Err(error.failure()),
         }
-        Ok(unknown)
     }
 }
 

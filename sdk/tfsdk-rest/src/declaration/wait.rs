@@ -176,7 +176,7 @@ impl Wait {
     }
 
     /// Whether it polls an asynchronous operation, and not the object.
-    pub(crate) fn is_of_operation(&self) -> bool {
+    pub(crate) fn polls_task(&self) -> bool {
         !matches!(self.sign, Sign::Attribute(_) | Sign::Gone)
     }
 }

@@ -10,6 +10,11 @@ impl Exchange<'_> {
         extensions.safeguards_of(type_name.unwrap_or(Safeguard::OTHER_TYPES))
     }
 
+    /// Whether the safeguard `KnownOutcomes` is on, on which most rules about tasks depend.
+    pub(crate) fn is_strict(&self) -> bool {
+        self.has(Safeguard::KnownOutcomes)
+    }
+
     pub(crate) fn has(&self, safeguard: Safeguard) -> bool {
         self.safeguards().contains(&safeguard)
     }

@@ -72,7 +72,7 @@ impl Underway {
     }
 
     /// Whether the response to the write announced tasks, which may be done by now.
-    pub(crate) fn has_operations(&self) -> bool {
+    pub(crate) fn has_tasks(&self) -> bool {
         self.has_finished || !self.tasks.is_empty()
     }
 

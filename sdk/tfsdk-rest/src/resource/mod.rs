@@ -103,8 +103,8 @@ pub(crate) use state::upgrade::move_state;
 use crate::client::Client;
 use crate::convergence::Memory;
 use crate::declaration;
-use crate::exchange::Exchange;
 use crate::exchange::siblings::Writing;
+use crate::exchange::{Exchange, Shared};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::private_state::Private;
@@ -126,7 +126,7 @@ pub struct RestResource {
     /// The running write, by which parallel writes of related objects wait for each other (see `concurrency::siblings`).
     writing: Arc<Mutex<Weak<Writing>>>,
     /// A task of this RPC whose outcome is unknown, where that is only a warning.
-    unknown_outcome: Arc<Mutex<Option<Failure>>>,
+    unknown_outcome: Shared<Option<Failure>>,
 }
 
 impl RestResource {
@@ -138,7 +138,7 @@ impl RestResource {
             options: Options::default(),
             private: Private::default(),
             writing: Arc::default(),
-            unknown_outcome: Arc::default(),
+            unknown_outcome: Shared::default(),
         }
     }
 

@@ -1,103 +1,85 @@
 //! Says why the outcome of a task is unknown, and which mapping line would settle it.
 
-use super::Tracker;
-use super::find::wait_of;
 use super::verdict::Report;
-use crate::declaration::Sign;
+use crate::declaration::{Sign, Wait};
 use crate::failure::Failure;
-use crate::private_state::Task;
 use tfsdk_conventions::Safeguard;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
-const UNKNOWN: &str = "The outcome of the asynchronous operation is unknown";
-const CHECK: &str = "Check its result in the API, and report this to the provider's maintainer.";
+/// A type's section of the mapping, such as `resources`, and its name.
+pub(crate) type Entry = (&'static str, &'static str);
 
-/// The place of a type's lines in the mapping.
-pub(crate) type Entry = Suggestion;
-
-/// The entry of a type in `section` of the mapping. A provider's name has no underscore.
-pub(crate) fn entry_of(section: &str, type_name: &str) -> Entry {
-    Suggestion::at([
-        section,
-        type_name.split_once('_').map_or(type_name, |parts| parts.1),
-    ])
-}
-
-pub(super) fn unclassified(
-    tracker: &Tracker<'_>,
-    task: &Task,
-    call: &str,
-    report: &Report<'_>,
-) -> Failure {
-    let status = tracker
-        .exchange
-        .shown_text(report.status.as_deref().unwrap_or_default());
-    let line = line(tracker, task, &report.field, status.as_str());
-    Failure::new(format!("{UNKNOWN}: {call} reports `{status}`."))
-        .or_advise(CHECK)
-        .for_maintainer(&format!(
-            "if `{status}` means success, add {line} to the mapping. Otherwise list the statuses of success \
-             under `done`, and those of failure under `fail`."
-        ))
-}
-
-pub(super) fn no_status(tracker: &Tracker<'_>, task: &Task, call: &str) -> Failure {
-    let field = wait_of(tracker.declared, task).map_or("", |wait| wait.field);
-    let place = if field.is_empty() {
-        String::new()
-    } else {
-        format!(" at `{field}`")
-    };
-    let line = line(tracker, task, "PROPERTY", "VALUE");
+fn unknown(cause: &str, fix: &str) -> Failure {
     Failure::new(format!(
-        "{UNKNOWN}: the response to {call} has no operation status{place}."
+        "The outcome of the asynchronous operation is unknown: {cause}"
     ))
-    .or_advise(CHECK)
-    .for_maintainer(&format!(
-        "name the property with the status in the mapping, as in {line}."
-    ))
+    .or_advise("Check its result in the API, and report this to the provider's maintainer.")
+    .for_maintainer(fix)
 }
 
-pub(super) fn unreadable(tracker: &Tracker<'_>, failure: &Failure) -> Failure {
-    without_task(&tracker.entry, &failure.cause())
+/// A provider's name has no underscore.
+fn line_of((section, type_name): Entry, key: &str, value: Value) -> Suggestion {
+    let name = type_name.split_once('_').map_or(type_name, |parts| parts.1);
+    Suggestion::at([section, name]).set(key, value)
 }
 
 /// For a task that cannot be polled, because of `cause`.
-pub(crate) fn without_task(entry: &Entry, cause: &str) -> Failure {
+pub(crate) fn without_task(entry: Entry, cause: &str) -> Failure {
     let off = Value::object([(Safeguard::KnownOutcomes.name(), false.into())]);
-    let off = entry.clone().set("safeguards", off);
-    Failure::new(format!("{UNKNOWN}: {cause}"))
-        .or_advise(CHECK)
-        .for_maintainer(&format!(
-            "correct the `url` or the `after` of `wait` in the mapping. \
-             To go on with a warning, add {off}."
-        ))
+    let off = line_of(entry, "safeguards", off);
+    let fix = format!(
+        "correct the `url` or the `after` of `wait` in the mapping. To go on with a warning, add {off}."
+    );
+    unknown(cause, &fix)
 }
 
-/// The wait of `task`, with `status` among the successes.
-fn line(tracker: &Tracker<'_>, task: &Task, field: &str, status: &str) -> Suggestion {
-    let Some(wait) = wait_of(tracker.declared, task) else {
-        return tracker.entry.clone();
+/// For the `report` that `call` has returned, whose `status` is unclassified or missing. `place` is where the write's
+/// response had the task's URL, if its wait is not declared.
+pub(super) fn undecided(
+    entry: Entry,
+    place: Option<&str>,
+    call: &str,
+    report: &Report<'_>,
+    status: Option<&str>,
+) -> Failure {
+    let line = |field, status| line_of(entry, "wait", spelled(report.wait, place, field, status));
+    let Some(status) = status else {
+        let place = match report.wait.field {
+            "" => String::new(),
+            field => format!(" at `{field}`"),
+        };
+        let line = line("PROPERTY", "VALUE");
+        return unknown(
+            &format!("the response to {call} has no operation status{place}."),
+            &format!("name the property with the status in the mapping, as in {line}."),
+        );
     };
-    let url = task.place.clone().unwrap_or_else(|| match wait.sign {
-        Sign::Header(name) => format!("header:{name}"),
-        Sign::Answer(url) | Sign::Path(url) => url.to_owned(),
-        Sign::Attribute(_) | Sign::Gone => String::new(),
-    });
+    let fix = format!(
+        "if `{status}` means success, add {} to the mapping. Otherwise list the statuses of success \
+         under `done`, and those of failure under `fail`.",
+        line(&report.field, status)
+    );
+    unknown(&format!("{call} reports `{status}`."), &fix)
+}
+
+/// `wait` as a mapping spells it, with `status` among the successes.
+fn spelled(wait: &Wait, place: Option<&str>, field: &str, status: &str) -> Value {
+    let url = match (place, wait.sign) {
+        (Some(url), _) | (_, Sign::Answer(url) | Sign::Path(url)) => url.to_owned(),
+        (_, Sign::Header(name)) => format!("header:{name}"),
+        (_, Sign::Attribute(_) | Sign::Gone) => String::new(),
+    };
     let done = Value::list(wait.done.iter().copied().chain([status]));
     let mut keys = vec![("url", url.into()), ("field", field.into()), ("done", done)];
     if !wait.fail.is_empty() {
         keys.push(("fail", Value::list(wait.fail.iter().copied())));
     }
-    for (key, place) in [
+    for (key, path) in [
         ("message", wait.message),
         ("error", wait.error),
         ("result", wait.result),
     ] {
-        keys.extend((!place.is_empty()).then(|| (key, place.into())));
+        keys.extend((!path.is_empty()).then(|| (key, path.into())));
     }
-    tracker
-        .entry
-        .clone()
-        .set("wait", Value::object([("operation", Value::object(keys))]))
+    Value::object([("operation", Value::object(keys))])
 }

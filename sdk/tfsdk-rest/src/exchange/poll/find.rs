@@ -88,7 +88,7 @@ pub(crate) fn is_item(url: &str, item: &str) -> bool {
 /// Searches one response.
 pub(crate) struct Finder<'a> {
     declared: &'static [Wait],
-    accepted: &'a Accepted,
+    pub accepted: &'a Accepted,
     body: Option<Json>,
     is_strict: bool,
 }
@@ -120,9 +120,8 @@ impl<'a> Finder<'a> {
         }
         // A template may misread the response, whose `zone` is a URL. Its own link to the task is then the last resort.
         if let [task] = &mut tasks[..] {
-            let name = self.body.as_ref().and_then(|body| operation_name(body, ""));
             task.urls
-                .extend(name.into_iter().flat_map(|name| self.below_root(name)));
+                .extend(self.google_operation("").unwrap_or_default());
             let own = self
                 .links()
                 .into_iter()
@@ -138,12 +137,20 @@ impl<'a> Finder<'a> {
 
     /// The task in a header of Microsoft's guidelines.
     pub(crate) fn announced(&self) -> Option<Task> {
-        self.by_url().or_else(|| self.by_id())
-    }
-
-    fn by_id(&self) -> Option<Task> {
-        let id = path::encode(&self.accepted.response.header("Operation-Id")?);
-        let mut waits = self.declared.iter().enumerate().filter(|_| self.is_strict);
+        let response = &self.accepted.response;
+        // A mapping without the safeguard may rely on never having to read the task of a 200 or 201.
+        let is_binding = self.is_strict || response.status == 202;
+        for (index, name) in MICROSOFT_HEADERS.into_iter().enumerate() {
+            if let Some(url) = response.header(name) {
+                let index = if is_binding { index } else { LINKED };
+                return Some(self.built_in(index, format!("header:{name}"), url));
+            }
+        }
+        if !self.is_strict {
+            return None;
+        }
+        let id = path::encode(&response.header("Operation-Id")?);
+        let mut waits = self.declared.iter().enumerate();
         waits.find_map(|(index, wait)| {
             let Sign::Path(template) = wait.sign else {
                 return None;
@@ -171,16 +178,6 @@ impl<'a> Finder<'a> {
         })
     }
 
-    fn by_url(&self) -> Option<Task> {
-        let mut headers = MICROSOFT_HEADERS.into_iter().enumerate();
-        let (index, name, url) = headers
-            .find_map(|(index, name)| Some((index, name, self.accepted.response.header(name)?)))?;
-        // A mapping without the safeguard may rely on never having to read the task of a 200 or 201.
-        let is_binding = self.is_strict || self.accepted.response.status == 202;
-        let index = if is_binding { index } else { LINKED };
-        Some(self.built_in(index, format!("header:{name}"), url))
-    }
-
     /// Google's operation, or a linked task. `item` is the object's path. `is_attribute` says whether a property, given
     /// with its URL, is a value of the object.
     pub(crate) fn unannounced(
@@ -188,15 +185,11 @@ impl<'a> Finder<'a> {
         item: &str,
         is_attribute: impl Fn(&str, &str) -> bool,
     ) -> Option<Task> {
-        if let Some(name) = self
-            .body
-            .as_ref()
-            .and_then(|body| operation_name(body, item))
-        {
-            let mut task = self.built_in(GOOGLE, "name".to_owned(), name.to_owned());
-            // Such a name is relative to the API's root, and never to the request.
-            task.urls = self.below_root(name);
-            return Some(task);
+        if let Some(urls) = self.google_operation(item) {
+            return Some(Task {
+                place: Some("name".to_owned()),
+                ..Task::new(self.declared.len() + GOOGLE, urls)
+            });
         }
         let mut links = self.links();
         links.retain(|(place, url)| !is_item(url, item) && !is_attribute(place, url));
@@ -208,6 +201,20 @@ impl<'a> Finder<'a> {
             is_guess: self.accepted.response.status != 202 && url.contains("status"),
             ..self.built_in(LINKED, place, url)
         })
+    }
+
+    /// The URLs of a body that is an operation under Google's guidelines. Its name, such as `projects/7/operations/9`, is
+    /// relative to the API's root, and never to the request.
+    fn google_operation(&self, item: &str) -> Option<Vec<String>> {
+        let body = self.body.as_ref()?;
+        let name = body.get("name")?.as_str()?;
+        let has_operations = |path: &str| path.split('/').any(|segment| segment == "operations");
+        let is_named =
+            is_relative(name) && has_operations(name.rsplit_once('/')?.0) && !has_operations(item);
+        let mut members = body.as_object()?.iter();
+        let is_shaped =
+            members.all(|(name, _)| is_listed(name, "name metadata done error response"));
+        (is_named && is_shaped).then(|| self.below_root(name))
     }
 
     /// The `Location`, and the URLs in properties that are named like links or tasks. Each has its place.
@@ -294,17 +301,6 @@ const LOCATION: &str = "header:Location";
 
 fn is_relative(url: &str) -> bool {
     !url.starts_with('/') && !url.contains("://")
-}
-
-/// The name, such as `projects/7/operations/9`, if `body` is an operation under Google's guidelines.
-fn operation_name<'a>(body: &'a Json, item: &str) -> Option<&'a str> {
-    let name = body.get("name")?.as_str()?;
-    let has_operations = |path: &str| path.split('/').any(|segment| segment == "operations");
-    let is_named =
-        is_relative(name) && has_operations(name.rsplit_once('/')?.0) && !has_operations(item);
-    let mut members = body.as_object()?.iter();
-    let is_shaped = members.all(|(name, _)| is_listed(name, "name metadata done error response"));
-    (is_named && is_shaped).then_some(name)
 }
 
 fn unique(urls: impl IntoIterator<Item = String>) -> Vec<String> {

@@ -15,13 +15,12 @@ pub(crate) mod find;
 mod track;
 pub(crate) mod verdict;
 
-pub(crate) use advice::{entry_of, without_task};
-pub(crate) use track::{Ended, Tracker};
+pub(crate) use advice::without_task;
+pub(crate) use track::{Finished, Tracker};
 pub(crate) use verdict::at;
 
 use crate::declaration::Wait;
-use crate::exchange::Exchange;
-use crate::exchange::shared::Shared;
+use crate::exchange::{Exchange, Shared};
 use crate::failure::{Failure, RETRY, RUN_AGAIN};
 use crate::schema::timeouts::LIMIT;
 use crate::wire::response::Decoded;
@@ -83,9 +82,6 @@ fn within_time(exchange: &Exchange<'_>, asked: Option<Duration>) -> Option<Durat
     asked.filter(|asked| !asked.is_zero() && *asked < left)
 }
 
-pub(crate) const FAILED: &str =
-    "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
-
 /// The result of one poll.
 pub(crate) enum Polled<T> {
     Done(T),
@@ -94,6 +90,17 @@ pub(crate) enum Polled<T> {
     /// The status cannot be read for the moment, and the operation goes on.
     Unreadable(Failure),
     Failed(WaitFailure),
+}
+
+impl<T> Polled<T> {
+    /// The API reports a failure; with the `object`, if that has reported it.
+    pub(crate) fn failed(failure: Failure, object: Option<Decoded>) -> Self {
+        let advice = "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
+        Self::Failed(WaitFailure::Failed(
+            failure.or_advise(advice),
+            object.map(Box::new),
+        ))
+    }
 }
 
 impl<T> From<Failure> for Polled<T> {

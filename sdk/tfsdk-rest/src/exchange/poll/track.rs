@@ -1,4 +1,4 @@
-//! Polls one task until its outcome is known, or can no longer be learned.
+//! Polls each task until its outcome is known, or can no longer be learned.
 //!
 //! | Response to a poll | Result |
 //! | --- | --- |
@@ -13,8 +13,7 @@ use super::find::{is_item, is_named_like_task, is_unannounced, wait_of};
 use super::verdict::{self, Report, Verdict};
 use super::{Polled, WaitFailure, advice, until, waiter};
 use crate::declaration::{Attribute, Operation, Sign, Wait};
-use crate::exchange::shared::Shared;
-use crate::exchange::{Accepted, Exchange, Reply};
+use crate::exchange::{Accepted, Exchange, Reply, Shared};
 use crate::failure::Failure;
 use crate::private_state::Task;
 use crate::wire::request::{Request, Scopes};
@@ -23,7 +22,6 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::action::Progress;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::Safeguard;
 use tfsdk_conventions::status::{self, State};
 
 /// How many 404s a task may return before it counts as forgotten.
@@ -32,8 +30,6 @@ const MAX_NOT_FOUND: u32 = 3;
 /// Polls the tasks of one write.
 pub(crate) struct Tracker<'a> {
     pub exchange: &'a Exchange<'a>,
-    pub type_name: &'static str,
-    /// Where the type is in the mapping.
     pub entry: advice::Entry,
     pub declared: &'static [Wait],
     /// The operation whose server and credentials the polls use.
@@ -47,12 +43,15 @@ pub(crate) struct Tracker<'a> {
     pub progress: Option<&'a Progress>,
 }
 
-/// How a task has ended, if not by a failure.
-pub(crate) enum Ended {
-    /// With its last response, and the new object, its URL or its id, if it has one.
-    Succeeded { body: Json, result: Option<Json> },
-    /// With the reason, and the mapping line that would settle it.
-    Unknown(Failure),
+/// What tasks have left that ended without a failure.
+#[derive(Debug, Default)]
+pub(crate) struct Finished {
+    /// The last response of each task that has succeeded.
+    pub bodies: Vec<Json>,
+    /// Their results: each is the new object, its URL or its id.
+    pub results: Vec<Json>,
+    /// Why the outcome of a task is unknown, with the mapping line that would settle it.
+    pub unknown: Option<Failure>,
 }
 
 /// What the polls of a task have shown so far.
@@ -75,14 +74,29 @@ struct Polling<'a> {
 }
 
 impl Tracker<'_> {
-    /// `asked` is the pause before the first poll.
+    /// Polls `tasks` in turn. `asked` is the pause before the first poll.
     pub(crate) async fn track(
+        &self,
+        tasks: &[Task],
+        mut asked: Option<Duration>,
+    ) -> Result<Finished, WaitFailure> {
+        let mut all = Finished::default();
+        for task in tasks {
+            let one = Box::pin(self.track_one(task, asked.take())).await?;
+            all.bodies.extend(one.bodies);
+            all.results.extend(one.results);
+            all.unknown = one.unknown.or(all.unknown);
+        }
+        Ok(all)
+    }
+
+    async fn track_one(
         &self,
         task: &Task,
         asked: Option<Duration>,
-    ) -> Result<Ended, WaitFailure> {
+    ) -> Result<Finished, WaitFailure> {
         let Some(wait) = wait_of(self.declared, task) else {
-            return Ok(Ended::Unknown(Failure::new(
+            return Ok(unknown(Failure::new(
                 "The provider no longer declares how to poll the task.",
             )));
         };
@@ -92,7 +106,8 @@ impl Tracker<'_> {
             wait,
             history: Shared::default(),
         };
-        let what = format!("the operation on {} to finish", self.type_name);
+        let (_, type_name) = self.entry;
+        let what = format!("the operation on {type_name} to finish");
         let waiter = waiter(what, wait, self.exchange, asked);
         let ended = until(self.exchange, waiter, || Box::pin(polling.poll())).await;
         let unknown = polling.history.lock().unknown.take();
@@ -106,7 +121,7 @@ impl Tracker<'_> {
 }
 
 impl Polling<'_> {
-    async fn poll(&self) -> Polled<Ended> {
+    async fn poll(&self) -> Polled<Finished> {
         let (url, reply, body) = match self.read().await {
             Ok(read) => read,
             Err(failure) => return self.unreadable(failure),
@@ -119,7 +134,8 @@ impl Polling<'_> {
         };
         let http_status = failure.status().unwrap_or_default();
         if !report.is_about_request(http_status)
-            && let Some(Verdict::Failed(status, message)) = report.verdict(self.is_strict())
+            && let Some(Verdict::Failed(status, message)) =
+                report.verdict(self.tracker.exchange.is_strict())
         {
             let call = format!("a poll with the HTTP status {http_status}");
             return self.failed(&call, &status, message);
@@ -162,7 +178,7 @@ impl Polling<'_> {
         refusal.ok_or_else(|| Failure::new("The task has no URL."))
     }
 
-    async fn judge(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> Polled<Ended> {
+    async fn judge(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> Polled<Finished> {
         let (response, call) = (&accepted.response, accepted.call.as_str());
         let (verdict, body) = (self.verdict(url, accepted, report), report.body);
         {
@@ -170,52 +186,50 @@ impl Polling<'_> {
             history.misses = 0;
             history.has_returned_202 |= response.status == 202;
         }
-        let asked = response.asked_pause();
+        let pending = |status| Polled::Pending(status, response.asked_pause());
+        let undecided = |status: Option<&str>| {
+            let status = status.map(|status| self.tracker.exchange.shown_text(status).to_string());
+            let place = self.task.place.as_deref();
+            advice::undecided(self.tracker.entry, place, call, report, status.as_deref())
+        };
+        if let Some(Verdict::Running(status) | Verdict::Unknown(status)) = &verdict {
+            self.report_progress(call, status).await;
+        }
         match verdict {
             Some(Verdict::Succeeded) => {
-                let declared = verdict::at(body, self.wait.result)
-                    .into_iter()
-                    .find(|one| !one.is_null());
-                let result = declared
-                    .cloned()
-                    .or(response.redirected_to.as_deref().map(Json::from));
-                Polled::Done(Ended::Succeeded {
-                    body: body.clone(),
-                    result,
+                let mut declared = verdict::at(body, self.wait.result).into_iter();
+                let result = declared.find(|one| !one.is_null()).cloned();
+                let redirect = response.redirected_to.as_deref().map(Json::from);
+                Polled::Done(Finished {
+                    bodies: vec![body.clone()],
+                    results: Vec::from_iter(result.or(redirect)),
+                    unknown: None,
                 })
             }
             Some(Verdict::Failed(status, message)) => self.failed(call, &status, message),
             Some(Verdict::Running(status)) => {
                 self.history.lock().unknown = None;
-                self.report_progress(call, &status).await;
-                Polled::Pending(status, asked)
+                pending(status)
+            }
+            // With a `field`, every status that is not final means running, until the timeout.
+            Some(Verdict::Unknown(status)) if !self.wait.field.is_empty() => {
+                self.history.lock().unknown = Some((undecided(Some(&status)), Instant::now()));
+                pending(status)
             }
             Some(Verdict::Unknown(status)) => {
-                self.report_progress(call, &status).await;
-                let failure = advice::unclassified(self.tracker, self.task, call, report);
-                // With a `field`, every status that is not final means running, until the timeout.
-                let may_give_up = self.wait.field.is_empty();
-                self.unknown_so_far(failure, may_give_up)
-                    .unwrap_or(Polled::Pending(status, asked))
+                self.unknown_or(undecided(Some(&status)), pending(status))
             }
             None if self.task.is_guess => no_task(),
-            None if self.is_declared() && !self.wait.field.is_empty() => Polled::Failed(
-                WaitFailure::Fault(advice::no_status(self.tracker, self.task, call)),
-            ),
-            None => {
-                let may_give_up = true;
-                self.unknown_so_far(
-                    advice::no_status(self.tracker, self.task, call),
-                    may_give_up,
-                )
-                .unwrap_or(Polled::Pending("no status".to_owned(), asked))
+            None if self.is_declared() && !self.wait.field.is_empty() => {
+                Polled::Failed(WaitFailure::Fault(undecided(None)))
             }
+            None => self.unknown_or(undecided(None), pending("no status".to_owned())),
         }
     }
 
     /// The verdict of a successful poll, by its body and its HTTP status. `None` if neither has one.
     fn verdict(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> Option<Verdict> {
-        let (response, is_strict) = (&accepted.response, self.is_strict());
+        let (response, is_strict) = (&accepted.response, self.tracker.exchange.is_strict());
         let (by_body, body) = (report.verdict(is_strict), report.body);
         if response.status == 202 {
             return match by_body {
@@ -261,7 +275,7 @@ impl Polling<'_> {
         let is_object = is_item(target, item);
         if !self.wait.field.is_empty() && report.status.is_some() {
             // The mapping may wait for the status of the object at which the polls arrive.
-            let may_await_object = self.is_declared() && !self.is_strict();
+            let may_await_object = self.is_declared() && !self.tracker.exchange.is_strict();
             return response.redirected_to.is_some()
                 && (is_other || is_object)
                 && !may_await_object;
@@ -285,7 +299,7 @@ impl Polling<'_> {
     }
 
     /// Handles an error response whose body does not report a failed task.
-    fn refused(&self, failure: Failure) -> Polled<Ended> {
+    fn refused(&self, failure: Failure) -> Polled<Finished> {
         let has_responded = self.history.lock().url.is_some();
         let goes_by_http = self.wait.field.is_empty() && !self.task.is_guess;
         match failure.status().unwrap_or_default() {
@@ -296,23 +310,18 @@ impl Polling<'_> {
                 let words = ["exists", "taken", "duplicate"];
                 let is_taken = words.iter().any(|word| failure.rejection().mentions(word));
                 let failure = Failure::new(format!("{FAILED_TASK}: {}", failure.cause()));
-                Polled::Failed(WaitFailure::Failed(
-                    failure.or_advise(super::FAILED).conflicting(is_taken),
-                    None,
-                ))
+                Polled::failed(failure.conflicting(is_taken), None)
             }
             // Microsoft's guidelines also let a 500 report the failure.
-            500 if goes_by_http && self.is_strict() => {
-                let may_give_up = true;
-                self.unknown_so_far(failure.clone(), may_give_up)
-                    .unwrap_or(Polled::Unreadable(failure))
+            500 if goes_by_http && self.tracker.exchange.is_strict() => {
+                self.unknown_or(failure.clone(), Polled::Unreadable(failure))
             }
             _ => self.unreadable(failure),
         }
     }
 
     /// A new task may not be visible yet, and many servers forget one soon after it ends.
-    fn not_found(&self, failure: Failure) -> Polled<Ended> {
+    fn not_found(&self, failure: Failure) -> Polled<Finished> {
         let mut history = self.history.lock();
         history.misses += 1;
         if history.misses <= MAX_NOT_FOUND {
@@ -320,21 +329,32 @@ impl Polling<'_> {
         } else if self.task.is_guess && history.url.is_none() {
             no_task()
         } else {
-            Polled::Done(Ended::Unknown(advice::unreadable(self.tracker, &failure)))
+            self.without_task(&failure)
         }
     }
 
-    fn unreadable(&self, failure: Failure) -> Polled<Ended> {
+    fn unreadable(&self, failure: Failure) -> Polled<Finished> {
         if failure.is_transient() || !is_unannounced(self.tracker.declared, self.task) {
             return failure.into();
         }
-        Polled::Done(Ended::Unknown(advice::unreadable(self.tracker, &failure)))
+        self.without_task(&failure)
+    }
+
+    fn without_task(&self, failure: &Failure) -> Polled<Finished> {
+        Polled::Done(unknown(advice::without_task(
+            self.tracker.entry,
+            &failure.cause(),
+        )))
     }
 
     /// Ends the polls once they have left the outcome unknown, for the same reason, for a minute. Without the safeguard,
     /// the status may be the server's word for success, so it is a quarter of that.
-    fn unknown_so_far(&self, failure: Failure, may_give_up: bool) -> Option<Polled<Ended>> {
-        let pauses = if self.is_strict() { 120 } else { 30 };
+    fn unknown_or(&self, failure: Failure, pending: Polled<Finished>) -> Polled<Finished> {
+        let pauses = if self.tracker.exchange.is_strict() {
+            120
+        } else {
+            30
+        };
         let patience = self.tracker.exchange.client.first_pause() * pauses;
         let mut history = self.history.lock();
         let same = history
@@ -342,14 +362,14 @@ impl Polling<'_> {
             .take()
             .filter(|(earlier, _)| earlier.cause() == failure.cause());
         let since = same.map_or_else(Instant::now, |(_, since)| since);
-        if may_give_up && since.elapsed() >= patience {
-            return Some(Polled::Done(Ended::Unknown(failure)));
+        if since.elapsed() >= patience {
+            return Polled::Done(unknown(failure));
         }
         history.unknown = Some((failure, since));
-        None
+        pending
     }
 
-    fn failed(&self, call: &str, status: &str, message: Option<String>) -> Polled<Ended> {
+    fn failed(&self, call: &str, status: &str, message: Option<String>) -> Polled<Finished> {
         let exchange = self.tracker.exchange;
         let said = message.map_or_else(String::new, |said| {
             format!(": {}", exchange.shown_text(&said))
@@ -359,14 +379,7 @@ impl Polling<'_> {
             exchange.shown_text(status)
         ));
         let is_taken = verdict::says_taken(&format!("{status}{said}"));
-        Polled::Failed(WaitFailure::Failed(
-            failure.or_advise(super::FAILED).conflicting(is_taken),
-            None,
-        ))
-    }
-
-    fn is_strict(&self) -> bool {
-        self.tracker.exchange.has(Safeguard::KnownOutcomes)
+        Polled::failed(failure.conflicting(is_taken), None)
     }
 
     fn is_declared(&self) -> bool {
@@ -389,11 +402,15 @@ impl Polling<'_> {
 const FAILED_TASK: &str = "The asynchronous operation failed";
 
 /// The URL has turned out to be that of something else.
-fn no_task() -> Polled<Ended> {
-    Polled::Done(Ended::Succeeded {
-        body: Json::Null,
-        result: None,
-    })
+fn no_task() -> Polled<Finished> {
+    Polled::Done(Finished::default())
+}
+
+fn unknown(reason: Failure) -> Finished {
+    Finished {
+        unknown: Some(reason),
+        ..Finished::default()
+    }
 }
 
 fn elsewhere(exchange: &Exchange<'_>, url: &str, base: &Request) -> Failure {

@@ -54,7 +54,7 @@ pub(crate) fn awaits_absence(wait: &Wait) -> bool {
 
 /// The body of a poll, with the task in it.
 pub(crate) struct Report<'a> {
-    wait: &'a Wait,
+    pub wait: &'a Wait,
     pub body: &'a Json,
     /// The object that has the status.
     task: &'a Json,

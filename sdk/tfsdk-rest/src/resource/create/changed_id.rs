@@ -43,7 +43,7 @@ pub(super) fn changed_ids(creation: &Creation<'_>, object: &NewObject) -> Vec<Ch
     }
     // The response to an asynchronous create may describe the task. A task's `type` says nothing about a parent
     // `{type}` in the path, so only the object's own id is compared.
-    if object.underway.has_operations() {
+    if object.underway.has_tasks() {
         changed.retain(|id| identity::own_id(creation.declaration) == Some(id.name));
     }
     changed

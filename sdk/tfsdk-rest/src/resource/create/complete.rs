@@ -37,7 +37,7 @@ pub(super) async fn complete_created(
     let (resource, exchange) = (creation.resource, creation.exchange);
     let decision = creation.decision;
     let content = creation.content();
-    let is_asynchronous = object.underway.has_operations();
+    let is_asynchronous = object.underway.has_tasks();
     // The response to an asynchronous create describes the task, whose properties may have other types.
     if let Some(returned) = &object.returned
         && !is_asynchronous

@@ -35,7 +35,7 @@ pub(super) async fn confirm_id(
 ) -> Result<(), Failure> {
     let (declaration, exchange) = (creation.declaration, creation.exchange);
     // An object that is still being created is read back after its operation.
-    if object.underway.has_operations() || is_id_certain(creation, evidence, &object.state) {
+    if object.underway.has_tasks() || is_id_certain(creation, evidence, &object.state) {
         return Ok(());
     }
     // For example, the path is `/drinks/{drink_id}`, and `id` is the only candidate in the response.

@@ -66,7 +66,7 @@ impl Creation<'_> {
     /// Whether a declared wait reads the object after its create.
     pub(super) fn polls_object(&self) -> bool {
         let mut waits = self.declaration.binding.waits.iter();
-        waits.any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation())
+        waits.any(|wait| wait.is_after(Step::Create) && !wait.polls_task())
     }
 
     /// The values that a read of `object` should return: the configured ones, as the create's response spells them. If
@@ -109,7 +109,7 @@ impl Creation<'_> {
 impl NewObject {
     /// The latest response that had the object. The response to an asynchronous create describes the operation instead.
     pub(super) fn last_seen(&self) -> Option<&Decoded> {
-        if self.read.is_some() || self.underway.has_operations() {
+        if self.read.is_some() || self.underway.has_tasks() {
             return self.read.as_ref();
         }
         self.returned.as_ref()

@@ -84,7 +84,7 @@ fn decode_created(creation: &Creation<'_>, evidence: Option<&Evidence>) -> (NewO
     // asynchronous create with a declared result has the task.
     let is_element = declaration.binding.element.is_some();
     let mut returned = None;
-    if !is_element && !waiting::is_identified_by_operation(declaration, &underway) {
+    if !is_element && !waiting::is_identified_by_task(declaration, &underway) {
         returned = body::object_in_response(creation, exchange).unwrap_or_else(|failure| {
             unusable.body = Some(failure);
             body::convertible_part(creation)
@@ -142,7 +142,7 @@ async fn verify_id(
         return changed_id::check_planned_ids(creation, &changed, &object.state, response).await;
     }
     // An object that is still being created is searched for after its wait, in `complete`.
-    let is_readable = !object.underway.has_operations();
+    let is_readable = !object.underway.has_tasks();
     // `confirm_or_find` is true if a read confirms the id, or if the `find` operation shows the right one.
     if is_readable && Box::pin(find::confirm_or_find(creation, object)).await {
         return Ok(());
@@ -165,11 +165,11 @@ async fn discover_id(
     let lacks_id = |object: &NewObject| !identity::is_complete(declaration, &object.state);
     let find = declaration.binding.find;
 
-    let mut finished_operations = Vec::new();
-    if object.underway.has_operations() {
+    let mut finished_tasks = Vec::new();
+    if object.underway.has_tasks() {
         let (underway, state) = (&mut object.underway, &mut object.state);
-        finished_operations =
-            waiting::steps::identified_by_operation(resource, exchange, underway, state, response)
+        finished_tasks =
+            waiting::steps::identified_by_task(resource, exchange, underway, state, response)
                 .await?;
     }
 
@@ -179,7 +179,7 @@ async fn discover_id(
         && creation.operation.told.is_none()
     {
         // These values are only hints, because they may belong to the task and not to the object.
-        for operation in &finished_operations {
+        for operation in &finished_tasks {
             evidence.add_body(operation, WHOLE_BODY, Source::Hint);
         }
         // The configured name is tried as the id only if the API returns no id at all, and `find` cannot supply one.

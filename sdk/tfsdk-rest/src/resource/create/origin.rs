@@ -41,7 +41,7 @@ pub(super) fn check_origin(
     let may_have_existed =
         creation.before != Before::Vacant && conflict::needs_free_id(declaration);
     // The response to an asynchronous create describes the task, so it has no signs.
-    if !may_have_existed || object.underway.has_operations() {
+    if !may_have_existed || object.underway.has_tasks() {
         return Ok(None);
     }
     let Some(found) = object.last_seen() else {

@@ -52,7 +52,7 @@ pub(super) async fn read_back(
 fn is_response_enough(creation: &Creation<'_>, object: &NewObject) -> bool {
     let returned = object.returned.as_ref();
     let has_every_attribute = returned.is_some_and(|returned| returned.lacks.is_empty());
-    let is_asynchronous = object.underway.has_operations();
+    let is_asynchronous = object.underway.has_tasks();
     // `find` says that the returned id is unreliable, and `consistency` may require several equal reads.
     let mapping_requires_read =
         find::id_search(creation).is_some() || consistency::reads_must_agree(creation.declaration);

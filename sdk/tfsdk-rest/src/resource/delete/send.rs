@@ -121,7 +121,7 @@ async fn send_and_wait(
             let underway = waiting::underway(resource, Step::Delete, exchange, &accepted, known);
             deletion::wait_gone(resource, exchange, &underway, known).await?;
             // For an element of a parent's list, the response may already show the list without it.
-            if waiting::shows_deletion(resource, &underway)
+            if waiting::shows_deletion(resource, exchange, &underway)
                 || neighbours::shows_removal(write, &accepted)
             {
                 Outcome::Gone

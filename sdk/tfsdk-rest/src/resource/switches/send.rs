@@ -89,7 +89,7 @@ impl Switching<'_> {
         }
         // The reads below correct these values, except those that no read returns.
         self.current.extend(effects.clone());
-        let is_deferred = accepted.response.status == 202 && !underway.has_operations();
+        let is_deferred = accepted.response.status == 202 && !underway.has_tasks();
         let sent = SentSwitch {
             switch,
             before,
@@ -105,7 +105,7 @@ impl Switching<'_> {
     /// The step whose waits follow a switch. Without the safeguard `KnownOutcomes`, each counts as an update.
     fn step(&self) -> Step {
         match self.decision.phase {
-            _ if !waiting::is_strict(self.resource) => Step::Update,
+            _ if !self.exchange.is_strict() => Step::Update,
             _ if self.is_before_delete => Step::Delete,
             Phase::Create => Step::Create,
             Phase::Update => Step::Update,

@@ -109,7 +109,7 @@ pub(super) async fn await_update(
     let (declaration, arguments) = (resource.declaration, &progress.arguments);
     let underway = waiting::underway(resource, Step::Update, exchange, accepted, arguments);
     // A response that starts a task does not show its result.
-    if underway.has_operations() {
+    if underway.has_tasks() {
         progress.returned = None;
     }
     // The state gets the returned values now, in case the wait fails.

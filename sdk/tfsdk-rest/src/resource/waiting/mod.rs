@@ -32,21 +32,18 @@ mod status;
 pub(crate) mod steps;
 mod tasks;
 
-pub(super) use tasks::{is_identified_by_operation, underway, underway_after_follow_up};
+pub(super) use tasks::{is_identified_by_task, underway, underway_after_follow_up};
 
 use super::{RestResource, identity, read};
-use crate::declaration::{Resource, Step, Wait};
-use crate::exchange::poll::WaitFailure;
+use crate::declaration::{Binding, Resource, Step, Wait};
 use crate::exchange::poll::find::is_unannounced;
+use crate::exchange::poll::{Finished, WaitFailure};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::private_state::Underway;
 use crate::wire::response::Decoded;
 use status::StatusWait;
-use std::sync::PoisonError;
-use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, Value};
-use tfsdk_conventions::Safeguard;
 
 /// The `before` of [`wait`] for a new object, and for a wait that an earlier request has started.
 pub(super) const NO_EARLIER_STATE: &Value = &Value::Null;
@@ -56,22 +53,7 @@ pub(super) const NO_EARLIER_STATE: &Value = &Value::Null;
 pub(crate) struct Done {
     /// The object as last read, if the wait read it.
     pub object: Option<Decoded>,
-    /// The results of the finished tasks: each is the object, its URL or its id.
-    pub results: Vec<Json>,
-    /// The last response of each task.
-    pub finished: Vec<Json>,
-}
-
-/// Whether the resource has the safeguard `KnownOutcomes`.
-pub(super) fn is_strict(resource: &RestResource) -> bool {
-    let type_name = resource.declaration.type_name;
-    let mut clients = resource.client.iter();
-    clients.any(|client| {
-        client
-            .extensions
-            .safeguards_of(type_name)
-            .contains(&Safeguard::KnownOutcomes)
-    })
+    pub tasks: Finished,
 }
 
 /// Waits for all of `underway`, which stays in the private state if the write may still go on. `before` is the object's
@@ -83,7 +65,7 @@ pub(super) async fn wait(
     known: &Value,
     before: &Value,
 ) -> Result<Done, WaitFailure> {
-    let has_status_wait = status_waits(resource, underway).next().is_some();
+    let has_status_wait = polls_object(resource.declaration, exchange, underway);
     if underway.tasks.is_empty() && underway.unknown.is_none() && !has_status_wait {
         return Ok(Done::default());
     }
@@ -118,11 +100,15 @@ async fn wait_in_turn(
     before: &Value,
 ) -> Result<Done, WaitFailure> {
     let declaration = resource.declaration;
-    let mut done = tasks::wait_for_tasks(resource, exchange, underway, known).await?;
+    let tasks = tasks::wait_for_tasks(resource, exchange, underway, known).await?;
     let mut known = known.clone();
-    results::take_ids(declaration, exchange, &mut known, &done.results);
+    results::take_ids(declaration, exchange, &mut known, &tasks.results);
+    let mut done = Done {
+        object: None,
+        tasks,
+    };
     // Without an id the object cannot be polled. The caller searches for it, or reports an error.
-    if underway.has_operations() && !identity::is_complete(declaration, &known) {
+    if underway.has_tasks() && !identity::is_complete(declaration, &known) {
         return Ok(done);
     }
     if let Some(unknown) = underway.unknown.take() {
@@ -131,7 +117,7 @@ async fn wait_in_turn(
             .map_err(WaitFailure::Fault)?;
     }
     underway.tasks.clear();
-    for wait in status_waits(resource, underway) {
+    for wait in status_waits(declaration, exchange.is_strict(), underway) {
         saved::save(resource, underway);
         let status_wait = StatusWait::new(wait, underway.step, before);
         done.object = status_wait
@@ -152,7 +138,7 @@ async fn settle_unknown(
     let (declaration, binding) = (resource.declaration, resource.declaration.binding);
     // An object whose update has failed may be as ready as it was before.
     let changes_existence = underway.is_main(Step::Create) || underway.is_main(Step::Delete);
-    if changes_existence && status_waits(resource, underway).next().is_some() {
+    if changes_existence && polls_object(declaration, exchange, underway) {
         return Ok(());
     }
     if underway.is_main(Step::Delete) && binding.read.is_some() {
@@ -169,23 +155,16 @@ async fn settle_unknown(
             return Err(unknown.and("The API still returns the object."));
         }
     }
-    if is_strict(resource) {
+    if exchange.is_strict() {
         return Err(unknown);
     }
-    *resource
-        .unknown_outcome
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner) = Some(unknown);
+    *resource.unknown_outcome.lock() = Some(unknown);
     Ok(())
 }
 
 /// Ends an RPC that has gone on after an unknown outcome.
 pub(super) fn warn_of_unknown(resource: &RestResource, diagnostics: &mut Diagnostics) {
-    let mut unknown = resource
-        .unknown_outcome
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner);
-    if let Some(unknown) = unknown.take() {
+    if let Some(unknown) = resource.unknown_outcome.lock().take() {
         let summary = format!(
             "An operation on {} may not have succeeded",
             resource.declaration.type_name
@@ -223,27 +202,34 @@ pub(super) async fn await_started(
 /// Whether a write of `step` may be followed by polls of the object.
 pub(super) fn has_status_wait(declaration: &'static Resource, step: Step) -> bool {
     let is_strict = false;
-    waits_for_object(declaration, is_strict, &Underway::after(step))
+    status_waits(declaration, is_strict, &Underway::after(step))
         .next()
         .is_some()
 }
 
 /// Whether the successful wait for a delete shows that the object is gone. A mere link may have led to the object.
-pub(super) fn shows_deletion(resource: &RestResource, underway: &Underway) -> bool {
+pub(super) fn shows_deletion(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    underway: &Underway,
+) -> bool {
     let waits = resource.declaration.binding.waits;
-    let is_trusted = |task| !is_strict(resource) || !is_unannounced(waits, task);
+    let is_trusted = |task| !exchange.is_strict() || !is_unannounced(waits, task);
     underway.tasks.iter().any(is_trusted) || has_status_wait(resource.declaration, Step::Delete)
+}
+
+fn polls_object(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    underway: &Underway,
+) -> bool {
+    status_waits(declaration, exchange.is_strict(), underway)
+        .next()
+        .is_some()
 }
 
 /// The waits for the object itself that follow the tasks of `underway`.
 fn status_waits(
-    resource: &RestResource,
-    underway: &Underway,
-) -> impl Iterator<Item = &'static Wait> + use<> {
-    waits_for_object(resource.declaration, is_strict(resource), underway)
-}
-
-fn waits_for_object(
     declaration: &'static Resource,
     is_strict: bool,
     underway: &Underway,
@@ -256,9 +242,12 @@ fn waits_for_object(
         step => Some(step),
     };
     let binding = declaration.binding;
-    let applies = move |wait: &Wait, step| {
-        wait.is_after(step) || !is_strict && tasks::serves_updates(binding, wait, step)
-    };
-    let waits = binding.waits.iter().filter(|wait| !wait.is_of_operation());
-    waits.filter(move |wait| step.is_some_and(|step| applies(wait, step)))
+    let waits = binding.waits.iter().filter(|wait| !wait.polls_task());
+    waits.filter(move |wait| step.is_some_and(|step| applies(binding, is_strict, wait, step)))
+}
+
+/// Without the safeguard, the waits of the create also serve the follow-ups of a resource that has no update operation.
+fn applies(binding: &Binding, is_strict: bool, wait: &Wait, step: Step) -> bool {
+    let has_waits_of_create = !is_strict && step == Step::Update && binding.update.is_none();
+    wait.is_after(step) || has_waits_of_create && wait.is_after(Step::Create)
 }

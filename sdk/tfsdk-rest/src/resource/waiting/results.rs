@@ -1,15 +1,15 @@
-//! Fills in the missing ids of a new object's state (`known`) from its finished asynchronous operations. An operation's
+//! Fills in the missing ids of a new object's state (`known`) from its finished tasks. A task's
 //! *result* is the value at the wait's `result` path in its last response. For `/stands/{stand}/drinks/{id}`:
 //!
-//! | Result of the operation | Gives |
+//! | Result of the task | Gives |
 //! | --- | --- |
 //! | `7` | `id` |
 //! | `"/stands/north/drinks/7"` | `stand` and `id` |
 //! | `{"id": 7, "name": "Tea"}` | The ids that the object has |
 
-use super::Done;
 use crate::declaration::Resource;
 use crate::exchange::Exchange;
+use crate::exchange::poll::Finished;
 use crate::resource::identity;
 use crate::resource::identity::evidence::{self, Source, WHOLE_BODY};
 use crate::resource::lookup::candidates;
@@ -36,14 +36,14 @@ pub(crate) fn take_ids(
     }
 }
 
-/// Like `take_ids`. If an id is still missing, reads the object by each value in the operations that may be the id.
+/// Like `take_ids`. If an id is still missing, reads the object by each value in the tasks that may be the id.
 pub(super) async fn take_or_guess_ids(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     known: &mut Value,
-    done: &Done,
+    finished: &Finished,
 ) {
-    take_ids(declaration, exchange, known, &done.results);
+    take_ids(declaration, exchange, known, &finished.results);
     if identity::is_complete(declaration, known) {
         return;
     }
@@ -52,8 +52,8 @@ pub(super) async fn take_or_guess_ids(
         return;
     };
     // These values are only hints, because they may belong to something else, as the id of the task does.
-    for operation in &done.finished {
-        evidence.add_body(operation, WHOLE_BODY, Source::Hint);
+    for task in &finished.bodies {
+        evidence.add_body(task, WHOLE_BODY, Source::Hint);
     }
     // The state has the configured values, which the right object must have too.
     let expected = &*known;
@@ -117,7 +117,7 @@ fn take_from_object(
     fill(known, &identity, &object);
 }
 
-/// Whether the result of an operation is an id, and no URL or message.
+/// Whether the result of a task is an id, and no URL or message.
 fn is_plain_id(text: &str) -> bool {
     let is_flag = matches!(text, "" | "true" | "false");
     !is_flag && !text.contains(|character: char| character == '/' || character.is_whitespace())

@@ -8,7 +8,7 @@
 //! A refresh, an update and a delete all begin so. A failure then has the result that it would have had at once, which
 //! the wait's [`Recovery`] records.
 
-use super::{NO_EARLIER_STATE, is_strict, results};
+use super::{NO_EARLIER_STATE, results};
 use crate::convergence::forget_at;
 use crate::declaration::{Resource, Step};
 use crate::exchange::Exchange;
@@ -88,7 +88,7 @@ async fn resume(
     let waited = tokio::time::timeout(left.saturating_sub(MARGIN).max(left / 2), wait).await;
     let resumed = match waited {
         Ok(Ok(done)) => {
-            results::take_or_guess_ids(declaration, exchange, state, &done).await;
+            results::take_or_guess_ids(declaration, exchange, state, &done.tasks).await;
             Resumed::Succeeded
         }
         Ok(Err(error @ WaitFailure::Stopped)) => return Err(error.failure()),
@@ -104,6 +104,8 @@ async fn resume(
         ))),
     };
     let lacks_id = !identity::is_complete(declaration, state);
+    let saved = resource.private.get().underway.clone();
+    let has_saved_task = saved.is_some_and(|saved| !saved.tasks.is_empty());
     match (&resumed, &underway.recovery) {
         // Only the task can supply the id, so it stays saved. Otherwise the object would be lost.
         (Resumed::Running(failure) | Resumed::Unknown(failure), _) if lacks_id => {
@@ -112,7 +114,7 @@ async fn resume(
                  with `terraform state rm`. The object may exist: {ORPHAN_ADVICE}."
             )));
         }
-        (Resumed::Running(_), _) if has_saved_task(resource) => return Ok(resumed),
+        (Resumed::Running(_), _) if has_saved_task => return Ok(resumed),
         (Resumed::Failed(_), Recovery::Replace) => resource.private.get().is_half_made = true,
         (Resumed::Succeeded, _) => {}
         (_, Recovery::Resend(addresses)) => plan_again(resource, addresses, state),
@@ -136,14 +138,6 @@ pub(crate) fn may_be_foreign(
         identity::own_id_attribute(declaration).is_none_or(|id| id.is_argument());
     let is_taken = failure.is_conflict() && may_be_configured;
     underway.is_main(Step::Create) && (underway.recovery == Recovery::Forget || is_taken)
-}
-
-fn has_saved_task(resource: &RestResource) -> bool {
-    let record = resource.private.get();
-    record
-        .underway
-        .as_ref()
-        .is_some_and(|underway| !underway.tasks.is_empty())
 }
 
 /// Takes the values at `addresses` out of `state`, so that the next plan has a diff whichever value is configured.
@@ -228,7 +222,7 @@ pub(crate) async fn resume_before_update(
         return Ok(());
     };
     match resume(resource, exchange, &underway, state).await? {
-        Resumed::Running(failure) => Err(still_running(resource, failure)),
+        Resumed::Running(failure) => Err(still_running(resource, exchange, failure)),
         Resumed::NotCreated(failure) => {
             // Only a refresh can take the resource out of the state.
             save(resource, &underway);
@@ -259,22 +253,20 @@ pub(crate) async fn resume_before_delete(
     let Some(underway) = resource.private.get().underway.clone() else {
         return Ok(Remaining::Object(known));
     };
-    Ok(
-        match resume(resource, exchange, &underway, &mut known).await? {
-            Resumed::Running(failure) => return Err(still_running(resource, failure)),
-            Resumed::NotCreated(_) => Remaining::Nothing,
-            Resumed::Failed(_) if !identity::is_complete(resource.declaration, &known) => {
-                Remaining::Nothing
-            }
-            Resumed::Succeeded if underway.is_main(Step::Delete) => Remaining::FollowUps(known),
-            _ => Remaining::Object(known),
-        },
-    )
+    match resume(resource, exchange, &underway, &mut known).await? {
+        Resumed::Running(failure) => Err(still_running(resource, exchange, failure)),
+        Resumed::NotCreated(_) => Ok(Remaining::Nothing),
+        Resumed::Failed(_) if !identity::is_complete(resource.declaration, &known) => {
+            Ok(Remaining::Nothing)
+        }
+        Resumed::Succeeded if underway.is_main(Step::Delete) => Ok(Remaining::FollowUps(known)),
+        _ => Ok(Remaining::Object(known)),
+    }
 }
 
 /// Without the safeguard, a task that never ends holds up only one write.
-fn still_running(resource: &RestResource, failure: Failure) -> Failure {
-    if !is_strict(resource) {
+fn still_running(resource: &RestResource, exchange: &Exchange<'_>, failure: Failure) -> Failure {
+    if !exchange.is_strict() {
         clear(resource);
     }
     failure.advise(

@@ -12,7 +12,7 @@
 use crate::declaration::{Resource, Sign, Step, Wait};
 use crate::exchange::Exchange;
 use crate::exchange::poll::verdict::{self, Verdict};
-use crate::exchange::poll::{FAILED, Polled, WaitFailure, until, waiter};
+use crate::exchange::poll::{Polled, WaitFailure, until, waiter};
 use crate::failure::Failure;
 use crate::resource::{RestResource, absence, read};
 use crate::value::{is_empty, look_up};
@@ -106,10 +106,7 @@ impl StatusWait {
                     exchange.shown_text(&status),
                     message.as_deref().unwrap_or(".")
                 ));
-                Polled::Failed(WaitFailure::Failed(
-                    failure.or_advise(FAILED),
-                    Some(Box::new(object)),
-                ))
+                Polled::failed(failure, Some(object))
             }
         }
     }

@@ -27,9 +27,9 @@ use tfsdk::{Diagnostics, Value};
 const ACCEPTED: &str = "The update was accepted and may have been applied. The next plan shows \
     any remaining changes.";
 
-/// Waits for a create whose id only the asynchronous operation returns, and puts that id into `state`. Returns the last
-/// response of each operation.
-pub(crate) async fn identified_by_operation(
+/// Waits for a create whose id only its task returns, and puts that id into `state`. Returns the last
+/// response of each task.
+pub(crate) async fn identified_by_task(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     underway: &mut Underway,
@@ -39,11 +39,12 @@ pub(crate) async fn identified_by_operation(
     // After Ctrl-C, this exchange goes on polling for a grace period, because the id may be about to arrive.
     let confirming = exchange.confirming();
     let error = match tasks::wait_for_tasks(resource, &confirming, underway, state).await {
-        Ok(done) => {
-            results::take_ids(resource.declaration, exchange, state, &done.results);
+        Ok(finished) => {
+            results::take_ids(resource.declaration, exchange, state, &finished.results);
             underway.tasks.clear();
+            underway.has_finished = true;
             saved::clear(resource);
-            return Ok(done.finished);
+            return Ok(finished.bodies);
         }
         Err(error @ WaitFailure::Failed(..)) => return Err(error.failure()),
         Err(error) => error,
@@ -119,7 +120,7 @@ pub(crate) async fn wait_after_update(
             settle::refreshed(resource, prior, object.value)
         }
         // The object cannot be read, and nothing shows that the asynchronous update has changed it.
-        None if underway.has_operations() => prior.clone(),
+        None if underway.has_tasks() => prior.clone(),
         // The update has been applied, and may have given the object another id.
         None => with_ids_of(declaration, prior, known),
     };

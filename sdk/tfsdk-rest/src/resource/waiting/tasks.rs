@@ -3,10 +3,10 @@
 //! A wait applies to the requests of the steps in its `after`. A follow-up that returns a 202 is also searched with the
 //! waits of the other steps, since its work is certainly unfinished.
 
-use super::{Done, is_strict, saved, status_waits};
-use crate::declaration::{Binding, Operation, Resource, Sign, Step, Wait};
+use super::{applies, saved, status_waits};
+use crate::declaration::{Operation, Resource, Sign, Step, Wait};
 use crate::exchange::poll::find::{self, Finder};
-use crate::exchange::poll::{Ended, Tracker, WaitFailure, entry_of, without_task};
+use crate::exchange::poll::{Finished, Tracker, WaitFailure, without_task};
 use crate::exchange::{Accepted, Exchange};
 use crate::private_state::{Task, Underway};
 use crate::resource::plan::provider_defaults;
@@ -23,26 +23,16 @@ pub(crate) fn underway(
     accepted: &Accepted,
     known: &Value,
 ) -> Underway {
-    let waits = resource.declaration.binding.waits;
-    let tasks = Finder::new(waits, accepted, is_strict(resource))
-        .declared(known, |wait| wait.is_after(step));
-    let mut underway = completed(
-        resource,
-        exchange,
-        accepted,
-        Underway {
-            tasks,
-            ..Underway::after(step)
-        },
-    );
+    let (declaration, waits) = (resource.declaration, resource.declaration.binding.waits);
+    let finder = Finder::new(waits, accepted, exchange.is_strict());
+    let mut underway = Underway::after(step);
+    underway.tasks = finder.declared(known, |wait| wait.is_after(step));
+    complete(declaration, exchange, &finder, &mut underway);
     // A read shows the end of a delete.
     let lacks_task = underway.tasks.is_empty() && awaits_task(waits, step) && step != Step::Delete;
     if lacks_task && accepted.response.status == 202 {
         let cause = format!("{} returned 202 Accepted, but no task.", accepted.call);
-        underway.unknown = Some(without_task(
-            &entry_of("resources", resource.declaration.type_name),
-            &cause,
-        ));
+        underway.unknown = Some(without_task(("resources", declaration.type_name), &cause));
     }
     underway
 }
@@ -55,12 +45,10 @@ pub(crate) fn underway_after_follow_up(
     accepted: &Accepted,
     known: &Value,
 ) -> Underway {
-    let (binding, is_strict) = (resource.declaration.binding, is_strict(resource));
+    let (binding, is_strict) = (resource.declaration.binding, exchange.is_strict());
     let finder = Finder::new(binding.waits, accepted, is_strict);
     let is_accepted = accepted.response.status == 202;
-    let mut tasks = finder.declared(known, |wait| {
-        wait.is_after(step) || !is_strict && serves_updates(binding, wait, step)
-    });
+    let mut tasks = finder.declared(known, |wait| applies(binding, is_strict, wait, step));
     let is_borrowed = tasks.is_empty();
     if is_borrowed {
         // Without the safeguard, the follow-up of a create counts as an update.
@@ -85,53 +73,38 @@ pub(crate) fn underway_after_follow_up(
             && !find::is_named_like_task(&task.urls[0], "")
     };
     tasks.retain(|task| !(is_strict && is_made(task)));
-    let underway = Underway {
+    let mut underway = Underway {
         tasks,
         is_follow_up: true,
         ..Underway::after(step)
     };
-    completed(resource, exchange, accepted, underway)
-}
-
-/// Without the safeguard, the waits of the create also serve the follow-ups of a resource that has no update operation.
-pub(super) fn serves_updates(binding: &Binding, wait: &Wait, step: Step) -> bool {
-    step == Step::Update && binding.update.is_none() && wait.is_after(Step::Create)
+    complete(resource.declaration, exchange, &finder, &mut underway);
+    underway
 }
 
 /// Adds a task that needs no declaration, unless a declared one was found.
-fn completed(
-    resource: &RestResource,
+fn complete(
+    declaration: &'static Resource,
     exchange: &Exchange<'_>,
-    accepted: &Accepted,
-    mut underway: Underway,
-) -> Underway {
-    let (declaration, step, is_strict) = (resource.declaration, underway.step, is_strict(resource));
-    let waits = declaration.binding.waits;
-    if underway.tasks.is_empty() {
-        let finder = Finder::new(waits, accepted, is_strict);
-        // Without the safeguard, a wait for the object's status also says all about the step.
-        let has_status_wait = status_waits(resource, &underway).any(|wait| wait.sign != Sign::Gone);
-        let is_stated = awaits_task(waits, step) || !is_strict && has_status_wait;
-        let is_attribute = |place: &str, url: &str| {
+    finder: &Finder<'_>,
+    underway: &mut Underway,
+) {
+    let (step, is_strict, accepted) = (underway.step, exchange.is_strict(), finder.accepted);
+    let has_status_wait =
+        status_waits(declaration, is_strict, underway).any(|wait| wait.sign != Sign::Gone);
+    // Without the safeguard, a wait for the object's status also says all about the step.
+    let is_stated = awaits_task(declaration.binding.waits, step) || !is_strict && has_status_wait;
+    let tasks = &mut underway.tasks;
+    if tasks.is_empty() {
+        tasks.extend(finder.announced());
+    }
+    if tasks.is_empty() && !is_stated {
+        tasks.extend(finder.unannounced(item(declaration), |place, url| {
             is_value_of_object(declaration, exchange, accepted, place, url)
-        };
-        let unannounced = || {
-            finder
-                .unannounced(item(declaration), is_attribute)
-                .filter(|_| !is_stated)
-        };
-        let may_provision = !has_status_wait && step != Step::Delete;
-        let provisioning = || {
-            finder
-                .provisioning(item(declaration))
-                .filter(|_| may_provision)
-        };
-        underway.tasks.extend(
-            finder
-                .announced()
-                .or_else(unannounced)
-                .or_else(provisioning),
-        );
+        }));
+    }
+    if tasks.is_empty() && !has_status_wait && step != Step::Delete {
+        tasks.extend(finder.provisioning(item(declaration)));
     }
     // The URLs are saved in the state, so they must not have credentials.
     let signing = request_of(declaration, step).map_or(&[][..], |call| call.signing);
@@ -139,13 +112,12 @@ fn completed(
         *url = exchange.client.without_credentials(signing, url);
     }
     underway.retry_after = accepted.response.asked_pause();
-    underway
 }
 
 fn awaits_task(waits: &[Wait], step: Step) -> bool {
     waits
         .iter()
-        .any(|wait| wait.is_of_operation() && wait.is_after(step))
+        .any(|wait| wait.polls_task() && wait.is_after(step))
 }
 
 /// Whether the property at `place` is an attribute of the object, and no link to its task. In a 202, it must also
@@ -178,11 +150,11 @@ pub(super) async fn wait_for_tasks(
     exchange: &Exchange<'_>,
     underway: &mut Underway,
     known: &Value,
-) -> Result<Done, WaitFailure> {
+) -> Result<Finished, WaitFailure> {
     let declaration = resource.declaration;
-    let mut done = Done::default();
-    let Some(call) = request_of(declaration, underway.step) else {
-        return Ok(done);
+    let (Some(call), [_, ..]) = (request_of(declaration, underway.step), &underway.tasks[..])
+    else {
+        return Ok(Finished::default());
     };
     let mut scopes = provider_defaults::scopes(resource);
     // A poll of the object itself needs the parameters of its read, such as `api-version`.
@@ -196,8 +168,7 @@ pub(super) async fn wait_for_tasks(
     }
     let tracker = Tracker {
         exchange,
-        type_name: declaration.type_name,
-        entry: entry_of("resources", resource.declaration.type_name),
+        entry: ("resources", declaration.type_name),
         declared: declaration.binding.waits,
         call,
         item: item(declaration),
@@ -205,27 +176,16 @@ pub(super) async fn wait_for_tasks(
         arguments: known,
         progress: None,
     };
-    if !underway.tasks.is_empty() {
-        saved::save(resource, underway);
-        underway.has_finished = true;
-    }
-    for task in &underway.tasks {
-        match Box::pin(tracker.track(task, underway.retry_after.take())).await? {
-            Ended::Succeeded { body, result } => {
-                done.results.extend(result);
-                done.finished.push(body);
-            }
-            Ended::Unknown(failure) => underway.unknown = Some(failure),
-        }
-    }
-    Ok(done)
+    saved::save(resource, underway);
+    let mut finished = tracker
+        .track(&underway.tasks, underway.retry_after.take())
+        .await?;
+    underway.unknown = finished.unknown.take();
+    Ok(finished)
 }
 
 /// Whether the create's response is a task, and only its result identifies the object.
-pub(crate) fn is_identified_by_operation(
-    declaration: &'static Resource,
-    underway: &Underway,
-) -> bool {
+pub(crate) fn is_identified_by_task(declaration: &'static Resource, underway: &Underway) -> bool {
     let mut tasks = underway.tasks.iter();
     tasks.any(|task| {
         find::wait_of(declaration.binding.waits, task).is_some_and(|wait| !wait.result.is_empty())
