@@ -32,7 +32,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
     let (status, response) = request.route.success(is_new);
     let (body, returned) = (document.body(response), document.payload(request.route));
     let header = operation_header(response);
-    let polls = || document.polled();
+    let polls = || polls_for(request);
     let with_object = || respond::object(request, written.entry, written.schema, is_new);
     let may_locate = request.may_send_header("location", is_new);
 
@@ -65,7 +65,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
 /// Whether [`finish`] responds with an operation object, or with its URL in a header.
 pub fn is_returned(request: &Request, written: &Written) -> bool {
     let has_header = operation_header(request.route.success(written.is_new).1).is_some();
-    let mut polls = request.document.polled();
+    let mut polls = polls_for(request);
     polls.any(|poll| has_header || returns_task(request, poll, written))
 }
 
@@ -104,6 +104,18 @@ pub fn is_shared_result(document: &Index, read: &Route) -> bool {
     can_succeed && writes.any(|write| document.payload(write).names() == names)
 }
 
+/// The routes that may read a task of this write. Objects that users edit are no tasks, although `/v1/actions/{id}` may
+/// only read the to-do items that `/v2/actions` writes.
+fn polls_for<'a>(request: &Request<'a>) -> impl Iterator<Item = &'a Route> {
+    let (document, route) = (request.document, request.route);
+    let item = document.child(route).unwrap_or(route);
+    let is_edited = [Verb::Put, Verb::Patch]
+        .into_iter()
+        .any(|verb| item.is_item() && document.route(verb, &item.shape).is_some());
+    let polls = document.polled();
+    polls.filter(move |poll| !is_edited || poll.noun() != item.noun())
+}
+
 fn operation_header(response: &Value) -> Option<&str> {
     let mut names = members(&response["headers"]).map(|(name, _)| name.as_str());
     names.find(|name| fold(name).contains("operation"))
@@ -115,10 +127,6 @@ fn returns_task(request: &Request, poll: &Route, written: &Written) -> bool {
     let names = returned.names();
     let refers =
         |id: &String| !among(id, words::IDS) && !written.schema.has(id) && returned.has(id);
-    // Another version of the API may read the object itself, such as a to-do item at `/v1/actions/{id}`.
-    if poll.noun() == request.route.noun() && names == written.schema.names() {
-        return false;
-    }
     poll.parameters.last().is_some_and(refers)
         || !names.is_empty() && request.document.payload(poll).names() == names
 }
