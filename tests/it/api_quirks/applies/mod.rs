@@ -1,6 +1,7 @@
 //! What a careful hand-written provider gets right in an apply.
 
 mod endings;
+mod guidelines;
 mod imports;
 mod planned;
 mod retries;
