@@ -18,33 +18,42 @@ use std::rc::Rc;
 
 /// The first such path in the requests of `resource`, as a sentence. `documented` has their operations.
 pub fn in_requests(api: &Api, resource: &Resource, documented: &[&Operation]) -> Option<String> {
+    let reads = resource.operations.read.iter().chain(&resource.find);
     let steps = resource.operations.steps().into_iter().flatten();
     steps.chain(&resource.find).find_map(|call| {
         let spelled = (call.method, call.path.clone());
-        let operation = documented
-            .iter()
-            .find(|one| index::spelled(one) == spelled)?;
-        let path = in_request(api, call, operation)?;
+        let mut all = documented.iter();
+        let operation = all.find(|one| index::spelled(one) == spelled)?;
+        let path = match reads.clone().any(|read| read == call) {
+            true => in_read(api, call, operation),
+            false => in_write(api, call, operation),
+        }?;
         Some(format!("`{}` has no `{path}`", operation.call()))
     })
 }
 
-fn in_request<'a>(api: &Api, call: &'a model::Operation, operation: &Operation) -> Option<&'a str> {
+/// Its response may lack the API's usual envelope, since a read then supplies the object.
+fn in_write<'a>(api: &Api, call: &'a model::Operation, operation: &Operation) -> Option<&'a str> {
     if lacks(api, &Body::request(api, Some(operation), ""), &call.wraps) {
         return Some(&call.wraps);
     }
-    let id = match &call.told {
-        Some(Told::Answer(pointer)) => pointer,
-        _ => "",
-    };
-    let mut in_response = [call.unwraps.as_str(), id].into_iter();
-    let element = Body::response(api, Some(operation), &call.unwraps);
+    match &call.told {
+        Some(Told::Answer(id)) if response_lacks(api, operation, id) => Some(id),
+        _ => None,
+    }
+}
+
+fn in_read<'a>(api: &Api, call: &'a model::Operation, operation: &Operation) -> Option<&'a str> {
+    if response_lacks(api, operation, &call.unwraps) {
+        return Some(&call.unwraps);
+    }
     // The elements of a map or a list of keys get properties that the document does not have.
-    let is_made_up = call.entries.is_some();
-    let mut in_element = call.among.keys().map(String::as_str);
-    in_response
-        .find(|path| response_lacks(api, operation, path))
-        .or_else(|| in_element.find(|path| !is_made_up && lacks(api, &element, path)))
+    if call.entries.is_some() {
+        return None;
+    }
+    let element = Body::response(api, Some(operation), &call.unwraps);
+    let mut compared = call.among.keys().map(String::as_str);
+    compared.find(|path| lacks(api, &element, path))
 }
 
 /// The first such path in the task that `wait` polls, as a sentence.
