@@ -110,7 +110,11 @@ async fn a_write_ends_as_its_task_does() {
                     Json::Null => Response::empty(*status),
                     body => Response::new(*status, body),
                 };
-                return response.header("retry-after", "0");
+                // With `Retry-After`, a 403 would be a rate limit.
+                return match status {
+                    403 => response,
+                    _ => response.header("retry-after", "0"),
+                };
             }
             let usual = server.respond(request);
             match request.method() == method {
