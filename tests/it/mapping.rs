@@ -298,6 +298,7 @@ fn the_examples_of_the_guide_are_valid() {
         "guides/mapping",
         "guides/regenerate",
         "guides/secrets",
+        "reference/hooks",
         "reference/inference",
         "reference/mapping",
         "reference/regeneration",

@@ -52,3 +52,15 @@ fn the_commands_that_few_need_are_listed_apart_and_stay_documented() {
         assert_has(&completions, &[&format!("-a \"{name}\"")]);
     }
 }
+
+#[test]
+fn the_manual_lists_every_command() {
+    let (help, page) = (printed("-h"), tests::manual::pages("reference/commands.md"));
+    let mut names = [listed(&help, "\nCommands:\n"), OTHER_COMMANDS.to_vec()].concat();
+    names.retain(|name| *name != "help");
+    let rows = page.lines().filter_map(|line| {
+        let cell = line.strip_prefix("| ")?.trim_start_matches('[');
+        cell.strip_prefix("`gen ")?.split('`').next()
+    });
+    assert_eq!(Vec::from_iter(rows), names);
+}

@@ -32,7 +32,7 @@ fn matches(sample: &[&str], text: &[&str]) -> bool {
 }
 
 #[track_caller]
-fn assert_matches(sample: &str, text: &str) {
+pub(super) fn assert_matches(sample: &str, text: &str) {
     let [sample, lines] = [sample, text].map(|all| Vec::from_iter(all.trim().lines()));
     assert!(matches(&sample, &lines), "{sample:#?} is not:\n{text}");
 }

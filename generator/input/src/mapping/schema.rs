@@ -107,10 +107,22 @@ fn by_type(all: &[&Value]) -> serde_json::Value {
     }
 }
 
+const EXAMPLE: &str = "\
+```yaml
+version: 7
+provider: {name: hosting, registry: acme/hosting}
+resources:
+  site:
+    at: /sites
+    attributes:
+      region: {replace: true}
+```
+";
+
 /// The same as Markdown: `docs/reference/mapping.md`.
 pub fn reference() -> String {
-    let mut page = String::from(
-        "# Mapping keys\n\nEvery key of `mapping.yaml`, with its type and meaning; [the guide](../guides/mapping.md) is the place to start. \
+    let mut page = format!(
+        "# Mapping keys\n\n{EXAMPLE}\nEvery key of `mapping.yaml`, with its type and meaning; [the guide](../guides/mapping.md) is the place to start. \
          This page and\n[the JSON Schema](../mapping.schema.json) are generated from \
          `generator/input/src/mapping/keys/`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
     );
