@@ -231,7 +231,7 @@ fn a_draft_asks_for_an_id_that_only_a_key_of_a_map_may_have() {
     let analysis = try_analyse(&document, &line("version: 7")).unwrap();
     let kiln = &analysis.model.resources["acme_studio_kiln"];
     assert_eq!(kiln.operations.create.told, None);
-    assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing/id"));
+    assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing"));
 }
 
 #[test]
