@@ -58,6 +58,21 @@ fn an_object_with_an_id_is_a_reference_with_or_without_a_mapping() {
 }
 
 #[test]
+fn a_rule_that_skips_an_id_of_several_types_is_told_how_to_take_it() {
+    let shop = vans(&format!("shelf: {LINK}"), &["shelf"], resolving);
+    let model_with = |condition: &str| {
+        let rule = format!("{{match: 'van:shelf', type: reference{condition}}}");
+        let mapping = format!("version: 4\nrules: [{rule}]");
+        shop.project.write("mapping.yaml", &mapping);
+        let mut command = shop.project.generator("model --mapping mapping.yaml");
+        printed(&command.output().unwrap())
+    };
+    let condition = "where: {properties: id}";
+    assert!(model_with("").contains(&format!("add `{condition}`")));
+    assert!(model_with(&format!(", {condition}")).contains("shelf_id:"));
+}
+
+#[test]
 fn the_schema_names_the_target_and_two_references_get_two_objects() {
     let shop = vans(
         &format!("start: {SHELF}, finish: {SHELF}"),

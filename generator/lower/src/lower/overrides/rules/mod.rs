@@ -202,6 +202,13 @@ impl<'a> Rules<'a> {
                      remove the rule"
                         .to_owned(),
                 ),
+                Reach::Conditions if let Some(key) = rule.settings.reference_key() => (
+                    "match",
+                    "no object that `type: reference` converts",
+                    format!(
+                        "match arguments that are objects with `{key}`; if `{key}` has several types, add `where: {{properties: {key}}}`"
+                    ),
+                ),
                 Reach::Conditions => (
                     "match",
                     "only attributes that its settings do not apply to",
