@@ -50,6 +50,7 @@ fn the_sessions_of_the_reference_print_their_samples() {
         "inference.md",
         "mapping/requests.md",
         "regeneration/breaking.md",
+        "review/sheets.md",
         "runtime/removal.md",
     ] {
         let text = pages(&format!("reference/{page}"));
