@@ -47,26 +47,32 @@ fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<Strin
         .filter(|(_, by_operation)| !by_operation.is_empty())
 }
 
-/// Where the response of each login has the token.
+/// Where the response to each request of a login has its token or its outputs.
 fn logins(model: &Provider) -> Map<String, Value> {
-    let logins = model
-        .authentication
-        .iter()
-        .filter_map(|scheme| match scheme {
-            Authentication::Granted(grant) if grant.flow == Flow::Login => {
-                let place = grant.token.as_deref().unwrap_or("/access_token");
-                let login = model.extensions.login(scheme.name());
-                let outputs = login.iter().flat_map(|login| login.outputs.values());
-                let places = match Vec::from_iter(outputs.map(|output| &output.from)) {
-                    places if places.is_empty() => json!(place),
-                    places => json!(places),
-                };
-                let method = login.map_or("POST", |login| login.method().as_str());
-                Some((format!("{method} {}", grant.default_address), places))
+    let mut all = Map::new();
+    for scheme in &model.authentication {
+        let Authentication::Granted(grant) = scheme else {
+            continue;
+        };
+        let login = model.extensions.login(scheme.name());
+        if login.is_none() && grant.flow == Flow::Login {
+            let place = grant.token.as_deref().unwrap_or("/access_token");
+            all.insert(format!("POST {}", grant.default_address), json!(place));
+        }
+        for request in login.iter().flat_map(|login| login.requests()) {
+            let url = grant.default_address.split('?').next().unwrap_or_default();
+            let path = match request.path.as_str() {
+                "" => format!("/{}", url.splitn(4, '/').nth(3).unwrap_or_default()),
+                path => path.to_owned(),
+            };
+            // Two steps may be one operation, as in JSON-RPC.
+            let outputs = all.entry(format!("{} {path}", request.method.as_str()));
+            if let Value::Array(outputs) = outputs.or_insert(json!([])) {
+                outputs.extend(request.outputs.values().map(|output| json!(output)));
             }
-            _ => None,
-        });
-    logins.collect()
+        }
+    }
+    all
 }
 
 fn by_operation(model: &Provider) -> Map<String, Value> {

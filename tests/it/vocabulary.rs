@@ -5,6 +5,8 @@ use crate::golden::{inputs, model_of, root, sdk};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
+const SESSIONS: &str = "see `authentication::sessions`";
+
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
     ("Form::Quantity", "see `api_quirks::conventions`"),
@@ -18,14 +20,22 @@ const UNUSED: &[(&str, &str)] = &[
     ("Extensions::expressions", "see `sweep::expressions`"),
     ("Extensions::basic_logins", "see `authentication::login`"),
     ("Extensions::logins", "see `authentication::sessions`"),
-    ("Login::new", "see `authentication::sessions`"),
-    ("Login::needs", "see `authentication::sessions`"),
-    ("Login::with_headers", "see `authentication::sessions`"),
-    ("Login::with_query", "see `authentication::sessions`"),
-    ("Login::with_basic", "see `authentication::sessions`"),
-    ("Login::outputs", "see `authentication::sessions`"),
-    ("Login::expires", "see `authentication::sessions`"),
-    ("Login::expired", "see `authentication::sessions`"),
+    ("Login::new", SESSIONS),
+    ("Login::needs", SESSIONS),
+    ("Login::sends", SESSIONS),
+    ("Login::returns_cookies", SESSIONS),
+    ("Login::expires", SESSIONS),
+    ("Login::expired", SESSIONS),
+    ("Login::logout", SESSIONS),
+    ("LoginRequest::new", SESSIONS),
+    ("LoginRequest::at_host", SESSIONS),
+    ("LoginRequest::parameters", SESSIONS),
+    ("LoginRequest::with_body", SESSIONS),
+    ("LoginRequest::form_encoded", SESSIONS),
+    ("LoginRequest::outputs", SESSIONS),
+    ("LoginOutput::new", SESSIONS),
+    ("LoginOutput::matching", SESSIONS),
+    ("LoginOutput::url_decoded", SESSIONS),
     (
         "Extensions::literal_braces",
         "see `authentication::login_bodies`",
@@ -220,7 +230,7 @@ fn item(owner: Option<&str>, stem: &str) -> &'static str {
     match (owner, stem) {
         (Some("Resource"), _) => "Resource",
         (Some("Binding"), _) => "Binding",
-        (Some("Login"), _) => "Extensions",
+        (Some("Login" | "LoginRequest" | "LoginOutput"), _) => "Extensions",
         (Some("DataSource"), _) => "DataSource",
         (Some("Action"), _) => "Action",
         (Some("Ephemeral"), _) => "Ephemeral",

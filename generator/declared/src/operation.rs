@@ -65,7 +65,7 @@ pub(crate) fn operation(operation: &model::Operation) -> declared::Operation {
     }
 }
 
-fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
+pub(crate) fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
     let all = all.iter().map(|gone| declared::Gone {
         status: gone.status,
         body: text(&gone.body),

@@ -107,28 +107,48 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> declared::Place
 }
 
 pub(crate) fn login(login: &model::Login) -> declared::Login {
-    let method = match login.method() {
-        model::Method::Get => declared::Method::Get,
-        model::Method::Put => declared::Method::Put,
-        _ => declared::Method::Post,
-    };
-    let outputs = login
-        .outputs
-        .values()
-        .map(|model::LoginOutput { from, to }| {
-            (text(from), placement(to.location, &to.name, &to.prefix))
-        });
-    let declared = declared::Login::new(method)
+    let mut declared = declared::Login::new(slice(login.steps.iter().map(login_request)))
         .needs(texts(&login.needs))
-        .with_headers(pairs(&login.headers))
-        .with_query(pairs(&login.query))
-        .with_basic(text(&login.basic))
-        .outputs(slice(outputs))
+        .sends(pairs(&login.sends))
+        .returns_cookies(texts(&login.cookies))
         .expires(text(&login.expires));
-    match login.expired[..] {
-        [] => declared,
-        _ => declared.expired(slice(login.expired.iter().copied())),
+    if !login.expired.is_empty() {
+        declared = declared.expired(super::operation::gone(&login.expired));
     }
+    match &login.logout {
+        Some(logout) => declared.logout(login_request(logout)),
+        None => declared,
+    }
+}
+
+fn login_request(request: &model::LoginRequest) -> declared::LoginRequest {
+    let method = match request.method {
+        model::Method::Get => declared::Method::Get,
+        model::Method::Post => declared::Method::Post,
+        model::Method::Put => declared::Method::Put,
+        model::Method::Patch => declared::Method::Patch,
+        model::Method::Delete => declared::Method::Delete,
+    };
+    let outputs = request.outputs.iter().map(|(name, output)| {
+        let declared = declared::LoginOutput::new(text(name), text(&output.from))
+            .matching(text(&output.pattern));
+        if output.url_encoded {
+            declared.url_decoded()
+        } else {
+            declared
+        }
+    });
+    let mut declared = declared::LoginRequest::new(method, text(&request.path))
+        .parameters(pairs(&request.parameters))
+        .with_body(text(&request.body))
+        .outputs(slice(outputs));
+    if request.from_host {
+        declared = declared.at_host();
+    }
+    if request.form {
+        declared = declared.form_encoded();
+    }
+    declared
 }
 
 fn grant(grant: &model::Grant) -> declared::Grant {

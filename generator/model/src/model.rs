@@ -99,7 +99,7 @@ pub use identity::{OnConflict, Told};
 pub use kind::{Kind, Scalar};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
 #[doc(hidden)]
-pub use login::{Login, LoginOutput};
+pub use login::{Login, LoginOutput, LoginRequest};
 pub use method::Method;
 pub use operation::{Operation, Operations};
 pub use page::Page;

@@ -297,3 +297,23 @@ fn matching(pattern: &Hir, length: usize, serial: &mut u64, text: &mut String) {
         _ => {}
     }
 }
+
+/// A text that matches `pattern`, with a few characters in each of its groups.
+pub fn with_groups(pattern: &str) -> Option<String> {
+    let pattern = regex_syntax::parse(pattern).ok()?;
+    let parts = match pattern.kind() {
+        HirKind::Concat(parts) => parts.as_slice(),
+        _ => std::slice::from_ref(&pattern),
+    };
+    let mut text = String::new();
+    for part in parts {
+        let is_group = part.properties().explicit_captures_len() > 0;
+        matching(
+            part,
+            text.len() + if is_group { 8 } else { 0 },
+            &mut 0,
+            &mut text,
+        );
+    }
+    Some(text)
+}

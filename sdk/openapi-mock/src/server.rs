@@ -317,6 +317,12 @@ impl Server {
         let mut request = match Request::new(&self.document.0, head, &self.options) {
             Ok(request) => request,
             Err(_) if let Some(reply) = task => return reply,
+            Err(_)
+                if let Some(reply) =
+                    login::undocumented(&self.document.0, head.method.as_str(), path) =>
+            {
+                return reply;
+            }
             Err(status) => {
                 violations.push("the document has no such operation".to_owned());
                 return Reply::message(status, &violations[0]);
@@ -344,9 +350,10 @@ impl Server {
         if let Some(reply) = reply {
             return reply;
         }
-        match request.route.verb {
+        let reply = match request.route.verb {
             Verb::Get => read::read(&request, &mut self.store),
-            _ => login::add_token(&request, write::write(&request, &mut self.store)),
-        }
+            _ => write::write(&request, &mut self.store),
+        };
+        login::add_token(&request, reply)
     }
 }

@@ -2,9 +2,11 @@
 
 mod carriers;
 mod digest;
+mod expired_sessions;
 mod hook;
 mod login;
 mod login_bodies;
+mod login_steps;
 mod oauth;
 mod oidc;
 mod recipes;

@@ -64,9 +64,8 @@ async fn a_cookie_goes_back_without_its_attributes() {
 
 #[tokio::test]
 async fn each_output_has_its_own_source_and_place() {
-    let keys = "call: POST /login, outputs: {session: {from: 'cookie:sid'}, \
-        csrf: {from: /data/csrf, to: 'header:X-CSRF', prefix: 'Token '}, pass: {from: 'header:X-Pass', to: bearer}, \
-        user: {from: /data/user, to: 'query:user'}}";
+    let keys = "call: POST /login, token: 'header:X-Pass', outputs: {session: 'cookie:sid', csrf: data.csrf, user: /data/user}, \
+        send: {headers: {X-CSRF: 'Token {csrf}'}, query: {user: '{user}'}}";
     let [_, create] = requests(7, keys, user()).await;
     assert_eq!(create.line, "POST /widgets?user=7");
     let sent = ["cookie", "x-csrf", "authorization"].map(|name| create.header(name));
@@ -174,8 +173,9 @@ async fn a_login_that_redirects_gives_its_cookie_and_is_not_followed() {
 #[test]
 fn an_entry_that_cannot_be_carried_out_is_an_error() {
     for (keys, message) in [
-        ("call: GET /login", "has no body for its credentials"),
-        ("call: DELETE /login", "must be a POST, a PUT or a GET"),
+        ("call: GET /login", "sends no credential"),
+        ("call: GET /login, body: {a: '{key}'}", "a GET has no body"),
+        ("call: HEAD /login", "is not a request"),
         (
             "call: POST /login, body: {kind: guest}",
             "sends no credential",
@@ -185,15 +185,50 @@ fn an_entry_that_cannot_be_carried_out_is_an_error() {
             "already a credential",
         ),
         (
-            "call: POST /login, outputs: {csrf: {from: csrf}}",
-            "under `to`",
+            "call: POST /login, body: '{key}', form: true",
+            "must be an object",
         ),
         (
-            "call: POST /login, token: a, outputs: {b: {from: 'cookie:b'}}",
-            "contradict",
+            "call: POST /login, outputs: {csrf: csrf}",
+            "no request sends the output `csrf`",
+        ),
+        (
+            "call: POST /login, token: a, outputs: {token: b}",
+            "a name of its own",
+        ),
+        (
+            "call: POST /login, token: 'cookie:*', to: bearer",
+            "is not one value",
+        ),
+        (
+            "call: POST /login, outputs: {a: 'cookie:a'}, to: bearer",
+            "apply to `token`",
+        ),
+        (
+            "call: POST /login, token: {pattern: '('}",
+            "not a regular expression",
         ),
         ("call: POST /login, basic: '{key}'", "with a colon"),
-        ("call: POST /login, expired: [200]", "from 400 to 499"),
+        (
+            "call: POST /login, expired: [200]",
+            "the session has expired",
+        ),
+        (
+            "call: POST /login, logout: 'DELETE /login/{id}'",
+            "neither takes nor returns",
+        ),
+        (
+            "call: POST /login, steps: [POST /login]",
+            "move `call` into a step",
+        ),
+        (
+            "steps: [POST /a, POST /b]",
+            "no single request for its credentials",
+        ),
+        (
+            "steps: ['GET /a/{b}', {call: POST /b, outputs: {b: 'cookie:b'}}]",
+            "only a later step",
+        ),
     ] {
         let mapping = format!("provider: {{auth: {{login: {{undocumented: true, {keys}}}}}}}");
         let messages = widgets::messages(

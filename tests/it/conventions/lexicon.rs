@@ -25,7 +25,7 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
                 "lower/locked/entry/digests.rs",
                 "RECORDED WRITE_KEYS OPERATION_KEYS",
             ),
-            ("lower/provider/authentication/mapped/login.rs", "USER"),
+            ("lower/provider/authentication/mapped/login/mod.rs", "USER"),
             ("replay/references.rs", "HOOKS"),
         ],
     ),

@@ -48,6 +48,8 @@ pub use provider::defaults::{Collection, Collections, Defaults, ServerDefaults};
 pub use provider::hooks::{ArgumentMapping, HooksMapping};
 pub use provider::lint::Lint;
 #[doc(hidden)]
+pub use provider::login::{LoginMapping, LoginStep};
+#[doc(hidden)]
 pub use provider::parameters::ParameterPlace;
 pub use provider::specs::{Spec, add_specs, first_spec, overlays};
 pub use read::NOTHING;

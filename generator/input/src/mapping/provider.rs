@@ -50,19 +50,7 @@ impl Reader<'_> {
                 "endpoint" => provider.endpoint = self.endpoint(value, &place),
                 "server" => self.server(value, &place, provider),
                 "parameters" => self.common_parameters(value, &place, provider),
-                "auth" => {
-                    provider.auth = self.auth(value, &place);
-                    provider.hooks.carriers = auth::carriers(value);
-                    provider.hooks.oidc_flows = auth::oidc_flows(value);
-                    provider.hooks.login_bodies = auth::login_bodies(value);
-                    for (name, entry) in value.members() {
-                        let login = self.login(entry, &place.child(name));
-                        provider
-                            .hooks
-                            .logins
-                            .extend(login.map(|login| (name.to_string(), login)));
-                    }
-                }
+                "auth" => self.auth(value, &place, provider),
                 "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
                 "hook_points" => provider.hooks.points = self.hook_points(value, &place),
                 "behaves_as" => provider.hooks.behaves_as = self.behaves_as(value, &place),

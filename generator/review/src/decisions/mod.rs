@@ -9,7 +9,7 @@
 //! | When is its object gone? | `gone` |
 //! | What holds for each attribute? | `attributes`, `attribute_text`, `validators`, `removal` |
 //! | Which attributes replace the object, or are never read? | `summaries` |
-//! | Which servers, credentials and scopes does the provider have? | `provider`, `safeguards` |
+//! | Which servers, credentials and scopes does the provider have? | `provider`, `login`, `safeguards` |
 //! | What do the types do that are no resources? | `unmanaged`, `unmanaged_rows` |
 
 mod attribute_text;
@@ -17,6 +17,7 @@ mod attributes;
 mod follow_ups;
 mod gone;
 mod lifecycle;
+mod login;
 mod provider;
 mod removal;
 mod request;

@@ -4,7 +4,7 @@ use super::{About, Decided, request, safeguards};
 use crate::digest;
 use crate::row::{Label, Row};
 use crate::spelling::{name_of, quoted, word, words};
-use gen_model::model::{Authentication, Flow, Grant, KeyLocation, Login, LoginOutput, Provider};
+use gen_model::model::{Authentication, Flow, Grant, KeyLocation, Provider};
 use serde_json::json;
 
 pub fn rows(model: &Provider) -> Vec<Decided<'_>> {
@@ -84,7 +84,7 @@ fn servers(model: &Provider) -> Vec<Row> {
 }
 
 /// A URL may hold a password.
-fn without_user(url: &str) -> String {
+pub(super) fn without_user(url: &str) -> String {
     let parts = url
         .split_once("://")
         .and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?.1)));
@@ -126,94 +126,18 @@ fn credential(model: &Provider, scheme: &Authentication) -> String {
             let mut credentials = words(Vec::from_iter(
                 scheme.attributes().into_iter().chain(further),
             ));
-            credentials.extend(login.map(login_request));
             if extension.is_some_and(|extension| extension.basic_login) {
                 credentials += ", by HTTP basic authentication";
             }
             if let Some(body) = extension.and_then(|extension| extension.login_body.as_deref()) {
                 credentials += &format!(", in the body {}", request::template(body));
             }
-            let obtained = login.map_or_else(|| granted(grant), |login| session(grant, login));
+            let obtained =
+                login.map_or_else(|| granted(grant), |login| super::login::text(grant, login));
             return format!("{credentials}: {obtained}");
         }
     };
     format!("{}: sent {sent}", words(scheme.attributes()))
-}
-
-/// The parts of a login's request besides its body, each after a comma.
-fn login_request(login: &Login) -> String {
-    let headers = login.headers.iter();
-    let headers = headers.map(|(name, value)| {
-        format!(
-            "in the header {}",
-            quoted(&format!("{name}: {}", shown(name, value)))
-        )
-    });
-    let query = login.query.iter();
-    let query = query.map(|(name, value)| {
-        format!(
-            "in the query as {}",
-            quoted(&format!("{name}={}", shown(name, value)))
-        )
-    });
-    let basic = Some(&login.basic).filter(|template| !template.is_empty());
-    let basic = basic.map(|template| {
-        format!(
-            "by HTTP basic authentication as {}",
-            quoted(&shown("password", template))
-        )
-    });
-    headers
-        .chain(query)
-        .chain(basic)
-        .map(|part| format!(", {part}"))
-        .collect()
-}
-
-/// A template, or a constant unless it may be a secret.
-fn shown(name: &str, value: &str) -> String {
-    match value.contains('{') {
-        true => value.to_owned(),
-        false => request::constant(name, value).trim_matches('"').to_owned(),
-    }
-}
-
-/// What a login returns, where requests send it, and when it is repeated.
-fn session(grant: &Grant, login: &Login) -> String {
-    let source = |location: &str| match location {
-        "" => "the body".to_owned(),
-        location => word(location).to_string(),
-    };
-    let mut outputs = Vec::from_iter(login.outputs.iter().map(
-        |(name, LoginOutput { from, to })| {
-            format!(
-                "{name} from {}, sent {}",
-                source(from),
-                placed(to.location, &to.name, &to.prefix, name)
-            )
-        },
-    ));
-    if outputs.is_empty() {
-        let from = source(grant.token.as_deref().unwrap_or("/access_token"));
-        outputs.push(format!(
-            "a token from {from}, sent {}",
-            token_placement(grant)
-        ));
-    }
-    let expiry = match login.expires.as_str() {
-        "" => "it expires".to_owned(),
-        location => format!("the expiry at {}", word(location)),
-    };
-    let statuses = match &login.expired[..] {
-        [] => "401 or 403".to_owned(),
-        statuses => Vec::from_iter(statuses.iter().map(u16::to_string)).join(" or "),
-    };
-    format!(
-        "the login {} {} returns {}; it is repeated before {expiry}, and after a {statuses}",
-        login.method().as_str(),
-        word(&without_user(&grant.default_address)),
-        outputs.join(", and ")
-    )
 }
 
 fn placed(location: KeyLocation, key: &str, prefix: &str, value: &str) -> String {

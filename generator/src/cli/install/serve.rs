@@ -40,7 +40,7 @@ pub fn serve_if_installed() -> Option<ExitCode> {
     };
     Some(match beside {
         Some(beside) => tfsdk_beside::serve(build, &address, &beside, old),
-        None => tfsdk::serve::try_serve_with(build, &address),
+        None => tfsdk::serve::try_serve_wrapped(build, RestProvider::closing, &address),
     })
 }
 

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | How is the client configured? | `connection`, `limits`, `parameters`; `transport` and `crypto` build it |
 //! | Where does a request go? | `endpoint`, `servers`, `base_url`; `next` for a link in a response; `redirect`, `see_other` |
-//! | How is it authenticated? | `signing` for one request, with the credentials of `authentication` |
+//! | How is it authenticated? | `signing` for one request, with the credentials of `authentication`; `sessions` ends those of a login |
 //! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, and `attempt` one round |
 //! | What comes back? | `receive` reads the response, and `refusal` words an error |
 //! | What do the resources of one run share? | `read_cache`; `recent` creates, `edits` and `deletions` |
@@ -35,6 +35,7 @@ mod repeat;
 pub(crate) mod retry;
 mod see_other;
 pub(crate) mod servers;
+mod sessions;
 mod signing;
 pub(crate) mod transport;
 
@@ -183,7 +184,10 @@ impl Client {
             let result = self
                 .send_once(context, request, secrets, &signed.credentials)
                 .await;
-            if renewed || !signed.is_refused(&result) {
+            if renewed {
+                return Self::after_renewal(request, result?, (&signed, secrets));
+            }
+            if !signed.is_refused(&result) {
                 return result;
             }
             renewed = true;
@@ -282,7 +286,13 @@ impl Client {
         let mut has_seen_303 = false;
         for redirects in 0..=MAX_REDIRECTS {
             let response = sender.send(&url, credentials).await?;
-            match redirection(&url, &response) {
+            // A redirect to a login page is the response.
+            let mut expired = credentials.expired.iter();
+            let target = match expired.any(|one| one.status == response.status().as_u16()) {
+                true => None,
+                false => redirection(&url, &response),
+            };
+            match target {
                 None => {
                     let response =
                         Response::read(response, request, secrets, &self.settings).await?;

@@ -32,6 +32,9 @@ impl Client {
         let (303, Some(location)) = (response.status, &response.location) else {
             return Ok(response);
         };
+        if credentials.is_expired(&response) {
+            return Ok(response);
+        }
         // Never a retryable error: that would repeat the write.
         let unconfirmed = || SendError::permanent(unconfirmed(write, location, log.secrets));
         let mut read = self

@@ -28,7 +28,7 @@ impl Signed {
     pub(super) fn is_refused(&self, result: &Result<Response, SendError>) -> bool {
         let mut is_refused = false;
         for (source, token) in &self.tokens {
-            if matches!(result, Ok(response) if source.is_expiry(response.status)) {
+            if matches!(result, Ok(response) if token.credentials.is_expired(response)) {
                 source.refuse(token);
                 is_refused = true;
             }
@@ -78,6 +78,28 @@ impl Client {
             signed.tokens.push((source.clone(), token));
         }
         Ok(signed)
+    }
+
+    /// The outcome of a request whose new session was rejected too. Its callers would take a 200 for the object, or a 404
+    /// for its absence.
+    pub(super) fn after_renewal(
+        request: &Request,
+        response: Response,
+        (signed, secrets): (&Signed, &Secrets),
+    ) -> Result<Response, SendError> {
+        if matches!(response.status, 401 | 403) || !signed.credentials.is_expired(&response) {
+            return Ok(response);
+        }
+        let said = response.explanation(secrets);
+        let said = said.map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
+        let failure = Failure::new(format!(
+            "{} returned {} for an expired session, also after a new login{said}",
+            request.describe(secrets),
+            response.status_text()
+        ));
+        let advice =
+            "Check that the credentials are correct, and have permission for this request.";
+        Err(SendError::unsent(failure.advise(advice)))
     }
 
     /// Adds advice on the credentials to a rejected request.

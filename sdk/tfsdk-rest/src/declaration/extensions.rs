@@ -274,7 +274,7 @@ impl Extensions {
         self
     }
 
-    /// Gives [`login`](super::login) schemes, named by their first attribute, further inputs and outputs.
+    /// Gives [`login`](super::login) schemes, named by their first attribute, their own requests and outputs.
     pub const fn logins(mut self, logins: &'static [(&'static str, Login)]) -> Self {
         self.logins = logins;
         self

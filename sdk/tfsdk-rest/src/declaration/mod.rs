@@ -9,7 +9,7 @@
 //! | --- | --- |
 //! | What does the provider offer? | `provider`; `custom` for hand-written types; `extensions` for additions to its declaration |
 //! | How does it reach the API? | `server`, `connection`; `parameter` for defaults of path parameters |
-//! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the request of a session |
+//! | How does it authenticate? | `authentication`; `grant` for tokens obtained at run time; `login` for the requests of a session |
 //! | How is each type declared? | `resource`, `data_source`, `ephemeral`, `action` |
 //! | How is an attribute declared? | `attribute`; `kind` for its type; `wire` for its location in requests and responses; `literal` for constants |
 //! | Which values are valid, and which changes force a replacement? | `validator`; `form` for formats; `change` |
@@ -104,7 +104,7 @@ pub use kind::{
 };
 pub use layout::{Layout, Nesting, Predecessor};
 pub use literal::{Literal, boolean_value, json_value, number_value, text};
-pub use login::Login;
+pub use login::{Login, LoginOutput, LoginRequest};
 pub use migration::Migration;
 pub use operation::{Body, Method, Operation, delete, get, patch, post, put};
 pub use paging::{

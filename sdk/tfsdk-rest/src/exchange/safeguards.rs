@@ -15,6 +15,11 @@ impl Exchange<'_> {
         self.has(Safeguard::KnownOutcomes)
     }
 
+    /// Whether a success without the object may be how the API rejects an expired session.
+    pub(crate) fn doubts_session(&self) -> bool {
+        self.client.has_login() && self.has(Safeguard::Absence)
+    }
+
     pub(crate) fn has(&self, safeguard: Safeguard) -> bool {
         self.safeguards().contains(&safeguard)
     }

@@ -1,5 +1,6 @@
 //! The provider: its configuration block, and its resource types, data sources and functions.
 
+mod closing;
 mod controls;
 mod credentials;
 mod default_values;
@@ -47,6 +48,7 @@ pub struct RestProvider {
     limits: Limits,
     limit: Arc<Limit>,
     observer: Option<Arc<dyn Observer>>,
+    configured: closing::Configured,
 }
 
 impl RestProvider {
@@ -59,6 +61,7 @@ impl RestProvider {
             limits: Limits::default(),
             limit: Arc::new(Limit::new(&connection)),
             observer: None,
+            configured: Arc::default(),
         }
     }
 
@@ -329,7 +332,11 @@ impl Provider for RestProvider {
         client.provider = Some(self.declaration);
         client.extensions = self.extensions;
         client.default_values = default_values::configured(&self.extensions, request.config);
-        Some(client.observed_by(self.observer.clone()))
+        let client = client.observed_by(self.observer.clone());
+        if let Ok(mut configured) = self.configured.lock() {
+            *configured = Arc::downgrade(&client);
+        }
+        Some(client)
     }
 
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {

@@ -11,8 +11,8 @@ pub fn serve(declaration: &'static Provider) -> ExitCode {
 
 /// Like [`serve`], for a provider with extensions.
 pub fn serve_extended(declaration: &'static Provider, extensions: &Extensions) -> ExitCode {
-    let provider = RestProvider::new(declaration).extended(extensions);
-    tfsdk::serve(provider, declaration.address)
+    let provider = || Ok(RestProvider::new(declaration).extended(extensions));
+    tfsdk::serve::try_serve_wrapped(provider, RestProvider::closing, declaration.address)
 }
 
 /// Like [`serve_extended`], and passes all other types to the old provider in the package.

@@ -65,20 +65,7 @@ pub fn extensions(text: &str) -> Extensions {
     digest.digest = true;
     oauth.basic_login = true;
     oauth.login_body = Some(text.to_owned());
-    let login = oauth.login.insert(crate::model::Login::default());
-    login.method = Some(crate::model::Method::Put);
-    login.needs = vec!["region".to_owned()];
-    login.headers = [("X-Key".to_owned(), text.to_owned())].into();
-    login.query.clone_from(&login.headers);
-    (login.basic, login.expires) = (text.to_owned(), text.to_owned());
-    login.expired = vec![401, 419];
-    let to = crate::model::Placement {
-        location: crate::model::KeyLocation::Cookie,
-        name: "sid".to_owned(),
-        prefix: String::new(),
-    };
-    let from = text.to_owned();
-    login.outputs = [("session".to_owned(), crate::model::LoginOutput { from, to })].into();
+    oauth.login = Some(login(text));
     oauth.private_key_jwt = Some(source("key_id"));
     oauth.oidc = Some(Oidc::new(
         ["oidc_token", "oidc_token_file"].map(source),
@@ -107,4 +94,34 @@ pub fn extensions(text: &str) -> Extensions {
     )]
     .into();
     extensions
+}
+
+fn login(text: &str) -> crate::model::Login {
+    use crate::model::{Gone, Login, LoginOutput, LoginRequest, Method};
+    let output = LoginOutput {
+        from: text.to_owned(),
+        pattern: text.to_owned(),
+        url_encoded: true,
+    };
+    let request = LoginRequest {
+        method: Method::Put,
+        path: text.to_owned(),
+        from_host: true,
+        parameters: [("header:X-Key".to_owned(), text.to_owned())].into(),
+        body: text.to_owned(),
+        form: true,
+        outputs: [("session".to_owned(), output)].into(),
+    };
+    Login {
+        needs: vec!["region".to_owned()],
+        sends: request.parameters.clone(),
+        cookies: vec![text.to_owned()],
+        expires: text.to_owned(),
+        expired: vec![Gone {
+            status: 200,
+            body: text.to_owned(),
+        }],
+        logout: Some(request.clone()),
+        steps: vec![request],
+    }
 }

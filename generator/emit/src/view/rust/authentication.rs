@@ -1,6 +1,7 @@
 //! Prints a `model::Authentication` as a Rust builder call, such as `bearer("token", "ACME_TOKEN")`.
 
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
+use super::extensions::with_list;
 use crate::model::{self, Authentication, Flow, Grant, KeyLocation, Source};
 use std::collections::BTreeMap;
 
@@ -65,52 +66,62 @@ pub fn source(source: &Source) -> Expression {
     tuple([string(&source.attribute), string(&source.environment)])
 }
 
-/// What a login has beyond its grant.
 pub fn login(login: &model::Login) -> Expression {
-    let pairs = |all: &BTreeMap<String, String>| {
-        slice(
-            all.iter()
-                .map(|(name, value)| tuple([string(name), string(value)]))
-                .collect(),
-        )
-    };
+    let names = |all: &[String]| all.iter().map(|name| string(name)).collect();
     let mut chain = call(
         "Login::new",
-        [atom(format!("Method::{:?}", login.method()))],
+        [slice(login.steps.iter().map(login_request).collect())],
     );
-    if !login.needs.is_empty() {
-        chain = chain.method(
-            "needs",
-            [slice(login.needs.iter().map(|name| string(name)).collect())],
-        );
-    }
-    for (builder, all) in [
-        ("with_headers", &login.headers),
-        ("with_query", &login.query),
-    ] {
-        if !all.is_empty() {
-            chain = chain.method(builder, [pairs(all)]);
-        }
-    }
-    for (builder, text) in [("with_basic", &login.basic), ("expires", &login.expires)] {
-        if !text.is_empty() {
-            chain = chain.method(builder, [string(text)]);
-        }
-    }
-    if !login.outputs.is_empty() {
-        let outputs = login
-            .outputs
-            .values()
-            .map(|model::LoginOutput { from, to }| {
-                tuple([string(from), placement(to.location, &to.name, &to.prefix)])
-            });
-        chain = chain.method("outputs", [slice(outputs.collect())]);
+    chain = with_list(chain, "needs", names(&login.needs));
+    chain = with_list(chain, "sends", templates(&login.sends));
+    chain = with_list(chain, "returns_cookies", names(&login.cookies));
+    if !login.expires.is_empty() {
+        chain = chain.method("expires", [string(&login.expires)]);
     }
     if !login.expired.is_empty() {
-        let statuses = login.expired.iter().map(|status| atom(status.to_string()));
-        chain = chain.method("expired", [slice(statuses.collect())]);
+        chain = chain.method("expired", [super::destroy::gone(&login.expired)]);
     }
-    chain
+    match &login.logout {
+        Some(logout) => chain.method("logout", [login_request(logout)]),
+        None => chain,
+    }
+}
+
+fn login_request(request: &model::LoginRequest) -> Expression {
+    let method = atom(format!("Method::{:?}", request.method));
+    let mut chain = call("LoginRequest::new", [method, string(&request.path)]);
+    if request.from_host {
+        chain = chain.method("at_host", []);
+    }
+    chain = with_list(chain, "parameters", templates(&request.parameters));
+    if !request.body.is_empty() {
+        chain = chain.method("with_body", [string(&request.body)]);
+    }
+    if request.form {
+        chain = chain.method("form_encoded", []);
+    }
+    with_list(
+        chain,
+        "outputs",
+        request.outputs.iter().map(login_output).collect(),
+    )
+}
+
+fn login_output((name, output): (&String, &model::LoginOutput)) -> Expression {
+    let mut chain = call("LoginOutput::new", [string(name), string(&output.from)]);
+    if !output.pattern.is_empty() {
+        chain = chain.method("matching", [string(&output.pattern)]);
+    }
+    match output.url_encoded {
+        true => chain.method("url_decoded", []),
+        false => chain,
+    }
+}
+
+fn templates(all: &BTreeMap<String, String>) -> Vec<Expression> {
+    let all = all.iter();
+    all.map(|(place, template)| tuple([string(place), string(template)]))
+        .collect()
 }
 
 /// A flow that obtains a token.

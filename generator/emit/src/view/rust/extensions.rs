@@ -192,7 +192,11 @@ fn argument((name, one): (&String, &HookArgument)) -> Expression {
     argument
 }
 
-fn with_list(receiver: Expression, method: &'static str, elements: Vec<Expression>) -> Expression {
+pub(super) fn with_list(
+    receiver: Expression,
+    method: &'static str,
+    elements: Vec<Expression>,
+) -> Expression {
     match elements.is_empty() {
         true => receiver,
         false => receiver.method(method, [slice(elements)]),

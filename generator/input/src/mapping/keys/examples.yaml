@@ -544,11 +544,39 @@ provider:
       call: POST /login
       undocumented: true
       headers: {X-Api-Key: "{access_key}"}
-      outputs:
-        session: {from: "cookie:sid"}
-        csrf: {from: /data/csrf, to: "header:X-CSRF", prefix: "Token "}
-      expires: /data/valid_until
-      expired: [401, 419]
+      cookies: {site: main}
+      outputs: {session: "cookie:sid", csrf: data.csrf}
+      send: {headers: {X-CSRF: "Token {csrf}"}}
+      expires: data.valid_until
+      expired: [419, {status: 200, body: {code: 119}}]
+      logout: POST /logout
+---
+# The login needs a nonce, and returns XML.
+provider:
+  auth:
+    login:
+      steps:
+        - {call: GET /nonce, undocumented: true, token_url: /nonce, outputs: {nonce: {from: "cookie:nonce", url_encoded: true}}}
+        - call: POST /login
+          undocumented: true
+          headers: {X-Nonce: "{nonce}"}
+          query: {format: xml}
+          cookies: {site: main}
+          basic: "{username}:{password}"
+          body: {ttl: 60}
+          form: true
+          token: {pattern: "<key>(.*?)</key>"}
+      send: {basic: "{token}:", query: {user: "{username}"}, cookies: {site: main}}
+      logout:
+        call: POST /logout
+        undocumented: true
+        token_url: /logout
+        headers: {X-Key: "{token}"}
+        query: {all: true}
+        cookies: {site: main}
+        basic: "{token}:"
+        body: {key: "{token}"}
+        form: true
 ---
 # The login takes a key pair by basic authentication, and a tenant in its query.
 provider:

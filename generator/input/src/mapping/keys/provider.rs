@@ -6,6 +6,9 @@ use super::{
     ONE, RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value, WAIT,
 };
 
+const OUTPUT: Value = Either(&[Text, Object(&LOGIN_OUTPUT)]);
+const LOGIN_BODY: Value = Either(&[Text, Map(&Value::Any), List(&Value::Any)]);
+
 blocks! {
     PROVIDER_BLOCKS =>
     MAPPING: "The mapping file of `gen`. Every key is optional." {
@@ -85,30 +88,30 @@ blocks! {
         "default_env": Text => "The environment variable that can set the parameter. Default: the provider's and the parameter's names in capitals, such as `ACME_SHOP`.";
         "in": List(&Words(&["path", "query", "body", "header"])) => "Where in a request the provider block's value is used. `[]` removes a parameter that `gen` has added to the provider block by itself. Default: `[path]`.";
     }
-    AUTH: "One authentication method." {
-        "scheme": Text => "The name of the OpenAPI security scheme whose inferred settings this entry replaces. Without it, an entry with `to` or `outputs` replaces all schemes, and any other entry adds a way to get a bearer token. From version 7 on, that way replaces the document's for the same `flow`.";
+    AUTH + LOGIN_SEND: "One authentication method." {
+        "scheme": Text => "The name of the OpenAPI security scheme whose inferred settings this entry replaces. Without it, an entry with `to`, `send` or a cookie replaces all schemes, and any other entry adds a way to get a bearer token. From version 7 on, that way replaces the document's for the same `flow`.";
         "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. `jwt_bearer` and `token_exchange` send the provider's `oidc_token` argument as the grant, and not as a client assertion. The default is the flow whose credentials you list under `env`, or else all flows of the security scheme. If the `auth` entry is named `token`, or its `env` is a single variable, users supply a ready bearer token instead.";
         "env": Either(&[Text, Map(&Text)]) => "The environment variable that holds the credential. For a method with several values, give a map to variable names, with keys from `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "The OAuth 2 scopes to request; `[]` lets the server choose. By default, the `client_credentials` and `password` flows request the scopes of all operations that the provider uses, except scopes that the OpenAPI document lists only for other flows.";
-        "token_url": Text => "The OAuth 2 token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl` in the OpenAPI document. The `refresh_token` flow defaults to the `refreshUrl` or `tokenUrl` of the document's `authorizationCode` or `password` flow. Beside `call`, it is the URL of a login that is not below `endpoint`, which users can change with `login_url`.";
+        "token_url": Text => "The OAuth 2 token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl` in the OpenAPI document. The `refresh_token` flow defaults to the `refreshUrl` or `tokenUrl` of the document's `authorizationCode` or `password` flow. Beside `call`, it is the path or URL of a login that is not below `endpoint`. Users can change a whole URL with `login_url`.";
         "fields": CONSTANTS => "More fields of the token request, such as `audience`. Their values may have server variables and `provider.arguments` in braces.";
         "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the OAuth 2 token request has the client's id and secret. With `private_key_jwt`, users configure `private_key` and `private_key_id` instead of `client_secret`. Default: `header`.";
         "discovery_url": Text => "The OpenID Connect issuer or its discovery document, which names the token endpoint. Default: the scheme's `openIdConnectUrl`.";
         "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: `true` if the OpenAPI security scheme has `scheme: digest`.";
         "to": Text => "How the credential is sent, whatever the document says: `header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`. If this entry names no security scheme (`scheme`), the provider sends the credential with every request.";
         "prefix": Text => "Text that the provider puts before the API key in the header's value, such as `Token token=`.";
-        "call": Text => "A login: a `POST`, `PUT` or `GET` that takes credentials and returns a token or a session. Each name in braces in its path, `headers`, `query`, `basic` and `body` becomes an argument of the provider block. Without a secret among those, the body has `username` and `password`.";
+        "call": Text => "A login: the request that takes credentials and returns a token or a session. Each name in braces in its path, `headers`, `query`, `cookies`, `basic` and `body` becomes an argument of the provider block. Without a secret among those, the body has `username` and `password`.";
+        "steps": List(&Either(&[Text, Object(&LOGIN_STEP)])) => "A login of several requests, in place of `call`. Each sends the cookies of the earlier ones, and may name their outputs in braces.";
         "undocumented": Flag => "Set this to `true` if the OpenAPI document lacks the login operation that you name in `call`.";
-        "token": Text => "Where the login response has the token: a property, a JSON pointer, `header:NAME`, `cookie:NAME`, or `\"\"` for the whole body. Default: the only property with a name like `token` or `jwt`.";
+        "token": OUTPUT => "Where the login response has the token: a property path, a JSON pointer, `header:NAME`, `cookie:NAME`, or `\"\"` for the whole body. It is the output named `token`, which `to` places. Default: the only property with a name like `token` or `jwt`.";
         "names": Object(&LOGIN) => "Which properties of the login request take the user name and the password. By default, `gen` looks for names like `email`, `login` and `pass`.";
-        "body": Map(&Value::Any) => "The whole body of the login request, in place of `names` and `fields`. In its strings, the names in braces get their values. A string with an unset one of `provider.arguments` is left out.";
+        "body": LOGIN_BODY => "The whole body of the login request, in place of `names` and `fields`: JSON, or a string of XML or plain text. In its strings, the names in braces get their values. A member with an unset one of `provider.arguments` is left out.";
         "form": Flag => "Sends the body of the login as a form. Default: as the OpenAPI document says, or else JSON.";
-        "headers": CONSTANTS => "Headers of the login request, whose values may have names in braces.";
-        "query": CONSTANTS => "Query parameters of the login request, whose values may have names in braces.";
-        "basic": Text => "What the login sends by HTTP basic authentication, such as `{username}:{password}`.";
-        "outputs": Map(&Object(&LOGIN_OUTPUT)) => "The credentials that the login returns, each under a name of your choice, in place of `token` and `to`.";
+        "outputs": Map(&OUTPUT) => "Further values of the login response, each under a name for braces in `send` and `logout`. A cookie among them goes back with every request.";
+        "send": Object(&LOGIN_SEND) => "What every request has after the login, with outputs and inputs in braces.";
         "expires": Text => "Where the login response has the session's lifetime in seconds, or the time at which it ends. Default: `expires_in` or `expires_at`, a cookie's `Max-Age`, or a JWT's `exp`.";
-        "expired": List(&Whole(400, 499)) => "The statuses by which the API rejects an expired session. The provider then logs in again, and repeats the request once. Default: `[401, 403]`.";
+        "expired": STATUSES => "The responses besides a 401 by which the API rejects an expired session, written like `gone`: `[302, {status: 200, body: {code: 119}}]`. The provider then logs in again, and repeats the request once. Default: `[403]`.";
+        "logout": Either(&[Text, Object(&LOGOUT)]) => "The request that ends a session, such as `DELETE /sessions/{token}`. The provider sends it with the session's credentials when Terraform stops it.";
         "from": List(&Words(&["command", "file"])) => "Lets users get the token from a command or a file. For an `auth` entry named `token`, the provider block gains `token_command` or `token_file`.";
         "ignore": Flag => "Leaves this entry's security scheme out of the provider.";
     }
@@ -116,10 +119,27 @@ blocks! {
         "username": Text => "The property for the user name.";
         "password": Text => "The property for the password.";
     }
-    LOGIN_OUTPUT: "A credential in the response to a login." {
-        "from": Text => "Where the response has it, as for `token`. `cookie:*` stands for all cookies.";
-        "to": Text => "Where requests send it: `bearer`, `header:NAME`, `cookie:NAME` or `query:NAME`. Default for a cookie: the same cookie.";
-        "prefix": Text => "Text before it in a header, such as `Session `.";
+    LOGIN_SEND: "Parts of a request of a login, or of its session. Their values may have names in braces." {
+        "headers": CONSTANTS => "Headers, such as `{X-Api-Key: \"{api_key}\"}`.";
+        "query": CONSTANTS => "Query parameters.";
+        "cookies": CONSTANTS => "Cookies.";
+        "basic": Text => "The two values for HTTP basic authentication, such as `{username}:{password}`.";
+    }
+    LOGIN_STEP + LOGOUT + LOGIN_SEND ["call"]: "One request under a login's `steps`." {
+        "token": OUTPUT => "Where its response has the token.";
+        "outputs": Map(&OUTPUT) => "Further values of its response, each under a name for braces in later steps, `send` and `logout`.";
+    }
+    LOGOUT + LOGIN_SEND ["call"]: "A request of a login, such as its `logout`." {
+        "call": Text => "The operation, such as `POST /sessions`. Its path may have names in braces.";
+        "undocumented": Flag => "Set this to `true` if the OpenAPI document lacks the operation. Default: as for the login.";
+        "token_url": Text => "Its path on the API's host, or its URL, if it is not below `endpoint`.";
+        "body": LOGIN_BODY => "Its body, as for a login.";
+        "form": Flag => "Sends the body as a form. Default: as the OpenAPI document says, or else JSON.";
+    }
+    LOGIN_OUTPUT: "A value in the response to a login. A string is short for `from`." {
+        "from": Text => "A property path, a JSON pointer, `header:NAME` or `cookie:NAME`. `cookie:*` stands for all cookies. Default: the whole body.";
+        "pattern": Text => "A regular expression whose first group is the value, such as `<key>(.*?)</key>` for XML.";
+        "url_encoded": Flag => "Decodes characters such as `%3D` in the value.";
     }
     HTTP: "Retries and limits of requests." {
         "retry": Object(&RETRY) => "When to repeat a request.";

@@ -95,28 +95,14 @@ impl ProviderMapping {
     }
 }
 
-/// The valid values of `to` in the entries of `auth`. That of a login's first output stands for all, and a cookie goes back
-/// as itself unless a scheme has another place for it.
-pub(super) fn carriers(auth: &Tree) -> BTreeMap<String, Carrier> {
-    let entries = auth.members().iter();
-    let carrier = |entry: &Tree| match (entry.get("to"), entry.get("outputs")) {
+/// Where the credential of `entry` is sent: as its `to` says, or else the first place of a login's session, unless a
+/// `scheme` has one.
+fn carrier(entry: &Tree, login: Option<&login::LoginMapping>) -> Option<Carrier> {
+    match (entry.get("to"), entry.get("scheme")) {
         (Some(to), _) => Carrier::parse(to.as_str()?),
-        (None, Some(outputs)) => {
-            login::carrier(&outputs.members().iter().min_by_key(|(name, _)| name)?.1)
-        }
-        (None, None) if entry.get("scheme").is_some() => None,
-        (None, None) => login::same_cookie(entry.get("token")?),
-    };
-    entries
-        .filter_map(|(name, entry)| Some((name.to_string(), carrier(entry)?)))
-        .collect()
-}
-
-pub(super) fn login_bodies(auth: &Tree) -> BTreeMap<String, String> {
-    let entries = auth.members().iter();
-    entries
-        .filter_map(|(name, entry)| Some((name.to_string(), entry.get("body")?.to_json())))
-        .collect()
+        (None, Some(_)) => None,
+        (None, None) => login?.carriers().next(),
+    }
 }
 
 /// Whether a token request has a string with braces, which may name one of `provider.arguments`.
@@ -127,16 +113,14 @@ pub(super) fn may_name_arguments(auth: &Tree) -> bool {
             || tree.members().iter().any(|(_, member)| has_braces(member))
     }
     auth.members().iter().any(|(_, entry)| {
-        [
-            "basic", "body", "call", "fields", "headers", "query", "scopes",
-        ]
-        .iter()
-        .filter_map(|key| entry.get(key))
-        .any(has_braces)
+        let is_template =
+            |key: &str| login::is_key(key) || ["body", "call", "fields", "scopes"].contains(&key);
+        let mut members = entry.members().iter();
+        members.any(|(key, value)| is_template(key) && has_braces(value))
     })
 }
 
-pub(super) fn oidc_flows(auth: &Tree) -> BTreeMap<String, OidcFlow> {
+fn oidc_flows(auth: &Tree) -> BTreeMap<String, OidcFlow> {
     let flow = |entry: &Tree| {
         let word = entry.get("flow")?.as_str()?;
         Some(OIDC_FLOWS.iter().find(|one| one.0 == word)?.1)
@@ -160,8 +144,8 @@ pub enum Variables {
 
 impl Reader<'_> {
     /// `auth: {token: {scheme: bearerAuth, env: KIOSK_TOKEN}}`
-    pub(crate) fn auth(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, AuthMapping> {
-        let mut entries = BTreeMap::new();
+    pub(crate) fn auth(&mut self, tree: &Tree, at: &Position, provider: &mut ProviderMapping) {
+        provider.hooks.oidc_flows = oidc_flows(tree);
         if !matches!(tree, Tree::Object(_)) {
             self.reject(
                 at,
@@ -176,10 +160,16 @@ impl Reader<'_> {
                 self.reject(&place, &Tree::String(name.clone()), wanted);
                 continue;
             }
-            let entry = self.auth_method(value, &place);
-            entries.insert(name.to_string(), entry);
+            let mut entry = self.auth_method(value, &place);
+            let login = self.login(value, &mut entry);
+            if let Some(carrier) = carrier(value, login.as_ref()) {
+                provider.hooks.carriers.insert(name.to_string(), carrier);
+            }
+            if let Some(login) = login {
+                provider.hooks.logins.insert(name.to_string(), login);
+            }
+            provider.auth.insert(name.to_string(), entry);
         }
-        entries
     }
 
     fn auth_method(&mut self, tree: &Tree, at: &Position) -> AuthMapping {
@@ -188,13 +178,6 @@ impl Reader<'_> {
             ..AuthMapping::default()
         };
         self.contradictions(Section::Auth, tree, at);
-        self.needs(
-            &["token", "names", "body", "undocumented"],
-            "call",
-            tree,
-            at,
-        );
-        self.needs(&login::KEYS, "call", tree, at);
         for (key, value, place) in self.members(tree, at, &keys::AUTH) {
             match key {
                 "scheme" => entry.scheme = self.placed(value, place),
@@ -231,7 +214,7 @@ impl Reader<'_> {
                 ),
                 "call" => entry.call = self.placed(value, place),
                 "undocumented" => entry.undocumented = self.flag(value, &place),
-                "token" => entry.token = self.text(value, &place),
+                "token" => entry.token = value.as_str().map(str::to_owned),
                 "names" => {
                     for (key, value, place) in self.members(value, &place, &keys::LOGIN) {
                         if let Some(text) = self.text(value, &place) {
@@ -239,12 +222,6 @@ impl Reader<'_> {
                         }
                     }
                 }
-                "body" if matches!(value, Tree::Object(_)) => {}
-                "body" => self.reject(
-                    &place,
-                    value,
-                    "an object, such as `{user: {name: \"{username}\", password: \"{password}\"}}`",
-                ),
                 "from" => {
                     let wanted = "`command` or `file`";
                     for place in self.strings(value, &place, wanted) {
@@ -257,7 +234,7 @@ impl Reader<'_> {
                         }
                     }
                 }
-                _ if login::KEYS.contains(&key) => {}
+                _ if key == "body" || login::is_key(key) => {}
                 _ => entry.ignore = self.flag(value, &place),
             }
         }
@@ -273,10 +250,6 @@ impl Reader<'_> {
             let pair = match key.as_ref() {
                 "scheme" | "env" | "digest" | "ignore" => continue,
                 _ if entry.digest => ("digest", "digest authentication uses no token"),
-                "to" | "token" | "prefix" if tree.get("outputs").is_some() => (
-                    "outputs",
-                    "each output has its own `from`, `to` and `prefix`",
-                ),
                 "to" => continue,
                 _ if carrier == Some(Carrier::Basic) => {
                     ("to", "basic authentication uses no token")
@@ -288,7 +261,7 @@ impl Reader<'_> {
                 "names" | "fields" if tree.get("body").is_some() => {
                     ("body", "the template is the whole body of the login")
                 }
-                "call" | "token_url" if entry.discovery_url.is_some() => {
+                "call" | "steps" | "token_url" if entry.discovery_url.is_some() => {
                     ("discovery_url", "discovery finds the token URL")
                 }
                 _ => continue,

@@ -36,10 +36,7 @@ pub struct HooksMapping {
     pub(crate) carriers: BTreeMap<String, super::auth::Carrier>,
     /// The `flow` of each entry of `provider.auth` that takes an identity token.
     pub(crate) oidc_flows: BTreeMap<String, crate::model::OidcFlow>,
-    /// The `body` of each login in `provider.auth`, as JSON.
-    #[doc(hidden)]
-    pub login_bodies: BTreeMap<String, String>,
-    /// The further keys of each login in `provider.auth` that has any.
+    /// Each login in `provider.auth`.
     #[doc(hidden)]
     pub logins: BTreeMap<String, super::login::LoginMapping>,
     /// The `in` key of each entry of `provider.parameters`.

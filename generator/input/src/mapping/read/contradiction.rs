@@ -206,6 +206,9 @@ const AUTH: &[Rule] = &[
     (&[("call", Anything), ("flow", Anything)], LOGIN),
     (&[("call", Anything), ("scopes", Anything)], LOGIN),
     (&[("call", Anything), ("client_in", Anything)], LOGIN),
+    (&[("steps", Anything), ("flow", Anything)], LOGIN),
+    (&[("steps", Anything), ("scopes", Anything)], LOGIN),
+    (&[("steps", Anything), ("client_in", Anything)], LOGIN),
 ];
 
 /// The kind of mapping object whose keys are checked.

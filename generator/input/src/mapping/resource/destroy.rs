@@ -34,8 +34,12 @@ impl Reader<'_> {
         (!values.is_empty()).then_some(OnDestroy::Reset(values))
     }
 
-    /// A status, or an object with `status` and `body`; several of them in a list.
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {
+        self.responses(tree, at, "the object does not exist")
+    }
+
+    /// The responses that have this `meaning`: a status, or an object with `status` and `body`; several of them in a list.
+    pub(crate) fn responses(&mut self, tree: &Tree, at: &Position, meaning: &str) -> Vec<Gone> {
         let mut gone = Vec::new();
         let mut all = Vec::from_iter(tree.elements_at(at));
         all.extend(tree.get("status").map(|_| (tree, at.clone())));
@@ -64,9 +68,11 @@ impl Reader<'_> {
                 _ => found.status = self.status(element, &place),
             }
             if found.status / 100 == 2 && found.body.is_empty() {
-                let wanted = "an error status, or have a `body`; write `{status: 200, body: …}` \
-                 to specify which successful responses mean that the object does not exist";
-                self.reject(&place, element, wanted);
+                let wanted = format!(
+                    "an error status, or have a `body`; write `{{status: 200, body: …}}` to specify which successful \
+                     responses mean that {meaning}"
+                );
+                self.reject(&place, element, &wanted);
             }
             if found.status != 0 {
                 gone.push(found);

@@ -8,8 +8,16 @@ use crate::openapi::{Api, Location};
 /// A parameter stays if the mapping lists it under `parameters`, or a resource of the `locked` model has an argument for it.
 pub fn withdraw(api: &mut Api, mapping: &Mapping, locked: Option<&Provider>) {
     let entries = mapping.provider.auth.iter();
-    for (key, _) in entries.filter(|(_, entry)| entry.scheme.is_none() && !entry.ignore) {
-        let Some(Carrier::Named(place, name)) = mapping.provider.carrier(key) else {
+    let entries = entries.filter(|(_, entry)| entry.scheme.is_none() && !entry.ignore);
+    let of_entries = entries.filter_map(|(key, _)| mapping.provider.carrier(key).cloned());
+    let of_logins = mapping
+        .provider
+        .hooks
+        .logins
+        .values()
+        .filter(|login| login.is_extended);
+    for carrier in of_entries.chain(of_logins.flat_map(|login| login.carriers())) {
+        let Carrier::Named(place, name) = &carrier else {
             continue;
         };
         if is_listed(mapping, name) || locked.is_some_and(|model| has_argument(model, name)) {

@@ -77,8 +77,14 @@ fn report_unknown_placeholders(provider: &Provider, mapping: &ProviderMapping, s
             .into_iter()
             .chain(own.map(String::as_str)),
     );
-    for (key, body) in &mapping.hooks.login_bodies {
-        let Some(entry) = mapping.auth.get(key) else {
+    let of_grants = Vec::from_iter(provider.extensions.login_bodies().map(|(_, body)| body));
+    for entry in mapping.hooks.logins.values().flat_map(|login| &login.steps) {
+        // In any other login, such a name is an input.
+        let Some(body) = entry
+            .body
+            .as_ref()
+            .filter(|body| of_grants.contains(&body.as_str()))
+        else {
             continue;
         };
         let in_braces = body

@@ -59,7 +59,7 @@ pub fn print_dry_run(
             .model
             .authentication
             .iter()
-            .filter_map(|scheme| token_request(&analysis.model, scheme))
+            .flat_map(|scheme| token_requests(&analysis.model, scheme))
             .collect(),
         skipped: &selection.skipped,
     };
@@ -91,26 +91,33 @@ impl Requests {
     }
 }
 
-fn token_request(
-    model: &crate::model::Provider,
-    authentication: &Authentication,
-) -> Option<String> {
+fn token_requests(model: &crate::model::Provider, authentication: &Authentication) -> Vec<String> {
     let Authentication::Granted(grant) = authentication else {
-        return None;
+        return Vec::new();
     };
-    let login = model.extensions.login(authentication.name());
-    let method = login.map_or("POST", |login| login.method().as_str());
-    match (grant.flow, &grant.address) {
-        (Flow::Command | Flow::File, _) => None,
+    let url = match (grant.flow, &grant.address) {
+        (Flow::Command | Flow::File, _) => return Vec::new(),
         (_, Some(address)) if grant.default_address.is_empty() => {
-            Some(format!("{method} ${}", address.environment))
+            format!("${}", address.environment)
         }
-        (_, Some(address)) => Some(format!(
-            "{method} ${}, or else {}",
+        (_, Some(address)) => format!(
+            "${}, or else {}",
             address.environment, grant.default_address
-        )),
-        (_, None) => Some(format!("{method} {}", grant.default_address)),
-    }
+        ),
+        (_, None) => grant.default_address.clone(),
+    };
+    let Some(login) = model.extensions.login(authentication.name()) else {
+        return vec![format!("POST {url}")];
+    };
+    let requests = login.requests().map(|request| {
+        let path = if request.path.is_empty() {
+            &url
+        } else {
+            &request.path
+        };
+        format!("{} {path}", request.method.as_str())
+    });
+    requests.collect()
 }
 
 impl DryRun<'_> {

@@ -2,8 +2,7 @@
 
 use super::assertion;
 use super::discovery::{self, TokenEndpoint};
-use super::grant::{self, TokenRequest, TokenResponse};
-use super::session;
+use super::grant::{self, Logout, TokenRequest, TokenResponse};
 use super::token::{Denied, TokenSource};
 use crate::client::endpoint::Endpoint;
 use crate::client::{Settings, transport};
@@ -49,7 +48,8 @@ impl TokenSource {
         loop {
             let audience = audiences.next().unwrap_or_default();
             let sent = (token_request, audience);
-            match self.post(&endpoint.url, sent, settings, context).await {
+            let sent = self.send(&endpoint.url, sent, settings, context).await;
+            match sent.and_then(|(place, response)| self.token_in(&place, &response)) {
                 Ok(token) => {
                     let _ = self.audience.set(audience.to_owned());
                     return Ok(token);
@@ -65,23 +65,28 @@ impl TokenSource {
         self.key.is_some() && error.is_some_and(|code| code != "invalid_scope")
     }
 
-    /// Sends the token request with retries, which do no harm here.
-    async fn post(
+    /// Sends a token request with retries, which do no harm here. Returns its description with the response.
+    pub(super) async fn send(
         &self,
         address: &Url,
         token_request: Addressed<'_>,
         settings: &Settings,
         context: &Context,
-    ) -> Result<TokenResponse, Denied> {
+    ) -> Result<(String, Response), Denied> {
         let place = self.place(token_request.0.method.http().as_str(), address);
         let request = format!("The token request {place}");
-        let attempt = || self.attempt(&self.http, address, Some(token_request), settings);
+        let attempt = || self.attempt(address, Some(token_request), settings);
         let response = with_retries(&request, attempt, settings, context).await?;
         let entry = context.logger().at(Level::Debug);
         entry
             .field("http_status", response.status)
             .emit("requested an access token");
-        self.parse_response(&place, &response)
+        Ok((place, response))
+    }
+
+    /// Tries once to end a session. Terraform no longer takes diagnostics by then.
+    pub(crate) async fn log_out(&self, (address, request): &Logout, settings: &Settings) {
+        self.attempt(address, Some((request, "")), settings).await;
     }
 
     /// Fetches the metadata of an issuer. The request has no client credentials and follows no redirect.
@@ -93,8 +98,7 @@ impl TokenSource {
     ) -> Result<TokenEndpoint, Denied> {
         let url = discovery::metadata_url(url);
         let request = format!("The discovery request {}", self.place("GET", &url));
-        let http = OnceCell::new();
-        let attempt = || self.attempt(&http, &url, None, settings);
+        let attempt = || self.attempt(&url, None, settings);
         let Response { status, body, .. } =
             with_retries(&request, attempt, settings, context).await?;
         let found = match status {
@@ -117,7 +121,6 @@ impl TokenSource {
     /// One attempt: `token_request`, or else a `GET`.
     async fn attempt(
         &self,
-        http: &OnceCell<transport::HttpClient>,
         address: &Url,
         token_request: Option<Addressed<'_>>,
         settings: &Settings,
@@ -125,6 +128,9 @@ impl TokenSource {
         let own = own_endpoint(address, settings);
         let endpoint = own.cloned().unwrap_or_else(|| Endpoint::of(address));
         let build = || async { transport::build(&endpoint, settings) };
+        // A client fits one origin, and the steps of a login may have two.
+        let foreign = OnceCell::new();
+        let http = if own.is_some() { &self.http } else { &foreign };
         let http = http.get_or_try_init(build).await;
         let prepared = http
             .map(|http| http.as_reqwest())
@@ -186,10 +192,10 @@ impl TokenSource {
             .header(ACCEPT, "application/json");
         if let Some((token_request, audience)) = token_request {
             request = match token_request.media_type {
-                _ if method == Method::GET => request,
                 Some(media_type) => request
                     .header(CONTENT_TYPE, media_type)
                     .body(self.body(token_request, audience)?),
+                None if matches!(method, Method::GET | Method::DELETE) => request,
                 None => request.header(CONTENT_LENGTH, 0),
             };
             if let Some(authorization) = &token_request.authorization {
@@ -221,42 +227,35 @@ impl TokenSource {
         Ok(format!("{}&{}", token_request.body, grant::form(&fields)))
     }
 
-    /// Extracts the token from a response, or the reason for the rejection.
-    fn parse_response(&self, place: &str, response: &Response) -> Result<TokenResponse, Denied> {
+    fn token_in(&self, place: &str, response: &Response) -> Result<TokenResponse, Denied> {
+        if !response.is_success() {
+            return Err(self.refusal(place, response));
+        }
+        grant::token(self.grant(), &response.headers, &response.body)
+            .map_err(|what| denied(format!("The response to the token request {place} {what}.")))
+    }
+
+    /// The reason for which the server has rejected a token request.
+    pub(super) fn refusal(&self, place: &str, response: &Response) -> Denied {
         let (status, body) = (response.status, &response.body);
-        if response.is_success() {
-            let found = match self.login {
-                Some(login) => session::read(self.grant(), login, response),
-                None => grant::token(self.grant(), &response.headers, body),
-            };
-            return found.map_err(|what| {
-                denied(format!("The response to the token request {place} {what}."))
-            });
-        }
-        // A login form sets its cookie, and then sends the browser to the start page.
-        if let (302 | 303, Some(login)) = (status, self.login)
-            && let Ok(found) = session::read(self.grant(), login, response)
-        {
-            return Ok(found);
-        }
         if (300..400).contains(&status) {
-            return Err(denied(format!(
+            return denied(format!(
                 "The token request {place} was redirected ({status}). The provider did not \
                  follow the redirect because the request contains credentials. The token URL must \
                  be the redirect's target."
-            )));
+            ));
         }
         let said = grant::refusal(&response.content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
         // A server error says nothing about the credentials, so the refresh token is kept.
         let transient = matches!(status, 408 | 429) || status >= 500;
         let error = grant::error(body).filter(|_| !transient);
-        let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
-        Err(Denied {
+        let refused = status < 500 && !matches!(status, 404 | 405 | 408 | 429);
+        Denied {
             text: format!("The token request {place} returned {status}{said}"),
             transient,
             error: error.or_else(|| refused.then(|| "refused".to_owned())),
-        })
+        }
     }
 }
 
@@ -295,6 +294,14 @@ async fn with_retries<Attempt: Future<Output = Outcome>>(
         }
         repetitions += 1;
         pause = (pause * 2).min(Duration::from_secs(10));
+    }
+}
+
+/// A failure that the credentials may have caused.
+pub(super) fn refused(text: String) -> Denied {
+    Denied {
+        error: Some("refused".to_owned()),
+        ..denied(text)
     }
 }
 

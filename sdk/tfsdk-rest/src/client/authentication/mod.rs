@@ -6,7 +6,7 @@
 //! | Which schemes authenticate a request? | `schemes` |
 //! | How are credentials applied? | `fixed` for keys, basic and bearer; `digest`; `hook` for hand-written code |
 //! | Where does a token come from? | `command`, `file`, or a `grant`, which `placeholders` completes and `fetch` sends to the endpoint that `discovery` may find |
-//! | What does a login send, and what does it return? | `login`, `session` |
+//! | What does a login send, and what does it return? | `login` |
 //! | What proves the client's identity in place of a secret? | `assertion`, `oidc` |
 //! | When is a token renewed? | `token` caches it, and `jwt` reads its lifetime |
 
@@ -27,7 +27,6 @@ mod oidc;
 mod parameters;
 mod placeholders;
 mod schemes;
-mod session;
 mod token;
 mod unsent;
 
@@ -37,8 +36,10 @@ pub(crate) use parameters::{
 pub(crate) use schemes::{Authenticator, Choice};
 pub(crate) use token::{Token, TokenSource};
 
+use crate::declaration::Gone;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
+use crate::wire::response::Response;
 use http::header::{HeaderName, HeaderValue};
 use std::fmt;
 
@@ -48,16 +49,26 @@ pub(crate) struct Credentials {
     pub headers: Vec<(HeaderName, HeaderValue)>,
     pub query: Vec<(String, String)>,
     pub secrets: Secrets,
+    /// The responses besides a 401 that reject a session among them as expired.
+    pub expired: &'static [Gone],
     #[cfg(feature = "digest")]
     pub digest: Option<std::sync::Arc<digest::Digest>>,
 }
 
 impl Credentials {
+    /// Whether `response` may reject a token among them as expired.
+    pub(crate) fn is_expired(&self, response: &Response) -> bool {
+        login::is_expired(self.expired, response)
+    }
+
     /// Adds the credentials of another scheme.
     pub(crate) fn extend(&mut self, other: &Credentials) {
         self.headers.extend(other.headers.iter().cloned());
         self.query.extend(other.query.iter().cloned());
         self.secrets.extend(&other.secrets);
+        if !other.expired.is_empty() {
+            self.expired = other.expired;
+        }
         #[cfg(feature = "digest")]
         if other.digest.is_some() {
             self.digest.clone_from(&other.digest);

@@ -75,7 +75,9 @@ pub(crate) fn parameters(scheme: &Authentication, extensions: &Extensions) -> Ve
 
 fn of_login(grant: &Grant, declared: Login, extensions: &Extensions) -> Vec<Parameter> {
     let mut all = of_grant(grant, None);
-    all.retain(|_| login::has_user(grant, Some(declared)));
+    if !login::has_user(grant, Some(declared)) {
+        all.clear();
+    }
     let needed =
         hook_parameters(extensions).filter(|argument| declared.needs.contains(&argument.source.0));
     all.extend(needed.map(|argument| Parameter {

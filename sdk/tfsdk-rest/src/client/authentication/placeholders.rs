@@ -76,23 +76,41 @@ impl Placeholders {
         }))
     }
 
-    pub(super) fn with_user(&self, username: &str, password: &str) -> Self {
-        let mut all = self.clone();
-        all.0.insert("username", Some(username.to_owned()));
-        all.0.insert("password", Some(password.to_owned()));
-        all
+    pub(super) fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name)?.as_deref()
     }
 
-    /// The path `template` with each value as one segment; `None` if one is not set.
+    pub(super) fn set(&mut self, name: &'static str, value: String) {
+        self.0.insert(name, Some(value));
+    }
+
+    pub(super) fn map(&self, convert: impl Fn(&str) -> Option<String>) -> Self {
+        let all = self.0.iter();
+        let all = all.map(|(name, value)| (*name, value.as_deref().and_then(&convert)));
+        Self(all.collect())
+    }
+
+    /// The same with the empty string for each argument that is not set.
+    pub(super) fn or_empty(&self) -> Self {
+        let all = self.0.iter();
+        let all = all.map(|(name, value)| (*name, Some(value.clone().unwrap_or_default())));
+        Self(all.collect())
+    }
+
+    /// The path `template` with each value as one segment; `None` if one is not set, or would lead to another path.
     pub(super) fn path(&self, template: &str) -> Option<String> {
-        let values = self.0.iter();
-        let encoded = values.map(|(name, value)| {
-            (
-                *name,
-                value.as_deref().map(|value| encode(value).to_string()),
+        let segment = |value: &str| (!matches!(value, "" | "." | "..")).then(|| encode(value));
+        self.map(segment).text(template)
+    }
+
+    /// The body of a login, whose `template` is JSON.
+    pub(super) fn body(&self, template: &str) -> Result<Json, Failure> {
+        let template = Json::parse(template).map_err(|_| {
+            Failure::new(
+                "The body template of the login is not valid JSON. Report this to the provider's maintainer.",
             )
-        });
-        Self(encoded.collect()).text(template)
+        })?;
+        Ok(self.json(&template).unwrap_or_else(Json::object))
     }
 
     /// `template` with its values; `None` if one is not set. Braces around any other name stay.
@@ -111,7 +129,7 @@ impl Placeholders {
 
     /// `template` with its values. A string with an unset one is left out, and so is whatever that leaves empty:
     /// `{"scope": {"project": "{project}"}}` has no `scope` without a `project`.
-    pub(super) fn json(&self, template: &Json) -> Option<Json> {
+    fn json(&self, template: &Json) -> Option<Json> {
         match template {
             Json::String(text) => self.text(text).map(Json::String),
             Json::Array(elements) if !elements.is_empty() => {

@@ -9,7 +9,7 @@ use super::placeholders::Placeholders;
 use super::{Credentials, Environment, TokenSource, fixed, login, unsent};
 use crate::client::servers::Servers;
 use crate::declaration::OidcFlow;
-use crate::declaration::{Authentication, Extensions, Flow, Placement, Provider, Signing};
+use crate::declaration::{Authentication, Extensions, Flow, Provider, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use std::sync::Arc;
@@ -64,12 +64,8 @@ impl Choice {
     /// The names of the query parameters that contain credentials.
     pub(crate) fn parameters(&self) -> Vec<String> {
         let fixed = self.fixed.query.iter().map(|(name, _)| name.clone());
-        let placements = self.tokens.iter().flat_map(|source| source.placements());
-        let tokens = placements.filter_map(|placement| match placement {
-            Placement::Query(name) => Some(name.to_owned()),
-            _ => None,
-        });
-        fixed.chain(tokens).collect()
+        let tokens = self.tokens.iter().flat_map(|source| source.query_names());
+        fixed.chain(tokens.map(str::to_owned)).collect()
     }
 }
 
@@ -112,6 +108,14 @@ impl Authenticator {
             }
         }
         secrets
+    }
+
+    /// The logins whose credentials are configured.
+    pub(crate) fn logins(&self) -> impl Iterator<Item = &Arc<TokenSource>> {
+        self.schemes.iter().filter_map(|one| match &one.status {
+            Status::Fetched(source) if source.grant().flow == Flow::Login => Some(source),
+            _ => None,
+        })
     }
 
     /// Chooses the credentials for the operation's security requirement `required`, or else for the default one.
@@ -405,16 +409,17 @@ fn status(
             && is_login
             && login::has_user(grant, extensions.login_of(declared.name()))
         {
-            placeholders = placeholders.with_user(&username.concat(), &password.concat());
+            placeholders.set("username", username.concat());
+            placeholders.set("password", password.concat());
         }
         let address = match grant.address {
-            None if is_login => servers.login_address(placeholders.path(grant.default_address)),
+            None if is_login => servers.login_address(grant.default_address),
             _ => servers.token_address(grant, extensions.discovery_of(declared.name())),
         };
         let mut source = TokenSource::new(filled, values, origins, address);
         source.mask(&Hook::new(extensions, servers.config, servers.environment).secrets);
         if is_login {
-            source.use_login(extensions, &placeholders);
+            source.use_login(extensions, placeholders);
         }
         if let Some(identity) = identity {
             source.use_identity(identity);

@@ -3,16 +3,17 @@
 
 use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
-use super::grant::{self, Inputs, TokenRequest, TokenResponse};
+use super::grant::{self, Inputs, Logout, TokenRequest, TokenResponse};
 use super::oidc::{self, Identity};
 use super::placeholders::Placeholders;
-use super::{Credentials, command, file, fixed, jwt, login, session};
+use super::{Credentials, command, file, fixed, jwt, login};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
 use crate::client::transport::HttpClient;
-use crate::declaration::{Extensions, Flow, Grant, Login, Method, OidcFlow, Placement};
+use crate::declaration::{Extensions, Flow, Grant, Login, OidcFlow, Placement};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
@@ -30,10 +31,12 @@ pub(crate) struct TokenSource {
     /// For `private_key_jwt`.
     pub(super) key: Option<ClientKey>,
     identity: Option<Identity>,
-    /// The request of a login, which is the same each time.
+    /// The request of a login that has only its grant, which is the same each time.
     login_request: Option<TokenRequest>,
-    /// A login that has more than its grant.
-    pub(super) login: Option<Login>,
+    /// A login with its own requests, and its inputs.
+    login: Option<(Login, Placeholders)>,
+    /// One for each session so far.
+    logouts: std::sync::Mutex<Vec<Logout>>,
     /// The audience of the assertions that the server has accepted.
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
@@ -42,13 +45,13 @@ pub(crate) struct TokenSource {
     state: Mutex<State>,
     /// The number of the latest token that the API has refused. The next one may have the same text.
     refused: AtomicU64,
+    /// How many tokens were obtained.
+    count: AtomicU64,
 }
 
 #[derive(Default)]
 struct State {
     token: Option<CachedToken>,
-    /// How many tokens were obtained.
-    count: u64,
     /// The OAuth refresh token.
     refresh: Option<String>,
     failed: Option<(Instant, Failure)>,
@@ -129,11 +132,13 @@ impl TokenSource {
             identity: None,
             login_request: None,
             login: None,
+            logouts: Default::default(),
             secrets,
             learned,
             http: OnceCell::new(),
             state: Mutex::default(),
             refused: AtomicU64::new(0),
+            count: AtomicU64::new(0),
         }
     }
 
@@ -145,19 +150,28 @@ impl TokenSource {
         self.identity = Some(identity);
     }
 
-    /// Builds the request of a login from the `values` of its placeholders.
-    pub(super) fn use_login(&mut self, extensions: &Extensions, values: &Placeholders) {
-        let mut secrets = self.secrets.clone();
-        match login::request(
-            self.grant,
-            extensions,
-            (self.inputs(None), values),
-            &mut secrets,
-        ) {
-            Ok(request) => self.login_request = Some(request),
-            Err(failure) => self.address = Err(failure),
+    /// Gives a login the `values` of its placeholders.
+    pub(super) fn use_login(&mut self, extensions: &Extensions, values: Placeholders) {
+        let scheme = self.grant.first.0;
+        if let Some(login) = extensions.login_of(scheme) {
+            self.login = Some((login, values));
+            return;
         }
-        (self.secrets, self.login) = (secrets, extensions.login_of(self.grant.first.0));
+        let inputs = self.inputs(None);
+        let mut request = match extensions
+            .login_body_of(scheme)
+            .map(|body| values.body(body))
+        {
+            None => grant::request(self.grant, inputs),
+            Some(Ok(body)) => TokenRequest::of_body(&body, self.grant.form),
+            Some(Err(failure)) => return self.address = Err(failure),
+        };
+        if extensions.basic_logins.contains(&scheme) {
+            let pair = BASE64_STANDARD.encode(format!("{}:{}", inputs.first, inputs.second));
+            self.secrets.add(&pair);
+            request.authorization = Some(format!("Basic {pair}"));
+        }
+        self.login_request = Some(request);
     }
 
     /// Also masks the `secrets` that its requests may have.
@@ -198,19 +212,18 @@ impl TokenSource {
         self.grant
     }
 
-    /// Where requests have what it obtains.
-    pub(super) fn placements(&self) -> Vec<Placement> {
-        let outputs = session::outputs(self.grant, self.login.unwrap_or(Login::new(Method::Post)));
-        outputs
-            .into_iter()
-            .map(|(_, placement)| placement)
-            .collect()
-    }
-
-    /// Whether the API may reject an expired token with `status`.
-    pub(crate) fn is_expiry(&self, status: u16) -> bool {
-        self.login
-            .map_or(status == 401, |login| login.expired.contains(&status))
+    /// The query parameters in which requests have what it obtains.
+    pub(super) fn query_names(&self) -> Vec<&'static str> {
+        match (&self.login, self.grant.placement) {
+            (Some((login, _)), _) => {
+                let places = login.sends.iter().map(|(place, _)| *place);
+                places
+                    .filter_map(|place| place.strip_prefix("query:"))
+                    .collect()
+            }
+            (None, Placement::Query(name)) => vec![name],
+            (None, _) => Vec::new(),
+        }
     }
 
     /// The cached token, or a new one if that has expired or was rejected.
@@ -254,6 +267,17 @@ impl TokenSource {
         self.refused.fetch_max(token.number, Ordering::Relaxed);
     }
 
+    /// Makes the next request get a new token.
+    pub(crate) fn refuse_all(&self) {
+        let latest = self.count.load(Ordering::Relaxed);
+        self.refused.fetch_max(latest, Ordering::Relaxed);
+    }
+
+    pub(crate) fn take_logouts(&self) -> Vec<Logout> {
+        let logouts = self.logouts.lock();
+        logouts.map_or_else(|_| Vec::new(), |mut all| std::mem::take(&mut *all))
+    }
+
     fn is_good(&self, kept: &CachedToken) -> bool {
         let refused = self.refused.load(Ordering::Relaxed) >= kept.number;
         let ends = kept.renewed_at.is_some_and(|end| Instant::now() >= end);
@@ -282,9 +306,11 @@ impl TokenSource {
             state.refresh = refresh;
         }
         let lifetime = lifetime.or_else(|| jwt::lifetime(&token, SystemTime::now()));
-        state.count += 1;
+        if let Ok(mut logouts) = self.logouts.lock() {
+            logouts.extend(obtained.logout);
+        }
         Ok(CachedToken {
-            number: state.count,
+            number: self.count.fetch_add(1, Ordering::Relaxed) + 1,
             credentials,
             renewed_at: lifetime
                 .and_then(|lifetime| Instant::now().checked_add(grant::renewed_after(lifetime))),
@@ -327,6 +353,9 @@ impl TokenSource {
                 return fixed(command::run(first, limit, &settings.authenticator.secrets()).await);
             }
             _ => {}
+        }
+        if let Some(login) = self.login.clone() {
+            return Box::pin(login::Run::new(self, login, settings, context).session()).await;
         }
         let endpoint = self.endpoint(settings, context).await?;
         let grant = &Grant {
@@ -383,7 +412,7 @@ impl TokenSource {
     }
 
     /// The token endpoint. Discovery runs once in a process.
-    async fn endpoint(
+    pub(super) async fn endpoint(
         &self,
         settings: &Settings,
         context: &Context,
@@ -436,7 +465,7 @@ impl TokenSource {
         Failure::new(self.secrets.mask(text))
     }
 
-    fn denied(&self, denied: &Denied) -> Failure {
+    pub(super) fn denied(&self, denied: &Denied) -> Failure {
         let failure = self.failure(&denied.text);
         match denied.error.as_deref() {
             None if denied.transient => failure

@@ -37,11 +37,9 @@ impl Servers<'_> {
         }))
     }
 
-    /// The URL of a login at `path` below the endpoint. That is `None` if it names an argument that is not set.
-    pub(crate) fn login_address(&self, path: Option<String>) -> Result<TokenAddress, Failure> {
-        let unset = "The path of the login needs an argument that is not set. Set the provider's arguments for the login.";
-        let path = path.ok_or_else(|| Failure::new(unset))?;
-        Ok(TokenAddress::Known(self.endpoint()?.join(&path)))
+    /// The URL of a login at `path` below the endpoint.
+    pub(crate) fn login_address(&self, path: &str) -> Result<TokenAddress, Failure> {
+        Ok(TokenAddress::Known(self.endpoint()?.join(path)))
     }
 
     pub(super) fn url(

@@ -27,7 +27,7 @@ pub(crate) async fn fetch_unless_gone(
     diagnostics: &mut Diagnostics,
 ) -> Result<Existence, Failure> {
     let declaration = resource.declaration;
-    match read::look_up(declaration, exchange, known).await {
+    match look_up_in_session(declaration, exchange, known).await {
         Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
         Ok(Lookup::Denied(failure)) => {
             let listed = Box::pin(listed(declaration, exchange, known)).await;
@@ -72,6 +72,25 @@ pub(crate) async fn fetch_unless_gone(
             Err(Box::pin(explain_empty_read(declaration, exchange, known, failure)).await)
         }
     }
+}
+
+/// An API may answer an expired session with an empty list, so it takes a new session to believe a success without the object.
+async fn look_up_in_session(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+) -> Result<Lookup, Failure> {
+    let lookup = read::look_up(declaration, exchange, known).await?;
+    let is_empty_success = match &lookup {
+        Lookup::Absent => true,
+        Lookup::NotFound(missing) => missing.as_ref().is_some_and(|one| one.is_success),
+        Lookup::Found(_) | Lookup::Denied(_) => false,
+    };
+    if !is_empty_success || !exchange.doubts_session() {
+        return Ok(lookup);
+    }
+    exchange.client.discard_sessions();
+    Box::pin(read::look_up(declaration, exchange, known)).await
 }
 
 /// If the read has returned an empty body and the list lacks the object, suggests adding that response to the mapping's

@@ -64,6 +64,9 @@ fn interpret_success(
     {
         return Ok(Lookup::Absent);
     }
+    if exchange.doubts_session() && has_report_for_object(declaration, read, accepted) {
+        return Err(unexplained(exchange, accepted));
+    }
     if let Some(absence) = declared_absence(exchange, read, accepted) {
         return Ok(absence);
     }
@@ -76,6 +79,9 @@ fn interpret_success(
         }));
     }
     match exchange.object(read, accepted) {
+        Ok(Some(decoded)) if exchange.doubts_session() && is_blank(declaration, &decoded) => {
+            Err(unexplained(exchange, accepted))
+        }
         // An error in a 2xx response would decode as an object without values, and be planned for replacement.
         Ok(Some(decoded)) if is_error_body(attributes, &decoded, &accepted.response) => {
             Err(exchange.error_in_success(accepted, "the object"))
@@ -92,6 +98,41 @@ fn interpret_success(
         Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound(None)),
         Err(failure) => Err(failure),
     }
+}
+
+/// Whether the response has a message or a code and nothing for the object, as `{"errno": 119, "data": null}` has, and the
+/// mapping's `gone` does not list its status.
+fn has_report_for_object(
+    declaration: &'static Resource,
+    read: &Operation,
+    accepted: &Accepted,
+) -> bool {
+    let response = &accepted.response;
+    let is_mapped = read.gone.iter().any(|gone| gone.status == response.status);
+    !is_mapped
+        && has_null_for_object(declaration, read, accepted)
+        && response::parse_quietly(&response.body)
+            .is_some_and(|json| response::has_unknown_report(read, &json))
+}
+
+/// Whether `decoded` has none of the arguments of the main read, although one is required. Its plan would be a replacement.
+fn is_blank(declaration: &'static Resource, decoded: &Decoded) -> bool {
+    let supplied = Vec::from_iter(further_reads::of(declaration).flat_map(further_reads::supplied));
+    let keys = declaration.binding.path_parameters.iter();
+    let others = Vec::from_iter(keys.map(|(_, name)| name).chain(supplied));
+    let own = declaration
+        .attributes
+        .iter()
+        .filter(|one| !others.contains(&&one.name));
+    response::lacks_required(own, decoded)
+}
+
+/// The failure for a success without the object that may reject an expired session.
+fn unexplained(exchange: &Exchange<'_>, accepted: &Accepted) -> Failure {
+    exchange.error_in_success(accepted, "the object").for_maintainer(
+        "if this response means that the session has expired, add its status and body to the login's `expired` in the \
+         mapping. If it means that the object is gone, add them to the resource's `gone`.",
+    )
 }
 
 /// Recognises a success without the object, for a read that may return one: it picks one entry of a larger response, or

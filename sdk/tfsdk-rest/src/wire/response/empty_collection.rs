@@ -112,6 +112,15 @@ fn has_unknown_news(read: &Operation, json: &Json) -> bool {
     })
 }
 
+/// Whether `json` has a word or a number other than 0 that is neither good news nor about a list or the request.
+pub(crate) fn has_unknown_report(read: &Operation, json: &Json) -> bool {
+    let mut members = json.as_object().into_iter().flatten();
+    members.any(|(name, value)| {
+        let is_known = is_of_list(name) || names_request(read, name) || is_good_news(name, value);
+        (is_word(value) || matches!(value, Json::Number(_))) && !is_known
+    })
+}
+
 /// A string that begins with a digit, such as a version or a time, reports nothing.
 fn is_word(value: &Json) -> bool {
     (value.as_str()).is_some_and(|text| text.starts_with(char::is_alphabetic))

@@ -33,13 +33,13 @@ mod walk;
 
 pub(crate) use body::{parse, parse_quietly};
 pub(crate) use deletion::{Deletion, with_own_statuses};
-pub(crate) use empty_collection::{omits_collection, parent_omits_collection};
+pub(crate) use empty_collection::{has_unknown_report, omits_collection, parent_omits_collection};
 pub(crate) use envelope::{undocumented_envelope, unwrap};
 pub(crate) use gone::{
     has_nothing, is_empty_for_null, lacks_object, may_lack_object, read_has, says_gone,
 };
 pub(crate) use notice::{has_condition, is_notice, is_only_error};
-pub(crate) use object::{Decoded, decode, is_error_body, is_excluded};
+pub(crate) use object::{Decoded, decode, is_error_body, is_excluded, lacks_required};
 pub(crate) use paging::sign_of_more;
 pub(crate) use received::Response;
 pub(crate) use report::{reports_error, reports_success};

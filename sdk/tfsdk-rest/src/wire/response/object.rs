@@ -108,6 +108,15 @@ pub(crate) fn is_error_body(
         || (are_all_from_expressions && reports_error(&json))
 }
 
+/// Whether a response has none of the arguments among `attributes`, although it should have a required one.
+pub(crate) fn lacks_required<'a>(
+    attributes: impl Iterator<Item = &'a Attribute>,
+    decoded: &Decoded,
+) -> bool {
+    let expected = Vec::from_iter(attributes.filter(|one| is_in_responses(one)));
+    lacks_all_arguments(&expected, &decoded.value)
+}
+
 /// Whether `object` has no argument, although one is required.
 fn lacks_all_arguments(attributes: &[&Attribute], object: &Value) -> bool {
     let has_required =

@@ -4,10 +4,11 @@
 mod extension;
 mod login;
 
+pub use login::operations as login_operations;
+
 use super::Way;
 use super::scheme::{self, Names};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::json_pointer;
 use crate::lower::reference::lookup::{lacks, unmatched};
 use crate::mapping::{AuthMapping, Carrier, Mapping, Variables};
 use crate::model::{
@@ -98,8 +99,8 @@ pub fn ways(
     // The entry's `to` replaces the scheme, unless the entry needs that scheme's OAuth flow.
     let scheme = carried.as_ref().filter(|_| !entry.names_flow()).or(scheme);
     let schemes = entry.schemes();
-    let main = match &stated.call {
-        Some(call) => entry.login(call, scheme, sink),
+    let main = match mapping.provider.hooks.logins.get(key) {
+        Some(login) => entry.login(login, scheme, sink),
         None => entry.main_method(scheme, sink),
     };
     let Some(main) = main else {
@@ -408,13 +409,5 @@ impl Entry<'_> {
                 unmatched(sink, &variable.position, message, name, known.clone());
             }
         }
-    }
-}
-
-/// Normalises the mapping's token location: `header:NAME`, `cookie:NAME`, a property, or a pointer.
-pub fn token_location(stated: &str) -> String {
-    match stated.starts_with("header:") || stated.starts_with("cookie:") {
-        true => stated.to_owned(),
-        false => json_pointer::normalize(stated),
     }
 }

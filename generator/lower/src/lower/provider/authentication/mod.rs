@@ -27,10 +27,10 @@ mod unmet;
 
 use self::scheme::Names;
 use crate::diagnostic::Sink;
-use crate::lower::reference::lookup::is_called;
 use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{Authentication, SchemeExtension, Source};
-use crate::openapi::Api;
+use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::collections::BTreeMap;
 
@@ -80,6 +80,7 @@ pub fn lower(
         let is_replaced = replaces_all && !api.scheme_origins.contains_key(name);
         if !decided.contains(&name)
             && !is_replaced
+            && !is_only_for_login(api, mapping, name)
             && !mechanism::is_left_to_hook(api, mapping, name)
         {
             let names = names.of(api, name);
@@ -147,12 +148,24 @@ pub fn lower(
 
 /// Marks the login operations in `decided`, so that no resource uses them.
 pub fn decide(api: &Api, mapping: &Mapping, decided: &mut [Option<&'static str>]) {
-    let calls = mapping.provider.auth.values();
-    for call in calls.filter_map(|entry| entry.call.as_ref()) {
-        for (operation, decided) in api.operations.iter().zip(decided.iter_mut()) {
-            if is_called(&call.value, operation) {
-                *decided = Some("it is used for authentication");
-            }
+    let logins = mapped::login_operations(api, mapping);
+    for (operation, decided) in api.operations.iter().zip(decided) {
+        if logins.iter().any(|login| std::ptr::eq(*login, operation)) {
+            *decided = Some("it is used for authentication");
         }
     }
+}
+
+/// Whether only a login requires the security scheme `name`. Its credentials are then those of the login.
+fn is_only_for_login(api: &Api, mapping: &Mapping, name: &String) -> bool {
+    let has_it = |security: &Option<Vec<Vec<String>>>| {
+        security.iter().flatten().any(|names| names.contains(name))
+    };
+    let logins = mapped::login_operations(api, mapping);
+    let users = Vec::from_iter(api.operations.iter().filter(|one| has_it(&one.security)));
+    let is_login = |user: &&Operation| logins.iter().any(|login| std::ptr::eq(*login, *user));
+    mapping.follows(Rule::NamedLogins)
+        && !has_it(&api.security)
+        && !users.is_empty()
+        && users.iter().all(is_login)
 }

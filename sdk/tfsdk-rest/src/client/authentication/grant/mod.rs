@@ -23,18 +23,18 @@ pub(super) struct Inputs<'a> {
 }
 
 #[derive(Clone)]
-pub(super) struct TokenRequest {
+pub(crate) struct TokenRequest {
     pub method: Method,
     pub authorization: Option<String>,
     pub headers: Vec<(HeaderName, HeaderValue)>,
-    pub query: Vec<(&'static str, String)>,
+    pub query: Vec<(String, String)>,
     /// `None` if the request has no body.
     pub media_type: Option<&'static str>,
     pub body: String,
 }
 
 impl TokenRequest {
-    fn post(media_type: &'static str, body: String) -> Self {
+    pub(super) fn post(media_type: &'static str, body: String) -> Self {
         Self {
             method: Method::Post,
             authorization: None,
@@ -52,7 +52,28 @@ impl TokenRequest {
     fn json(body: &Json) -> Self {
         Self::post("application/json", body.to_string())
     }
+
+    pub(super) fn without_body() -> Self {
+        Self {
+            media_type: None,
+            ..Self::post("", String::new())
+        }
+    }
+
+    /// The request of a login whose template has given `body`.
+    pub(super) fn of_body(body: &Json, is_form: bool) -> Self {
+        if !is_form {
+            return Self::json(body);
+        }
+        let text = |value: &Json| value.scalar_text().unwrap_or_else(|| value.to_string());
+        let members = body.as_object().into_iter().flatten();
+        let texts = Vec::from_iter(members.map(|(name, value)| (name, text(value))));
+        let members = texts.iter().map(|(name, text)| (&name[..], &text[..]));
+        Self::form(&Vec::from_iter(members))
+    }
 }
+
+pub(crate) type Logout = (reqwest::Url, TokenRequest);
 
 #[derive(Clone, Default)]
 pub(super) struct TokenResponse {
@@ -61,6 +82,8 @@ pub(super) struct TokenResponse {
     pub refresh: Option<String>,
     /// The outputs of a login as requests send them, in place of `token`.
     pub credentials: Option<Credentials>,
+    /// The request that ends the session of a login.
+    pub logout: Option<Logout>,
 }
 
 /// Builds the token request of `grant`.
@@ -152,26 +175,6 @@ fn login(grant: &Grant, inputs: Inputs<'_>) -> TokenRequest {
     TokenRequest::json(&json)
 }
 
-/// The request of a login whose template has given `body`.
-pub(super) fn stated_login(grant: &Grant, body: &Json) -> TokenRequest {
-    if !grant.form {
-        return TokenRequest::json(body);
-    }
-    let members = body.as_object().into_iter().flatten();
-    let texts = Vec::from_iter(members.map(|(name, value)| {
-        (
-            name,
-            value.scalar_text().unwrap_or_else(|| value.to_string()),
-        )
-    }));
-    let members = Vec::from_iter(
-        texts
-            .iter()
-            .map(|(name, text)| (name.as_str(), text.as_str())),
-    );
-    TokenRequest::form(&members)
-}
-
 /// `Basic …` of a client: RFC 6749 encodes id and secret as in a form first.
 pub(super) fn basic(id: &str, secret: &str) -> String {
     let pair = format!("{}:{}", encode(id), encode(secret));
@@ -213,7 +216,7 @@ pub(super) fn token(
         token: found,
         lifetime,
         refresh: text("refresh_token").filter(|_| grant.flow != Flow::Login),
-        credentials: None,
+        ..TokenResponse::default()
     })
 }
 

@@ -14,10 +14,16 @@ impl Entry<'_> {
         let mut extension = SchemeExtension::default();
         match &way.authentication {
             Authentication::Basic { .. } => extension.digest = self.is_digest(),
+            Authentication::Granted(_) if way.login.is_some() => {
+                extension.login.clone_from(&way.login)
+            }
             Authentication::Granted(grant) if grant.flow == Flow::Login => {
-                extension.basic_login = self.basic_login().is_some();
+                let mut operations = self.api.operations.iter();
+                let call = self.stated.call.as_ref();
+                let operation =
+                    call.and_then(|call| operations.find(|one| is_called(&call.value, one)));
+                extension.basic_login = operation.is_some_and(|one| self.takes_basic(one));
                 extension.login_body = self.login_body().cloned();
-                extension.login.clone_from(&way.login);
             }
             Authentication::Granted(grant) if grant.address.is_some() => {
                 extension.discovery = self.discovery_url().map(|url| Discovery {
@@ -32,8 +38,9 @@ impl Entry<'_> {
         extension
     }
 
-    pub(super) fn login_body(&self) -> Option<&String> {
-        self.mapping.provider.hooks.login_bodies.get(self.key)
+    fn login_body(&self) -> Option<&String> {
+        let login = self.mapping.provider.hooks.logins.get(self.key)?;
+        login.steps.last()?.body.as_ref()
     }
 
     /// The place of the login's property `name`. `user.name` is a property path if the document has that path and the
@@ -74,25 +81,13 @@ impl Entry<'_> {
         })
     }
 
-    /// The login operation, if it takes its credentials by basic authentication. `names` states that the body has them.
-    pub(super) fn basic_login(&self) -> Option<&Operation> {
-        let call = self.stated.call.as_ref()?;
-        let mut operations = self.api.operations.iter();
-        let operation = operations.find(|operation| is_called(&call.value, operation))?;
+    /// Whether the login `operation` takes its credentials by basic authentication. `names` states that the body has them.
+    pub(super) fn takes_basic(&self, operation: &Operation) -> bool {
         let is_in_body = !self.stated.names.is_empty()
             || self
                 .login_body()
                 .is_some_and(|body| body.contains("{password}"));
-        let stated = self.mapping.provider.hooks.logins.get(self.key);
-        let is_elsewhere = stated.is_some_and(|stated| {
-            let login = &stated.login;
-            let parameters = login.headers.values().chain(login.query.values());
-            parameters
-                .chain([&login.basic])
-                .any(|template| template.contains('{'))
-        });
-        (!is_in_body && !is_elsewhere && login::takes_basic(self.api, operation))
-            .then_some(operation)
+        !is_in_body && login::takes_basic(self.api, operation)
     }
 
     pub(super) fn is_digest(&self) -> bool {
