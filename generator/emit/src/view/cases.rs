@@ -94,7 +94,10 @@ fn provider_block(provider: &Provider) -> Values {
                 .into(),
         );
     }
-    let all = &provider.authentication;
+    let all = match provider.has_known_credential() {
+        true => &provider.authentication[..],
+        false => &[],
+    };
     let needs_grant = all
         .iter()
         .all(|scheme| matches!(scheme, Authentication::Granted(_)));

@@ -183,6 +183,8 @@ pub enum Rule {
     /// A login takes exactly the inputs that it names, and is renewed at its stated time and after a 403. An entry for an
     /// OAuth flow replaces the document's.
     NamedLogins,
+    /// A provider without a documented credential takes an optional token and headers.
+    FallbackCredentials,
     /// An uploaded file has the type that its content shows, and that type's extension.
     TypedUploads,
     /// Tasks are recognised by their structure alone, and an unknown outcome of one is no success.
@@ -281,6 +283,7 @@ impl Rule {
             Self::WrittenPlaceholders
             | Self::HarmlessGuesses
             | Self::NamedLogins
+            | Self::FallbackCredentials
             | Self::TypedUploads
             | Self::KnownOutcomes
             | Self::DocumentedPaths

@@ -86,6 +86,8 @@ pub use self::body::shared_envelope::default_envelope;
 pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters;
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
+#[doc(hidden)]
+pub use self::provider::authentication::fallback::is_undocumented as lacks_documented_credential;
 pub(crate) use self::provider::{credential_parameters, optional_scopes};
 #[doc(hidden)]
 pub use self::provider::{name_origin::NameOrigin, server_choice::is_mock_warning};
@@ -188,6 +190,7 @@ pub(crate) fn lower_part(
     custom::add(&mut provider, mapping, sink);
     default_values::add(&mut provider, &mapping.provider, locked_model, sink);
     access.add_oidc(&mapping.provider, &mut provider);
+    authentication::fallback::add(api, mapping, &mut provider, locked_model);
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
     optional_scopes::add_import_formats(&mut provider, locked_model);

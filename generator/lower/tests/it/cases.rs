@@ -58,6 +58,10 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
         return Err("remove `version` from mapping.yaml: a case runs under every version".into());
     }
     model.extensions.safeguards.remove("*");
+    if std::mem::take(&mut model.extensions.fallback_credentials) && model.authentication.len() == 1
+    {
+        (model.authentication, model.connection) = Default::default();
+    }
     let mut facts = surface::surface(&model);
     facts.extend(messages.lines().map(str::to_owned));
     let messages: String = messages.lines().map(|line| format!("# {line}\n")).collect();

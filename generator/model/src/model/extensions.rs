@@ -18,6 +18,10 @@ pub struct Extensions {
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     #[doc(hidden)]
     pub literal_braces: BTreeSet<String>,
+    /// Whether the provider offers a token and headers only because no credential is documented.
+    #[serde(skip_serializing_if = "super::is_false")]
+    #[doc(hidden)]
+    pub fallback_credentials: bool,
     /// Whether the provider has the hook of that name.
     #[serde(skip_serializing_if = "super::is_false")]
     pub before_request: bool,

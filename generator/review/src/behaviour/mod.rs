@@ -27,7 +27,7 @@ use tfsdk_conventions::Safeguard;
 const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
 
 /// What cannot matter in the provider. `*` stands for every key.
-const IGNORED_IN_PROVIDER: [&str; 19] = [
+const IGNORED_IN_PROVIDER: [&str; 20] = [
     // How it is published.
     "name",
     "registry",
@@ -48,6 +48,7 @@ const IGNORED_IN_PROVIDER: [&str; 19] = [
     "tests",
     "extensions.formats",
     "extensions.example_scheme",
+    "extensions.fallback_credentials",
     "extensions.arguments.*.description",
     "parameters.*.description",
     "variables.*.description",

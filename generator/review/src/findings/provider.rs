@@ -3,12 +3,11 @@
 use super::question::{Question, Topic};
 use super::{Entry, prefix};
 use crate::audit::Kind;
-use crate::decisions::Managed;
 use crate::mapping::Mapping;
-use crate::model::{Authentication, KeyLocation, Operation, Provider};
+use crate::model::{Authentication, KeyLocation, Provider};
 use crate::openapi::{Api, SecurityScheme};
 use crate::report::Analysis;
-use tfsdk_conventions::suggestion::Suggestion;
+use tfsdk_conventions::suggestion::{Suggestion, Value};
 use tfsdk_conventions::{fold, secret};
 
 /// Their name under `declined`.
@@ -66,61 +65,48 @@ fn question(model: &Provider, id: String, message: String) -> Question {
 }
 
 fn no_credential(api: &Api, mapping: &Mapping, model: &Provider) -> Option<Question> {
-    let mut requests = Vec::from_iter(Managed::all(model).flat_map(Managed::requests));
-    requests.extend(model.data_sources.values().map(|source| &source.read));
-    requests.extend(model.actions.values().map(|action| &action.call));
-    requests.extend(model.ephemeral.values().map(|resource| &resource.open));
-    let has_method = !model.authentication.is_empty();
-    let is_borrowed = has_method && is_only_for_other_operations(api, mapping, &requests);
-    let is_authenticated =
-        has_method && !is_borrowed && requests.iter().any(|call| !call.anonymous);
-    let has_constant = model
-        .headers
-        .keys()
-        .any(|name| secret::is_conceivable(name));
-    let has_certificate = api
-        .security_schemes
-        .values()
-        .any(|scheme| *scheme == SecurityScheme::Certificate);
-    if requests.is_empty() || is_authenticated || has_constant || has_certificate {
+    let cause = why_no_credential(api, mapping, model)?;
+    let mut headers = model.headers.keys();
+    let mut schemes = api.security_schemes.values();
+    if headers.any(|name| secret::is_conceivable(name))
+        || schemes.any(|one| *one == SecurityScheme::Certificate)
+    {
         return None;
     }
-    let example = Suggestion::at([NAME, "auth", "token"]).set("to", "bearer");
-    if is_borrowed {
-        let message = format!(
-            "the provider may send the wrong credential, because only operations that it does not use have a security scheme; if the API needs another, add it to the mapping, as in {example}"
-        );
-        return Some(question(model, "credential.none".to_owned(), message));
-    }
-    let cause = if has_method {
-        "the `security` of each operation is empty"
-    } else if api.security_schemes.is_empty() {
-        "the document has no security scheme"
-    } else {
-        "it uses none of the document's security schemes"
+    let fault = match model.extensions.fallback_credentials {
+        true => "sends no credential unless users set its optional `token` or `headers`",
+        false
+            if model.authentication.is_empty()
+                || model.main_requests().all(|one| one.anonymous) =>
+        {
+            "sends no credential"
+        }
+        false => "may send the wrong credential",
     };
+    let token = Value::object([("token", Value::object([("to", "bearer".into())]))]);
+    let example = Suggestion::at([NAME])
+        .set("auth", token)
+        .set("extra_headers", true);
     let message = format!(
-        "the provider sends no credential, because {cause}; if the API needs one, add it to the mapping, as in {example}"
+        "the provider {fault}, because {cause}; if the API needs one, add it to the mapping, as in {example}"
     );
     Some(question(model, "credential.none".to_owned(), message))
 }
 
-/// Whether the document's security schemes are all those of operations beside the `requests`, such as a login.
-fn is_only_for_other_operations(api: &Api, mapping: &Mapping, requests: &[&Operation]) -> bool {
-    let has_scheme = |security: &Option<Vec<Vec<String>>>| {
-        security.iter().flatten().any(|names| !names.is_empty())
-    };
-    let protected = api
-        .operations
-        .iter()
-        .filter(|operation| has_scheme(&operation.security));
-    let protected = Vec::from_iter(protected.map(|operation| operation.call()));
-    mapping.provider.auth.is_empty()
-        && !has_scheme(&api.security)
-        && !protected.is_empty()
-        && requests
-            .iter()
-            .all(|request| !protected.contains(&request.call()))
+fn why_no_credential(api: &Api, mapping: &Mapping, model: &Provider) -> Option<&'static str> {
+    model.main_requests().next()?;
+    if model.authentication.is_empty() && !api.security_schemes.is_empty() {
+        return Some("it uses none of the document's security schemes");
+    }
+    if api.security_schemes.is_empty() && !model.has_known_credential() {
+        return Some("the document has no security scheme");
+    }
+    if model.main_requests().all(|call| call.anonymous) {
+        return Some("the `security` of each operation is empty");
+    }
+    let is_borrowed = mapping.provider.auth.is_empty()
+        && gen_lower::lower::lacks_documented_credential(api, model);
+    is_borrowed.then_some("only operations that it does not use have a security scheme")
 }
 
 fn missing_prefix(

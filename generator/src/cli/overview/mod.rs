@@ -60,7 +60,13 @@ impl Overview<'_> {
             rows.push(("Name", format!("after {origin}; `--name` gives another")));
         }
         rows.push(("Endpoint", endpoint(self.model)));
-        if !self.model.authentication.is_empty() {
+        if self.model.extensions.fallback_credentials && !self.model.authentication.is_empty() {
+            let text = format!(
+                "none documented; optionally {}, or `headers`",
+                credentials(self.model)
+            );
+            rows.push(("Credentials", text));
+        } else if !self.model.authentication.is_empty() {
             rows.push(("Credentials", credentials(self.model)));
         }
         let rows = rows

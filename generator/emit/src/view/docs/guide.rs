@@ -59,6 +59,9 @@ fn introduction(provider: &Provider) -> String {
         "Set credentials in the `provider` block or in environment variables. The block takes \
         precedence. Environment variables keep secrets out of configuration and plan files."
             .to_owned();
+    if provider.extensions.fallback_credentials {
+        text += " The API's documentation names no credential, so these are optional. Other headers go into `headers`.";
+    }
     if provider.signing.is_empty() && provider.authentication.len() > 1 {
         text += " One of the following methods is enough.";
     }
@@ -103,6 +106,9 @@ fn oidc_method(provider: &Provider, scheme: &Authentication) -> Option<MethodVie
 
 /// The provider arguments that the preferred authentication method needs, for the index page.
 pub(super) fn first_credentials(provider: &Provider) -> Vec<Argument<'_>> {
+    if !provider.has_known_credential() {
+        return Vec::new();
+    }
     let offered = provider
         .authentication
         .iter()

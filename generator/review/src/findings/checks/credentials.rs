@@ -31,7 +31,7 @@ fn in_header(subject: &Subject<'_>) -> Option<Finding> {
         });
     headers.find_map(|header| {
         let name = &header.name;
-        let is_anonymous = read.call.anonymous || provider.authentication.is_empty();
+        let is_anonymous = read.call.anonymous || !provider.has_known_credential();
         let sent = (read.call.headers.iter()).find(|(sent, _)| sent.eq_ignore_ascii_case(name));
         let fault = match sent.map(|(_, value)| value.attribute()) {
             Some(Some(address)) => {
@@ -59,7 +59,7 @@ fn anonymous(subject: &Subject<'_>) -> Option<Finding> {
     let delete = subject.step(Role::Delete)?;
     if !create.call.anonymous
         || !delete.call.anonymous
-        || subject.audit.provider.authentication.is_empty()
+        || !subject.audit.provider.has_known_credential()
     {
         return None;
     }

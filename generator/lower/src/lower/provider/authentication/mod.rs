@@ -4,7 +4,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | Which methods do the document and the mapping offer? | `scheme`, `mapped`, `mechanism`, `documented_flows` |
+//! | Which methods do the document and the mapping offer? | `scheme`, `mapped`, `mechanism`, `documented_flows`; `fallback` if neither offers one |
 //! | Which attributes do they get? | `keys`, `oidc` |
 //! | Which credentials does a request send? | `requirements`, `everywhere` |
 //! | Which OAuth scopes are requested, and are their braces placeholders? | `scopes`, `braces` |
@@ -15,6 +15,7 @@ pub mod braces;
 mod documented_flows;
 mod everywhere;
 mod example;
+pub mod fallback;
 mod keys;
 mod mapped;
 mod mechanism;
