@@ -3,6 +3,7 @@
 mod carriers;
 mod digest;
 mod expired_sessions;
+mod fallback;
 mod hook;
 mod login;
 mod login_bodies;

@@ -103,7 +103,7 @@ fn other_descriptions_demand_no_prefix() {
 fn a_provider_without_a_credential_is_asked_about_until_the_mapping_answers() {
     let kilns = project(KILNS, MAPPING);
     let asked = questions(&kilns, "provider", "credential.none");
-    let example = json!("provider: {auth: {token: {to: bearer}}}");
+    let example = json!("provider: {auth: {token: {to: bearer}}, extra_headers: true}");
     assert_has(text(&asked[0]["message"]), &[text(&example)]);
     for line in [&example, &asked[0]["dismissal"]] {
         add_line(&kilns, line);
@@ -127,7 +127,7 @@ fn the_scheme_of_an_unused_login_does_not_show_how_to_authenticate() {
     let asked = questions(&kilns, "provider", "credential.none");
     assert_has(
         text(&asked[0]["message"]),
-        &["may send the wrong credential"],
+        &["only operations that it does not use"],
     );
 }
 

@@ -147,8 +147,13 @@ pub fn never_sent(api: &Api, access: &Access, sink: &mut Sink) {
             "`{}` is never sent: no operation of the document accepts such a credential",
             way.authentication.name()
         );
+        // An entry that an earlier release has accepted stays a warning.
+        let diagnostic = match way.extension.login {
+            Some(_) => Diagnostic::error(Code::MappingContradiction, message),
+            None => Diagnostic::warning(Code::MappingContradiction, message),
+        };
         sink.push(
-            Diagnostic::warning(Code::MappingContradiction, message)
+            diagnostic
                 .at(entry, "the provider refuses it")
                 .help("say how it is sent with `to`, and leave out `scheme`; or name the `scheme` that the operations require"),
         );
