@@ -18,10 +18,6 @@ authentication:
     attribute: password
     environment: GARDEN_PASSWORD
   default_address: /login
-  names:
-    username: email
-    password: password
-  token: /jwt
 - scheme: granted
   flow: login
   first:
@@ -31,13 +27,30 @@ authentication:
     attribute: visitor_password
     environment: GARDEN_VISITOR_PASSWORD
   default_address: /sessions
-  token: header:X-Subject-Token
 extensions:
   schemes:
     username:
-      login: {}
+      login:
+        steps:
+        - method: POST
+          path: /login
+          body: '{"email":"{username}","password":"{password}"}'
+          outputs:
+            token:
+              from: /jwt
+        sends:
+          header:Authorization: Bearer {token}
     visitor_username:
-      login: {}
+      login:
+        steps:
+        - method: POST
+          path: /sessions
+          body: '{"password":"{password}","username":"{username}"}'
+          outputs:
+            token:
+              from: header:X-Subject-Token
+        sends:
+          header:Authorization: Bearer {token}
   example_scheme: username
 data_sources:
   garden_beds:

@@ -6,13 +6,14 @@ use super::*;
 fn appliance(request: &Request, log: &Log) -> Response {
     let page = r#"<input name="nonce" value="n&#x2B;1-value">"#;
     match request.line.split('?').next().unwrap_or_default() {
-        "GET /form" => Response::raw(200, page)
-            .header("set-cookie", "sid=anonymous-session")
-            .header("set-cookie", "xsrf=first%3D"),
-        "POST /form" => Response::raw(302, "")
-            .header("location", "/start")
-            .header("set-cookie", "sid=session-of-ada")
-            .header("set-cookie", "xsrf=second%3D"),
+        "GET /form" => with_cookies(
+            Response::raw(200, page),
+            ["sid=anonymous-session", "xsrf=first%3D"],
+        ),
+        "POST /form" => {
+            let redirect = Response::raw(302, "").header("location", "/start");
+            with_cookies(redirect, ["sid=session-of-ada", "xsrf=second%3D"])
+        }
         "POST /xml" => Response::raw(200, "<ok><key>k-1</key></ok>"),
         "POST /echo" => {
             let echo = [request.header("cookie"), request.header("x-nonce")].join(" ");
@@ -25,15 +26,30 @@ fn appliance(request: &Request, log: &Log) -> Response {
     }
 }
 
+fn with_cookies(mut response: Response, cookies: [&str; 2]) -> Response {
+    for cookie in cookies {
+        response
+            .headers
+            .append("set-cookie", cookie.parse().unwrap());
+    }
+    response
+}
+
 const FORM: &str =
     r#"{call: GET /form, outputs: {nonce: {pattern: 'name="nonce" value="(.*?)"'}}}"#;
 
 async fn start(keys: &str) -> (Core, FakeApi, Result<(), Failure>) {
+    start_with(keys, json!({})).await
+}
+
+async fn start_with(keys: &str, mut block: Json) -> (Core, FakeApi, Result<(), Failure>) {
     let api = FakeApi::with_log(appliance);
     let mapping = format!("provider: {{auth: {{login: {{undocumented: true, {keys}}}}}}}");
     let document = document(json!({"type": "http", "scheme": "bearer"}));
     let mut core = core(&document, &mapping, None).await;
-    let block = json!({"endpoint": api.url, "username": "ada", "password": "a<b"});
+    block["endpoint"] = json!(api.url);
+    block["username"] = json!("ada");
+    block["password"] = json!("a<b");
     let created = create(&mut core, block).await;
     (core, api, created)
 }
@@ -51,7 +67,7 @@ async fn a_later_step_has_the_outputs_and_the_cookies_of_the_earlier_ones() {
          token: 'cookie:sid'}}]"
     );
     let all = requests(&keys).await;
-    assert_eq!(all[1].body, "n=n%2B1-value&p=a%3Cb&u=ada");
+    assert_eq!(all[1].body, "u=ada&p=a%3Cb&n=n%2B1-value");
     assert_eq!(
         all[1].header("cookie"),
         "sid=anonymous-session; xsrf=first%3D"
@@ -133,7 +149,10 @@ async fn the_cookies_of_another_origin_stay_there() {
          {{call: POST /xml, token: {{pattern: k-1}}}}]",
         other.url
     );
-    let all = requests(&keys).await;
+    let block = json!({"login_url": format!("{}/form", other.url)});
+    let (_, api, created) = start_with(&keys, block).await;
+    created.unwrap();
+    let all = api.take_requests();
     assert_eq!(other.take_requests().len(), 1);
     assert_eq!(all[1].header("authorization"), "Bearer k-1");
     assert!(
