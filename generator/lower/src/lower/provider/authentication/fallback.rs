@@ -15,7 +15,7 @@ use crate::openapi::{Api, SecurityScheme};
 pub fn add(api: &Api, mapping: &Mapping, provider: &mut Provider, locked: Option<&Provider>) {
     let stated = &mapping.provider;
     let is_decided =
-        !stated.auth.is_empty() || stated.hooks.before_request || stated.hooks.beside.is_some();
+        !stated.auth.is_empty() || stated.hooks.before_request || mapping.beside().is_some();
     if is_decided || !mapping.follows(Rule::FallbackCredentials) {
         return;
     }

@@ -1,3 +1,5 @@
+//! The cookies, outputs and expiry that a login finds in a response.
+
 use super::cookies::{ALL, Jar};
 use super::{expiry, output};
 use crate::declaration::LoginOutput;

@@ -339,7 +339,7 @@ pub(super) fn check(call: &Call<'_>, sink: &mut Sink) {
         report(&position.child("body"), "a GET has no body", help, sink);
     }
     if request.form && request.body.starts_with(['"', '[']) {
-        let help = "write an object with one member for each field, or set `form: false`";
+        let help = "write an object with one member for each field, or set `form` to false";
         report(
             &position.child("body"),
             "the body of a form must be an object",

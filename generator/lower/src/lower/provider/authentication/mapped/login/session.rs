@@ -69,7 +69,7 @@ impl Entry<'_> {
                 let (cookie, position) = (output.value.cookie(), &output.position);
                 if cookie.is_none() && !used.contains(name) {
                     let help = format!(
-                        "name it where requests have it, as in `send: {{headers: {{X-Token: \"{{{name}}}\"}}}}`"
+                        "write `{{{name}}}` under `send`, in the header, cookie or query parameter that takes it"
                     );
                     report(
                         position,
