@@ -28,6 +28,7 @@ pub fn run(
     let tests = Tests {
         cases,
         checks: &Checks::default(),
+        overrides: None,
         document,
         limit,
         attribute_depth,
@@ -43,12 +44,14 @@ pub fn run(
 pub(crate) struct Tests<'a> {
     pub cases: &'a Cases,
     pub checks: &'a Checks,
+    /// The owner's values, if all others are generated.
+    pub overrides: Option<&'a Json>,
     pub document: &'a Document,
     pub limit: Duration,
     pub attribute_depth: usize,
 }
 
-impl Tests<'_> {
+impl<'a> Tests<'a> {
     pub fn run(self, model: &Provider, finished: impl Fn(&str)) -> BTreeMap<String, Report> {
         let subsets = Subsets::new(model);
         let test = |name: &str| {
@@ -76,6 +79,15 @@ impl Tests<'_> {
         reports.any(|report| report.outcome.steps.get(&Step::Create) == Some(&Verdict::Passed))
     }
 
+    fn test<'t>(self, cases: &'t Cases, checks: &'t Checks, name: &'t str) -> Test<'t>
+    where
+        'a: 't,
+    {
+        let test = Test::new(cases, checks, name, self.limit);
+        self.overrides
+            .map_or(test, |overrides| test.generated_except(overrides))
+    }
+
     /// The test of one resource, and those of its attributes.
     fn of_resource(self, name: &str, model: &Provider) -> Vec<(String, Report)> {
         let resource = &model.resources[name];
@@ -87,7 +99,7 @@ impl Tests<'_> {
         let extensions = declared::extensions(model);
         let run = |cases: &Cases, checks: &Checks| {
             let cases = without_unsent_credentials(cases, model);
-            let test = Test::new(&cases, checks, name, self.limit).extended(&extensions);
+            let test = self.test(&cases, checks, name).extended(&extensions);
             test.on_mock(self.document, target)
         };
         let alone = |case| Cases {
@@ -101,24 +113,17 @@ impl Tests<'_> {
             statements::test(&mut report, resource, base, |case| {
                 let (cases, checks) = (alone(case), Checks::default());
                 let cases = without_unsent_credentials(&cases, model);
-                let test = Test::new(&cases, &checks, name, self.limit).extended(&extensions);
+                let test = self.test(&cases, &checks, name).extended(&extensions);
                 test.as_stated(self.document, target)
             });
             for (path, case) in view::attribute_cases(resource, base, self.attribute_depth) {
-                let root = path.split('.').next().unwrap_or_default();
-                let is_guessed = case.create.get(root).is_some_and(has_placeholder);
                 let mut checks = Checks::default();
                 if let Some(mut own) = self.checks.resources.get(name).cloned() {
                     let is_added = |name: &str| name == path && !base.create.contains_key(name);
                     own.remove = view::removal(resource, is_added);
                     checks.resources.insert(name.to_owned(), own);
                 }
-                let mut report = run(&alone(case), &checks);
-                if is_guessed && !report.lacks.is_empty() {
-                    report =
-                        Report::skipped("it is JSON, and the empty object is not valid for it");
-                }
-                reports.push((format!("{name}.{path}"), report));
+                reports.push((format!("{name}.{path}"), run(&alone(case), &checks)));
             }
         }
         reports.push((name.to_owned(), report));
@@ -127,7 +132,7 @@ impl Tests<'_> {
 }
 
 /// A provider refuses credentials that none of its requests would send.
-fn without_unsent_credentials<'a>(cases: &'a Cases, model: &Provider) -> Cow<'a, Cases> {
+pub(crate) fn without_unsent_credentials<'a>(cases: &'a Cases, model: &Provider) -> Cow<'a, Cases> {
     let resources = model.resources.values().flat_map(|one| {
         let all = &one.operations;
         let further = all.then.iter().map(|then| &then.call);
@@ -138,7 +143,10 @@ fn without_unsent_credentials<'a>(cases: &'a Cases, model: &Provider) -> Cow<'a,
             .chain(&one.find)
             .chain(further)
     });
-    let mut requests = resources.chain(model.data_sources.values().map(|one| &one.read));
+    let mut requests = resources
+        .chain(model.data_sources.values().map(|one| &one.read))
+        .chain(model.actions.values().map(|one| &one.call))
+        .chain(model.ephemeral.values().map(|one| &one.open));
     if model.authentication.is_empty() || requests.any(|one| !one.anonymous) {
         return Cow::Borrowed(cases);
     }
@@ -151,15 +159,6 @@ fn without_unsent_credentials<'a>(cases: &'a Cases, model: &Provider) -> Cow<'a,
         cases.provider.remove(name);
     }
     Cow::Owned(cases)
-}
-
-/// Whether a sample has the empty object that stands for JSON of an unknown schema.
-fn has_placeholder(sample: &Json) -> bool {
-    match sample {
-        Json::Array(all) => all.iter().any(has_placeholder),
-        Json::Object(all) => all.values().any(has_placeholder),
-        _ => sample == "{}",
-    }
 }
 
 fn in_parallel(

@@ -11,30 +11,13 @@ use tfsdk_conventions::PropertyPath;
 pub const KEY: &str = "x-mock-steps";
 
 pub fn by_operation(model: &Provider) -> Map<String, Value> {
-    let steps = model.resources.values().flat_map(|resource| {
-        let has = |fact: Fact| fact.is_among(&resource.reasons);
-        of_resource(resource, &|fact| has(fact) || has(Fact::Assembled))
-    });
-    steps.collect()
+    model.resources.values().flat_map(of_resource).collect()
 }
 
-/// Describes all operations of a resource, also those that follow REST conventions, and its list.
-pub fn all_of(resource: &Resource) -> Vec<(String, Value)> {
-    let lists = resource.operations.list.iter().chain(&resource.find);
-    let lists = lists.map(|list| {
-        let description = json!({
-            "step": "list",
-            "create": resource.operations.create.call(),
-            "read": list.call(),
-            "object": pointer(&list.unwraps),
-        });
-        (list.call(), description)
-    });
-    lists.chain(of_resource(resource, &|_| true)).collect()
-}
-
-/// `is_described` selects the steps by the fact that an unconventional one has.
-fn of_resource(resource: &Resource, is_described: &dyn Fn(Fact) -> bool) -> Vec<(String, Value)> {
+/// Each unconventional step has a fact.
+fn of_resource(resource: &Resource) -> Vec<(String, Value)> {
+    let has = |fact: Fact| fact.is_among(&resource.reasons);
+    let is_described = |fact| has(fact) || has(Fact::Assembled);
     let operations = &resource.operations;
     let read = operations.read.as_ref();
     let read_step = if read.is_some_and(|read| !read.among.is_empty()) {

@@ -25,6 +25,7 @@ mod named_operations;
 mod one_lock;
 mod one_provider;
 mod opt_in;
+mod origins;
 mod overview;
 mod pages;
 mod preview;

@@ -7,6 +7,7 @@ use generator::mock_resources::Descriptions;
 use generator::model::Provider;
 use generator::openapi::Api;
 use generator::openapi::test_document;
+use generator::report::Analysis;
 use generator::source::Sources;
 use generator::view::{Inherited, Sdk};
 use generator::{Inputs, generate, mock_moves, understand_with};
@@ -55,6 +56,13 @@ pub(crate) fn model_with(
     name: &str,
     inspect: impl FnOnce(&Api, &Mapping),
 ) -> Provider {
+    let (sources, inputs) = opened(document, mapping, name);
+    let mut sink = Sink::default();
+    let (_, model) = understand_with(sources, &inputs, &mut sink, inspect);
+    model.unwrap_or_else(|_| panic!("{name}: {:#?}", sink.diagnostics()))
+}
+
+fn opened(document: String, mapping: Option<String>, name: &str) -> (Sources, Inputs) {
     let sources = Sources::default();
     let document = sources
         .add(Path::new("openapi.yaml"), document)
@@ -71,9 +79,7 @@ pub(crate) fn model_with(
         name: None,
         ..Inputs::default()
     };
-    let mut sink = Sink::default();
-    let (_, model) = understand_with(sources, &inputs, &mut sink, inspect);
-    model.unwrap_or_else(|_| panic!("{name}: {:#?}", sink.diagnostics()))
+    (sources, inputs)
 }
 
 pub(crate) fn inputs(name: &str) -> (String, Option<String>) {
@@ -85,13 +91,17 @@ pub(crate) fn inputs(name: &str) -> (String, Option<String>) {
 
 fn files_of(name: &str) -> (String, FileSet) {
     let (document, mapping) = inputs(name);
-    let (mut bundled, mut stated) = (String::new(), Mapping::default());
-    let model = model_with(document, mapping, name, |api, mapping| {
-        bundled = test_document(api, generator::files::MARKER);
-        stated = mapping.clone();
-    });
-    let bundled = mock_moves::add_to_text(bundled, &model);
-    let bundled = Descriptions::of(&stated, &model).add_to_text(bundled);
+    let (sources, inputs) = opened(document, mapping, name);
+    let (_, analysis) = generator::analyse(sources, &inputs, &mut Sink::default());
+    let Analysis {
+        api,
+        mapping,
+        model,
+        ..
+    } = analysis.unwrap_or_else(|_| panic!("{name}"));
+    let questions = gen_review::findings::open(&api, &mapping, &model);
+    let bundled = mock_moves::add_to_text(test_document(&api, files::MARKER), &model);
+    let bundled = Descriptions::for_tests(&mapping, &model, &questions).add_to_text(bundled);
     let folder = format!("terraform-provider-{}", model.name.replace('_', "-"));
     let mut files = generate(&model, &sdk()).expect("templates fit their views");
     files

@@ -72,14 +72,12 @@ fn generate_once(
                     .then(|| test_document(api, files::MARKER));
             },
             &mut |api, mapping, model| {
-                match arguments.input.format {
-                    Format::Json => {
-                        findings = gen_review::findings::tally(api, mapping, model).findings
-                    }
-                    _ => questions = gen_review::findings::open(api, mapping, model),
+                questions = gen_review::findings::open(api, mapping, model);
+                if arguments.input.format == Format::Json {
+                    findings = gen_review::findings::tally(api, mapping, model).findings;
                 }
                 reviews.compare(api, model);
-                described = Descriptions::of(mapping, model);
+                described = Descriptions::for_tests(mapping, model, &questions);
             },
         ),
     };

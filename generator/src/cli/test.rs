@@ -2,13 +2,10 @@
 //! `live` handles `--live`, which uses a real server.
 
 mod causes;
-mod contradictions;
 mod examples;
-mod guesses;
 mod hooks;
 mod live;
 mod schemas;
-mod stricter;
 mod text;
 
 use super::arguments::{Format, InputArguments};
@@ -192,6 +189,9 @@ pub fn run(arguments: &Arguments) -> u8 {
         report::out(&text::details(&reports, &causes, input.verbose));
         report::out(&findings::section(&findings.entries(), input.verbose));
         report::out(&examples.text());
+        if passed > 0 {
+            report::out(text::LIMIT_OF_A_PASS);
+        }
         report::out(&format!(
             "\n{passed} passed, {failed} failed, {skipped} skipped{}\n",
             text::passed_with_questions(&reports, &questions)
@@ -221,11 +221,15 @@ fn test(
     hooks::compile(&analysis.model, cases.resources.keys())?;
     let checks = view::checks(&analysis.model, &cases);
     let checks = overridden(arguments, checks, Checks::overridden)?;
+    let parse = |_: &Json, text: &str| source::from_yaml(text);
+    let overrides = overridden(arguments, Json::Null, parse)?;
     let bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
-    let mut bundle = Descriptions::of(&analysis.mapping, &analysis.model).add_to_bundle(bundle);
+    let findings = Findings::of_some(analysis, &|name| cases.resources.contains_key(name));
+    let described =
+        Descriptions::for_tests(&analysis.mapping, &analysis.model, &findings.entries());
+    let mut bundle = described.add_to_bundle(bundle);
     // Recorded failures are those of the crate's tests, whose mock is lenient.
     bundle[openapi_mock::STRICT] = (!arguments.record).into();
-    let contradictions = contradictions::of(analysis);
     let document = Document::new(bundle).map_err(|error| Problem::bug(&error.to_string()))?;
     let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
     let bar = ProgressBar::new(cases.resources.len() as u64)
@@ -234,6 +238,7 @@ fn test(
     let tests = Tests {
         cases: &cases,
         checks: &checks,
+        overrides: Some(&overrides),
         document: &document,
         limit: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         attribute_depth: arguments.attributes.map_or(0, usize::from),
@@ -256,18 +261,7 @@ fn test(
     });
     bar.set_message("examples");
     let examples = examples::check(arguments, &analysis.model, tests, &reports);
-    bar.set_message("findings");
-    let findings = Findings::of_some(analysis, &|name| reports.contains_key(name));
     if !arguments.record {
-        let explained = contradictions::explained(&reports, &contradictions);
-        stricter::repeat_refused(&mut reports, &explained, arguments, analysis, tests)?;
-        contradictions::skip(&mut reports, explained, &contradictions);
-        guesses::skip_disputed(
-            &mut reports,
-            &findings.audited_by_resource(),
-            analysis,
-            tests,
-        )?;
         reports.values_mut().for_each(show_further_failure);
     }
     bar.finish_and_clear();

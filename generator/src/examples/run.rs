@@ -73,7 +73,8 @@ impl Examples<'_> {
             ..Options::default()
         };
         let mock = Mock::start(self.document.clone(), options).await?;
-        core.configure(self.provider_block(&blocks, &mock)?).await?;
+        core.configure(self.provider_block(&model, &blocks, &mock)?)
+            .await?;
 
         let mut verdict = if example.source.is_none() {
             Verdict::Applied
@@ -104,8 +105,15 @@ impl Examples<'_> {
     }
 
     /// Also gives the mock the objects that the cases of these blocks expect.
-    fn provider_block(&self, blocks: &[Block], mock: &Mock) -> serde_json::Result<Json> {
-        let mut values = self.cases.provider.clone();
+    fn provider_block(
+        &self,
+        subset: &Provider,
+        blocks: &[Block],
+        mock: &Mock,
+    ) -> serde_json::Result<Json> {
+        let mut values = lifecycle::without_unsent_credentials(self.cases, subset)
+            .provider
+            .clone();
         for case in blocks
             .iter()
             .filter_map(|one| self.cases.resources.get(type_of(one)))

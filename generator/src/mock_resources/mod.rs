@@ -1,10 +1,13 @@
-//! Adds `x-mock-resources` to the mock API's document: a description of each resource whose places or states the mapping
-//! corrects. The mock follows it instead of its own guesses, as far as the document's schemas allow.
+//! Adds `x-mock-resources` to the mock API's document: a description of each resource. If the mapping corrects its places
+//! or states, the mock follows it instead of its own guesses, as far as the document's schemas allow. Otherwise it is a
+//! second opinion on a failure.
 //!
-//! `claims` lists what the mapping states, `steps` and `elements` describe the operations, and `places` the attributes.
+//! `claims` lists what the mapping states, and `departures` where it overrules the document. `steps` and `elements`
+//! describe the operations, and `places` the attributes.
 //! `readiness` finds the states that end a wait for the result of an expression.
 
 mod claims;
+mod departures;
 mod elements;
 mod places;
 mod readiness;
@@ -14,6 +17,7 @@ mod steps;
 use crate::mapping::Mapping;
 use crate::model::{Presence, Provider, Resource, Sign};
 use crate::{mock_moves, mock_steps};
+use gen_review::findings::Entry;
 use openapi_mock::description::{self, State};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,15 +30,29 @@ pub struct Descriptions(Map<String, Value>);
 
 impl Descriptions {
     pub fn of(mapping: &Mapping, model: &Provider) -> Self {
+        Self::new(mapping, model, None)
+    }
+
+    /// Also describes the resources of which the mapping states nothing, unless one of `questions` explains a failure.
+    #[doc(hidden)]
+    pub fn for_tests(mapping: &Mapping, model: &Provider, questions: &[Entry]) -> Self {
+        Self::new(mapping, model, Some(questions))
+    }
+
+    fn new(mapping: &Mapping, model: &Provider, questions: Option<&[Entry]>) -> Self {
         let described = model.resources.iter().filter_map(|(name, resource)| {
             let entry = mapping.resources.get(model.entry_of(name));
-            let claims = claims::of(resource, entry, mapping)?;
+            let claims = claims::of(resource, entry, mapping).unwrap_or_default();
             let keeps_deleted = entry.is_some_and(|entry| entry.soft_delete.is_some());
-            let description = description::Resource {
-                claims,
-                ..describe(resource, keeps_deleted)
+            let mut description = match questions {
+                _ if !claims.is_empty() => describe(resource, keeps_deleted),
+                Some(questions) => guess(name, resource, questions),
+                None => description::Resource::default(),
             };
-            Some((name.clone(), json!(description)))
+            description.departures = departures::of(resource, entry, mapping, &claims);
+            description.claims = claims;
+            let is_empty = description == description::Resource::default();
+            (!is_empty).then(|| (name.clone(), json!(description)))
         });
         Self(described.collect())
     }
@@ -49,6 +67,21 @@ impl Descriptions {
     pub fn add_to_text(&self, document: String) -> String {
         mock_moves::append(document, description::KEY, &self.0)
     }
+}
+
+/// A fault that the document shows must not pass for a misunderstanding.
+fn guess(name: &String, resource: &Resource, questions: &[Entry]) -> description::Resource {
+    let mut guess = describe(resource, false);
+    let own = questions.iter().filter(|one| one.resources.contains(name));
+    for fault in own.filter(|one| one.may_fail_on_mock) {
+        match fault.id.split('/').next() {
+            Some("key.missing" | "create.edits") => guess.has_doubtful_create = true,
+            // These show in an invalid request, on which the mock takes no second opinion.
+            Some("input.unsent" | "input.optional") => {}
+            _ => return description::Resource::default(),
+        }
+    }
+    guess
 }
 
 fn describe(resource: &Resource, keeps_deleted: bool) -> description::Resource {
@@ -82,6 +115,8 @@ fn describe(resource: &Resource, keeps_deleted: bool) -> description::Resource {
     unset.extend(any_value.map(|marker| marker.at.clone()));
     description::Resource {
         claims: Vec::new(),
+        departures: Vec::new(),
+        has_doubtful_create: false,
         steps,
         identity: resource.import.iter().map(slot).collect(),
         generated: assigned_keys(resource).into_iter().map(slot).collect(),

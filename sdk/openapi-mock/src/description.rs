@@ -1,4 +1,4 @@
-//! The format of the document's `x-mock-resources`, in which `gen` describes each resource that a mapping corrects.
+//! The format of the document's `x-mock-resources`, in which `gen` describes its resources.
 //!
 //! A pointer into a *request* begins with `/path`, `/query`, `/header` or `/body`. A *slot* is where the mock keeps an
 //! attribute: a pointer into the object as reads return it, or else the name of a value that no response has.
@@ -27,7 +27,14 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Resource {
+    /// Without claims, the description is only `gen`'s guess, which the mock follows for a second opinion.
+    #[serde(skip_serializing_if = "is_default")]
     pub claims: Vec<Claim>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub departures: Vec<Departure>,
+    /// Whether the create of a guess contradicts the document, so that no second opinion excuses its failure.
+    #[serde(skip_serializing_if = "is_default")]
+    pub has_doubtful_create: bool,
     /// The create comes first. Empty if the mock cannot serve the resource.
     pub steps: Vec<Step>,
     /// The slots of the import ID, of which the last is the object's own key.
@@ -65,6 +72,29 @@ pub struct Claim {
     /// Whether no lifecycle can end unless the mock follows it.
     #[serde(skip_serializing_if = "is_default")]
     pub is_essential: bool,
+}
+
+/// A key of the mapping that overrules the document.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Departure {
+    pub key: String,
+    pub scope: Scope,
+}
+
+/// What a [`Departure`] is about.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Scope {
+    /// Any response.
+    Responses,
+    /// The responses in these steps of the test.
+    Steps(Vec<String>),
+    /// A part of the responses without which the provider cannot finish a write, such as a status or a header.
+    Writes,
+    /// Everything at a pointer into a request.
+    Value { operation: String, at: String },
+    /// A missing, null or empty value there.
+    Absence { operation: String, at: String },
 }
 
 /// What the document must allow for the mock to follow a [`Claim`].

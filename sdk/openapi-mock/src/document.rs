@@ -1,7 +1,7 @@
 //! Indexes the OpenAPI document by route for the mock, and finds related routes, such as the item of a collection. A
 //! route's *shape* is its path without parameter names: `/pets/{}`.
 
-use crate::description::{self, Resource};
+use crate::description::{self, Departure, Resource};
 use crate::locate::Wanted;
 use crate::route::{Route, Verb, split};
 use crate::routes::Routes;
@@ -17,8 +17,16 @@ use std::sync::{Arc, OnceLock};
 #[derive(Clone)]
 pub struct Document(pub(crate) Arc<Index>, Followed);
 
-/// The types whose description the mock follows; `None` for all.
-type Followed = Option<Arc<[String]>>;
+/// The types whose description the mock follows.
+#[derive(Clone)]
+enum Followed {
+    /// All of which the mapping states something.
+    Stated,
+    /// Only these of them.
+    Listed(Arc<[String]>),
+    /// One of which it states nothing.
+    Guessed(String),
+}
 
 impl Document {
     /// Indexes the routes. Validators are compiled when a request first needs them.
@@ -47,16 +55,13 @@ impl Document {
             polled: OnceLock::new(),
             validators: Validators::default(),
         };
-        Ok(Self(Arc::new(index), None))
+        Ok(Self(Arc::new(index), Followed::Stated))
     }
 
     /// What the mapping states about a resource type, if `gen` has added that to the document.
     pub fn statements(&self, type_name: &str) -> Vec<Statement> {
-        let resource = self
-            .0
-            .described
-            .get(type_name)
-            .filter(|_| self.follows(type_name));
+        let resource = self.0.described.get(type_name);
+        let resource = resource.filter(|resource| self.follows(type_name, resource));
         resource.map_or_else(Vec::new, |resource| statement::of(&self.0, resource))
     }
 
@@ -64,17 +69,39 @@ impl Document {
     #[must_use]
     pub fn following(&self, type_names: &[&str]) -> Self {
         let names = type_names.iter().map(|name| (*name).to_owned());
-        Self(self.0.clone(), Some(names.collect()))
+        Self(self.0.clone(), Followed::Listed(names.collect()))
     }
 
-    fn follows(&self, type_name: &str) -> bool {
-        let is_listed = |names: &Arc<[String]>| names.iter().any(|name| name == type_name);
-        self.1.as_ref().is_none_or(is_listed)
+    /// The document for a mock that shares `gen`'s guess at the operations of a type, if that may explain a failure.
+    #[doc(hidden)]
+    pub fn with_guess(&self, type_name: &str, has_created: bool) -> Option<Self> {
+        let resource = self.0.described.get(type_name)?;
+        if resource.has_doubtful_create && !has_created {
+            return None;
+        }
+        let is_guess = resource.claims.is_empty() && !resource.steps.is_empty();
+        is_guess.then(|| Self(self.0.clone(), Followed::Guessed(type_name.to_owned())))
+    }
+
+    /// Where the mapping of a type overrules the document.
+    #[doc(hidden)]
+    pub fn departures(&self, type_name: &str) -> &[Departure] {
+        let resource = self.0.described.get(type_name);
+        resource.map_or(&[], |resource| &resource.departures)
+    }
+
+    fn follows(&self, type_name: &str, resource: &Resource) -> bool {
+        match &self.1 {
+            Followed::Guessed(name) => name == type_name,
+            _ if resource.claims.is_empty() => false,
+            Followed::Stated => true,
+            Followed::Listed(names) => names.iter().any(|name| name == type_name),
+        }
     }
 
     pub(crate) fn followed(&self) -> impl Iterator<Item = &Resource> {
         let all = self.0.described.iter();
-        all.filter_map(|(name, resource)| self.follows(name).then_some(resource))
+        all.filter_map(|(name, resource)| self.follows(name, resource).then_some(resource))
     }
 }
 
@@ -113,9 +140,22 @@ impl Index {
 
     /// The route of an operation such as `GET /pets/{name}`, whose parameters may have other names, or be constants.
     pub fn operation(&self, name: &str) -> Option<&Route> {
-        let (method, template) = name.split_once(' ')?;
-        let path = template.split(['?', '#']).next()?;
-        Some(self.routes.find(method, path).ok()?.0)
+        let all = self.operations(name);
+        let named = all.iter().find(|route| route.name() == name);
+        named.or(all.first()).copied()
+    }
+
+    /// Whether a request for the operation `name` may match `route`.
+    pub fn is_operation(&self, name: &str, route: &Route) -> bool {
+        let mut all = self.operations(name).into_iter();
+        all.any(|own| std::ptr::eq(own, route))
+    }
+
+    fn operations(&self, name: &str) -> Vec<&Route> {
+        let (method, template) = name.split_once(' ').unwrap_or_default();
+        let path = template.split(['?', '#']).next().unwrap_or_default();
+        let found = self.routes.find(method, path).unwrap_or_default();
+        Vec::from_iter(found.into_iter().map(|(route, _)| route))
     }
 
     /// Under `x-mock-strict`, a response has only the headers that the document gives it.
@@ -263,17 +303,6 @@ impl Index {
             .unwrap_or_else(|| self.payload(route))
     }
 
-    /// A path parameter of `item`; as a number, if any operation on that path wants one.
-    pub fn strictest_parameter<'a>(&'a self, item: &'a Route, name: &str) -> &'a Value {
-        let mut all = self
-            .routes
-            .with_shape(&item.shape)
-            .map(|route| route.parameter(name));
-        let numeric =
-            all.find(|one| matches!(self.schema(&one["schema"]).kind(), "integer" | "number"));
-        numeric.unwrap_or(item.parameter(name))
-    }
-
     /// A route to the items directly below a collection.
     pub fn child(&self, collection: &Route) -> Option<&Route> {
         let shape = collection.shape.trim_end_matches(".json");
@@ -371,7 +400,7 @@ impl Index {
                         || !self.payload(route).exists()
                         || self.payload(route).names() == fields)
         });
-        related.min_by_key(|route| {
+        let nearest = related.min_by_key(|route| {
             let shared = route
                 .shape
                 .split('/')
@@ -379,6 +408,22 @@ impl Index {
                 .take_while(|(a, b)| a == b)
                 .count();
             (std::cmp::Reverse(shared), route.parameters.len())
+        });
+        nearest.or_else(|| self.item_by_key(create, &fields))
+    }
+
+    /// A route that reads an object with these fields by a named key: `/pets/by-id/{id}` for `/pets`.
+    fn item_by_key(&self, create: &Route, fields: &[&str]) -> Option<&Route> {
+        self.routes.iter().find(|read| {
+            let lookup = split(&read.shape).0;
+            read.verb == Verb::Get
+                && split(lookup).0 == create.shape
+                && !lookup.ends_with('}')
+                && self.route(Verb::Delete, &read.shape).is_some()
+                && read.is_item()
+                && self.create(lookup).is_none()
+                && !fields.is_empty()
+                && self.payload(read).names() == fields
         })
     }
 

@@ -10,8 +10,9 @@
 //! | How does a test start and disturb the server? | `server`, `faults`, `foreign` |
 //! | Which routes and schemas does the document have? | `document`, `routes`, `route`, `schema` |
 //! | Which route does a request match, and is it valid? | `request`, `codec`, `validate`, `waivers` |
+//! | Where did an invalid value come from? | `origin` |
 //! | What does it do to the stored objects? | `read`, `write`, `keyed`, `patch`, `store` |
-//! | Which values does the server add? | `complete`, `unsent`, `sample`, `etag` |
+//! | Which values does the server add? | `ids`, `complete`, `unsent`, `sample`, `etag` |
 //! | Where does a body have the object? | `envelope`, `locate`, `words` |
 //! | What else does a response have? | `respond`, `page`, `receipt`, `task`, `progress`, `login`, `moves` |
 //! | How is a resource served that the mapping corrects? | `description`, `statement`, `stated`, `pointer`, `select` |
@@ -25,10 +26,13 @@ mod envelope;
 mod etag;
 mod faults;
 mod foreign;
+mod ids;
 mod keyed;
 mod locate;
 mod login;
 mod moves;
+#[doc(hidden)]
+pub mod origin;
 mod page;
 pub mod patch;
 mod pointer;
@@ -59,6 +63,8 @@ pub use faults::Faults;
 pub use progress::Polled;
 pub use server::{Exchange, Mock, Options};
 pub use statement::Statement;
+#[doc(hidden)]
+pub use validate::Breach;
 pub use validate::Lack;
 
 /// Why a mock cannot start.

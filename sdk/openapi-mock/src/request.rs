@@ -3,11 +3,13 @@
 use crate::codec;
 use crate::document::Index;
 use crate::faults::Faults;
-use crate::route::Route;
-use crate::schema::{elements, members};
-use crate::validate::Violation;
+use crate::route::{Route, Verb};
+use crate::schema::{Schema, elements, members};
+use crate::validate::{Breach, Violation};
 use axum::http::request::Parts;
 use serde_json::{Value, json};
+use std::cmp::Reverse;
+use tfsdk_conventions::pointer::escape;
 
 pub struct Request<'a> {
     pub document: &'a Index,
@@ -24,28 +26,67 @@ pub struct Request<'a> {
     pub body_schema: &'a Value,
 }
 
+/// A parameter or a body that violates its schema.
+pub struct Refusal<'a> {
+    /// `path parameter id`
+    subject: String,
+    /// `/path/id`
+    pub at: String,
+    pub schema: &'a Value,
+    pub value: Value,
+    /// Whether the value is a merge patch.
+    pub is_partial: bool,
+    pub violations: Vec<Violation>,
+}
+
+impl Refusal<'_> {
+    pub fn sentences(&self) -> impl Iterator<Item = String> {
+        let violations = self.violations.iter();
+        violations.map(|one| format!("{}{}", self.subject, one.text))
+    }
+}
+
 impl<'a> Request<'a> {
-    /// The error is the status of the response.
+    /// The request on the route that suits it best, with its violations of the document. The error is the status of the
+    /// response.
     pub fn new(
         document: &'a Index,
         head: &'a Parts,
+        body: &[u8],
         options: &crate::Options,
-    ) -> Result<Self, u16> {
-        let (route, arguments) =
-            (document.routes).find(head.method.as_str(), options.relative(head))?;
-        let query = codec::pairs(head.uri.query().unwrap_or_default());
-        Ok(Self {
-            document,
-            route,
-            head,
-            faults: options.faults,
-            base_path: options.base_path,
-            path: route.expand(&arguments),
-            arguments,
-            query,
-            body: Value::Null,
-            body_schema: &Value::Null,
-        })
+    ) -> Result<(Self, Vec<Refusal<'a>>), u16> {
+        let routes = (document.routes).find(head.method.as_str(), options.relative(head))?;
+        let readings = routes.into_iter().map(|(route, arguments)| {
+            let mut request = Self {
+                document,
+                route,
+                head,
+                faults: options.faults,
+                base_path: options.base_path,
+                path: route.expand(&arguments),
+                arguments,
+                query: codec::pairs(head.uri.query().unwrap_or_default()),
+                body: Value::Null,
+                body_schema: &Value::Null,
+            };
+            let refusals = request.accept(body);
+            (request, refusals)
+        });
+        let best = readings.min_by_key(|(request, refusals)| (request.query_fit(), refusals.len()));
+        best.ok_or(404)
+    }
+
+    /// How many constants of the route's own query, as in `/apply?kind=pet`, the request lacks and has. Less is better.
+    fn query_fit(&self) -> (usize, Reverse<usize>) {
+        let template = self.route.template.split('#').next().unwrap_or_default();
+        let (_, query) = template.split_once('?').unwrap_or_default();
+        let mut constants = codec::pairs(query);
+        constants.retain(|(name, value)| !format!("{name}{value}").contains('{'));
+        let met = constants
+            .iter()
+            .filter(|one| self.query.contains(one))
+            .count();
+        (constants.len() - met, Reverse(met))
     }
 
     pub fn header(&self, name: &str) -> Option<&'a str> {
@@ -80,34 +121,54 @@ impl<'a> Request<'a> {
     }
 
     /// Decodes the body and returns all violations of the document.
-    pub fn accept(&mut self, bytes: &[u8]) -> Vec<Violation> {
+    fn accept(&mut self, bytes: &[u8]) -> Vec<Refusal<'a>> {
         let parameters = elements(&self.route.operation["parameters"]).iter();
-        let mut violations: Vec<_> = parameters
-            .flat_map(|parameter| self.check_parameter(parameter))
-            .collect();
-        match self.decode_body(bytes) {
-            Err(problem) => violations.push((format!("body: {problem}"), None)),
-            Ok(()) if bytes.is_empty() => {}
-            Ok(()) => {
-                let partial = self
-                    .header("content-type")
-                    .is_some_and(|name| name.contains("merge-patch"));
-                violations.extend(self.check("body", self.body_schema, &self.body, partial));
-            }
+        let mut all = Vec::from_iter(parameters.filter_map(|one| self.check_parameter(one)));
+        all.push(self.check_body(bytes));
+        all.retain(|refusal| !refusal.violations.is_empty());
+        all
+    }
+
+    pub fn violations(&self, schema: &Value, value: &Value, is_partial: bool) -> Vec<Violation> {
+        let Index {
+            validators, root, ..
+        } = self.document;
+        validators.check(root, schema, value, is_partial)
+    }
+
+    fn check_body(&mut self, bytes: &[u8]) -> Refusal<'a> {
+        let decoded = self.decode_body(bytes);
+        let content_type = self.header("content-type").unwrap_or_default();
+        let is_partial = content_type.contains("merge-patch");
+        let mut value = self.body.clone();
+        if self.is_merged() {
+            drop_removed_entries(&self.document.schema(self.body_schema), &mut value);
         }
-        violations
+        let violations = match decoded {
+            Err(problem) => vec![Violation::new(problem, Breach::Form)],
+            Ok(()) if bytes.is_empty() => Vec::new(),
+            Ok(()) => self.violations(self.body_schema, &value, is_partial),
+        };
+        Refusal {
+            subject: "body".to_owned(),
+            at: "/body".to_owned(),
+            schema: self.body_schema,
+            value,
+            is_partial,
+            violations,
+        }
     }
 
-    fn check(&self, subject: &str, schema: &Value, value: &Value, partial: bool) -> Vec<Violation> {
-        let found = self
-            .document
-            .validators
-            .check(&self.document.root, schema, value, partial);
-        let located = |(text, lack)| (format!("{subject}{text}"), lack);
-        found.into_iter().map(located).collect()
+    /// Whether the mock merges the body into an object.
+    fn is_merged(&self) -> bool {
+        match self.route.verb {
+            Verb::Patch => true,
+            Verb::Post => self.route.is_item(),
+            _ => false,
+        }
     }
 
-    fn check_parameter(&self, parameter: &Value) -> Vec<Violation> {
+    fn check_parameter(&self, parameter: &'a Value) -> Option<Refusal<'a>> {
         let [name, location, style] =
             ["name", "in", "style"].map(|key| parameter[key].as_str().unwrap_or_default());
         let schema = self.document.schema(&parameter["schema"]);
@@ -131,27 +192,30 @@ impl<'a> Request<'a> {
                         });
                 codec::nest(&own.collect::<Vec<_>>())["value"].take()
             }
-            _ => return Vec::new(),
+            _ => return None,
         };
-        let subject = format!("{location} parameter {name}");
         let value = match (value, style) {
-            (Value::Null, _) if self.document.is_credential(name, location) => return Vec::new(),
-            (Value::Null, _) if parameter["required"] == true && location != "path" => {
-                return vec![(format!("{subject}: is required"), None)];
-            }
-            (Value::Null, _) => return Vec::new(),
+            (Value::Null, _) if self.document.is_credential(name, location) => return None,
+            (Value::Null, _) if parameter["required"] != true || location == "path" => return None,
             (Value::String(text), "spaceDelimited") => text.split_whitespace().collect(),
             (Value::String(text), "pipeDelimited") => text.split('|').collect(),
             (Value::String(text), "label") => json!(text.strip_prefix('.')),
             (Value::String(text), "matrix") => json!(text.strip_prefix(&format!(";{name}="))),
             (value, _) => value,
         };
-        self.check(
-            &subject,
-            &parameter["schema"],
-            &codec::typed(&schema, value),
-            false,
-        )
+        let is_missing = value.is_null();
+        let value = codec::typed(&schema, value);
+        Some(Refusal {
+            subject: format!("{location} parameter {name}"),
+            at: format!("/{location}/{}", escape(name)),
+            schema: &parameter["schema"],
+            violations: match is_missing {
+                true => vec![Violation::new("is required", Breach::Missing)],
+                false => self.violations(&parameter["schema"], &value, false),
+            },
+            value,
+            is_partial: false,
+        })
     }
 
     fn decode_body(&mut self, bytes: &[u8]) -> Result<(), &'static str> {
@@ -205,5 +269,20 @@ impl<'a> Request<'a> {
             return Err("has a content type that the operation does not accept");
         }
         Ok(())
+    }
+}
+
+/// In a merge, only null removes an entry of a map, whatever the schema of its values: `{"labels": {"old": null}}`.
+fn drop_removed_entries(schema: &Schema, value: &mut Value) {
+    if !schema.exists() || !value.is_object() {
+        return;
+    }
+    let schema = schema.narrow(value);
+    let Some(members) = value.as_object_mut() else {
+        return;
+    };
+    members.retain(|name, member| !member.is_null() || schema.has(name) || !schema.is_open());
+    for (name, member) in members {
+        drop_removed_entries(&schema.member(name), member);
     }
 }

@@ -57,23 +57,22 @@ impl Routes {
         self.select(&self.by_stem, stems.iter().copied())
     }
 
-    /// The most specific route for a request, and the still encoded values of its parameters. The error is the status
+    /// The most specific routes for a request, with the still encoded values of their parameters. There are several if
+    /// the document has a path for each kind of object, as in `/apply?kind=pet` or `/apply#pet`. The error is the status
     /// of the response.
-    pub fn find(&self, method: &str, path: &str) -> Result<(&Route, Vec<String>), u16> {
+    pub fn find(&self, method: &str, path: &str) -> Result<Vec<(&Route, Vec<String>)>, u16> {
         let routes = self.for_path(path);
-        let matches = Vec::from_iter(routes.filter_map(|one| Some((one, one.capture(path)?))));
+        let mut matches = Vec::from_iter(routes.filter_map(|one| Some((one, one.capture(path)?))));
         let status: u16 = if matches.is_empty() { 404 } else { 405 };
-        matches
-            .into_iter()
-            .rev()
-            .filter(|(route, _)| route.method == method)
-            .max_by_key(|(route, _)| {
-                (
-                    route.specificity(),
-                    route.template.ends_with('/') == path.ends_with('/'),
-                )
-            })
-            .ok_or(status)
+        matches.retain(|(route, _)| route.method == method);
+        let rank = |route: &Route| {
+            let has_same_end = route.template.ends_with('/') == path.ends_with('/');
+            (route.specificity(), has_same_end)
+        };
+        let best = matches.iter().map(|(route, _)| rank(route)).max();
+        let best = best.ok_or(status)?;
+        matches.retain(|(route, _)| rank(route) == best);
+        Ok(matches)
     }
 
     /// The routes that begin like `path`, up to their first parameter.

@@ -1,13 +1,15 @@
 //! Generates the values that the mock supplies, such as ids, from only the schema and a serial number.
 
-use crate::schema::Schema;
+use crate::schema::{Schema, elements};
 use crate::words::{self, among, fold};
 use regex_syntax::hir::{Class, Hir, HirKind};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 const DEEPEST: usize = 7;
 const MOST_VALUES: usize = 2000;
 const LONGEST: u64 = 1024;
+const FEW: usize = 3;
 /// That of the first object, without a seed.
 pub const FIRST_SERIAL: u64 = 101;
 
@@ -179,6 +181,20 @@ impl Sampler {
         json!(self.text(constrained.unwrap_or(field), "id"))
     }
 
+    /// A string that matches the schema's `pattern`, whatever its `format`.
+    pub fn match_of(&self, schema: &Schema) -> Option<String> {
+        let pattern = regex_syntax::parse(schema.get("pattern").as_str()?).ok()?;
+        let (shortest, longest) = lengths(schema);
+        let (mut serial, mut text) = (self.serial, String::new());
+        matching(
+            &pattern,
+            shortest.max(4).min(longest),
+            &mut serial,
+            &mut text,
+        );
+        Some(text)
+    }
+
     fn text(&self, schema: &Schema, name: &str) -> String {
         let serial = self.serial;
         match schema.get("format").as_str().unwrap_or_default() {
@@ -186,6 +202,7 @@ impl Sampler {
             "date" => "2030-01-01".into(),
             "time" => "00:00:00Z".into(),
             "uuid" | "uuid4" => format!("00000000-0000-4000-8000-{serial:012x}"),
+            "ulid" => format!("01{serial:024}"),
             "email" => format!("user{serial}@example.com"),
             "uri" | "url" => format!("https://example.com/{serial}"),
             "hostname" => format!("host{serial}.example.com"),
@@ -194,25 +211,56 @@ impl Sampler {
             "byte" => "bW9jaw==".into(),
             "int32" | "int64" | "uint64" | "decimal" => serial.to_string(),
             _ => {
-                let length = |keyword, default| {
-                    schema.get(keyword).as_u64().unwrap_or(default).min(LONGEST) as usize
-                };
-                let (shortest, longest) = (length("minLength", 0), length("maxLength", LONGEST));
-                if let Some(Ok(pattern)) = schema.get("pattern").as_str().map(regex_syntax::parse) {
-                    let mut text = String::new();
-                    matching(
-                        &pattern,
-                        shortest.max(4).min(longest),
-                        &mut { serial },
-                        &mut text,
-                    );
+                if let Some(text) = self.match_of(schema) {
                     return text;
                 }
+                let (shortest, longest) = lengths(schema);
                 let text = format!("{:x>shortest$}", format!("{}{serial}", fold(name)));
                 text[text.len().saturating_sub(longest)..].to_owned()
             }
         }
     }
+}
+
+fn lengths(schema: &Schema) -> (usize, usize) {
+    let length =
+        |keyword, default| schema.get(keyword).as_u64().unwrap_or(default).min(LONGEST) as usize;
+    (length("minLength", 0), length("maxLength", LONGEST))
+}
+
+pub fn examples(schema: &Schema) -> impl Iterator<Item = Value> {
+    let all = elements(schema.get("examples")).iter();
+    let all = all.chain([schema.get("example")]);
+    all.filter(|example| !example.is_null()).cloned()
+}
+
+/// Different values that the schema may allow, for the caller to validate.
+pub fn candidates(schema: &Schema) -> Vec<Value> {
+    let mut all = Vec::from_iter(schema.values().iter().take(FEW).cloned());
+    for serial in (FIRST_SERIAL..).take(FEW) {
+        let mut sampler = Sampler::new(serial);
+        all.push(sampler.value(schema, "id"));
+        all.extend(sampler.match_of(schema).map(Value::from));
+    }
+    all.extend(examples(schema));
+    // An object may need a member although it requires none.
+    let mut sampler = Sampler::new(FIRST_SERIAL);
+    for name in schema.names().into_iter().take(FEW) {
+        let mut object = json!({name: sampler.value(&schema.property(name), name)});
+        sampler.fill(schema, &mut object);
+        all.push(object);
+    }
+    if schema.kind() == "array" {
+        let elements = (FIRST_SERIAL..).take(FEW);
+        all.extend(
+            elements.map(|serial| json!([Sampler::new(serial).value(&schema.items(), "id")])),
+        );
+    }
+    let limits = ["minimum", "maximum", "multipleOf"].map(|keyword| schema.get(keyword).clone());
+    all.extend(limits.into_iter().chain([json!(1), json!(2)]));
+    let mut seen = BTreeSet::new();
+    all.retain(|one| !one.is_null() && seen.insert(one.to_string()));
+    all
 }
 
 /// Whether a property is an object that a response has although it may be optional.

@@ -2,7 +2,8 @@
 
 use crate::faults::{self, Faults};
 use crate::foreign::{self, Foreign};
-use crate::request::Request;
+use crate::origin::{Offence, Trace};
+use crate::request::{Refusal, Request};
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::sample::FIRST_SERIAL;
@@ -88,6 +89,7 @@ impl Mock {
             store,
             log: VecDeque::new(),
             lacks: None,
+            trace: None,
             latest: BTreeMap::new(),
         }));
         let router = axum::Router::new()
@@ -119,6 +121,30 @@ impl Mock {
     /// What the first invalid request of an operation lacked.
     pub fn lacks(&self) -> Vec<Lack> {
         lock(&self.server).lacks.clone().unwrap_or_default()
+    }
+
+    /// From now on, traces invalid values to their origin, in a test of this type.
+    #[doc(hidden)]
+    pub fn trace(&self, type_name: &str) {
+        let mut server = lock(&self.server);
+        server.trace = Some(Trace::new(server.document.departures(type_name).to_vec()));
+    }
+
+    /// The invalid values of the traced request with this index.
+    #[doc(hidden)]
+    pub fn offences(&self, request: usize) -> Vec<Offence> {
+        let trace = &lock(&self.server).trace;
+        let offences = trace
+            .as_ref()
+            .and_then(|trace| trace.offences.get(&request));
+        offences.cloned().unwrap_or_default()
+    }
+
+    /// The stored values that the latest traced read could not return.
+    #[doc(hidden)]
+    pub fn misfits(&self) -> Vec<Offence> {
+        let trace = &lock(&self.server).trace;
+        Vec::from_iter(trace.iter().flat_map(|trace| trace.misfits.clone()))
     }
 
     /// The stored objects, without envelopes, by their path.
@@ -222,6 +248,7 @@ struct Server {
     random: u64,
     log: VecDeque<Exchange>,
     lacks: Option<Vec<Lack>>,
+    trace: Option<Trace>,
     /// The latest request of each method.
     latest: BTreeMap<String, (Parts, Bytes)>,
 }
@@ -314,8 +341,8 @@ impl Server {
         let mut tasks = self.store.tasks.iter();
         let task = tasks.find(|(own, _)| head.method == "GET" && store::same(own, path));
         let task = task.map(|(_, finished)| Reply::new(200, Some(finished.clone())));
-        let mut request = match Request::new(&self.document.0, head, &self.options) {
-            Ok(request) => request,
+        let (request, refusals) = match Request::new(&self.document.0, head, body, &self.options) {
+            Ok(accepted) => accepted,
             Err(_) if let Some(reply) = task => return reply,
             Err(_)
                 if let Some(reply) =
@@ -328,11 +355,14 @@ impl Server {
                 return Reply::message(status, &violations[0]);
             }
         };
-        let lacks: Vec<_>;
-        (*violations, lacks) = request.accept(body).into_iter().unzip();
-        if !violations.is_empty() {
+        violations.extend(refusals.iter().flat_map(Refusal::sentences));
+        if !refusals.is_empty() {
+            let all = refusals.iter().flat_map(|refusal| &refusal.violations);
             self.lacks
-                .get_or_insert(lacks.into_iter().flatten().collect());
+                .get_or_insert(all.filter_map(|one| one.lack).collect());
+            if let Some(trace) = &mut self.trace {
+                trace.note_refusals(self.log.len(), &request, &refusals);
+            }
         }
         if !violations.is_empty() && !self.options.lenient {
             let status = if request.route.operation["responses"]["422"].is_object() {
@@ -346,14 +376,17 @@ impl Server {
         violations.extend(crate::task::mistaken_id(&request, &self.store, is_polled));
         let reply = task
             .or_else(|| stated::reply(&request, self.document.followed(), &mut self.store))
-            .or_else(|| keyed::reply(&request, &mut self.store));
-        if let Some(reply) = reply {
-            return reply;
+            .or_else(|| keyed::reply(&request, &mut self.store))
+            .unwrap_or_else(|| {
+                let reply = match request.route.verb {
+                    Verb::Get => read::read(&request, &mut self.store),
+                    _ => write::write(&request, &mut self.store),
+                };
+                login::add_token(&request, reply)
+            });
+        if let Some(trace) = &mut self.trace {
+            trace.note_exchange(&request, &reply, &self.store);
         }
-        let reply = match request.route.verb {
-            Verb::Get => read::read(&request, &mut self.store),
-            _ => write::write(&request, &mut self.store),
-        };
-        login::add_token(&request, reply)
+        reply
     }
 }

@@ -59,8 +59,10 @@ pub struct Store {
     pub foreign: crate::foreign::Foreign,
 }
 
+/// A key that is itself a path, such as `/docs`, may follow its collection without a second slash.
 pub fn same(a: &str, b: &str) -> bool {
-    decode(a.trim_end_matches('/')) == decode(b.trim_end_matches('/'))
+    let normal = |path: &str| decode(path.trim_end_matches('/')).replace("//", "/");
+    normal(a) == normal(b)
 }
 
 /// Whether the document leaves open which field fills the item's path parameter, as for `{name}` where the object has

@@ -5,6 +5,7 @@ use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, ValidationError};
 use serde_json::{Map, Value, json};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
+use tfsdk_conventions::pointer::escape;
 
 const MOST_VIOLATIONS: usize = 10;
 type Compiled = Arc<Result<Validator, String>>;
@@ -23,7 +24,37 @@ pub enum Lack {
     Variant,
 }
 
-pub type Violation = (String, Option<Lack>);
+/// How a value violates its schema.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Breach {
+    /// A pattern, a length, a range or the like.
+    Limit,
+    Enum,
+    Variant,
+    Type,
+    Missing,
+    /// No value may be there, or the body cannot be decoded.
+    Form,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct Violation {
+    pub text: String,
+    pub lack: Option<Lack>,
+    /// The pointers to the offending values.
+    pub places: Vec<(String, Breach)>,
+}
+
+impl Violation {
+    /// One of the whole value.
+    pub fn new(problem: &str, breach: Breach) -> Self {
+        Self {
+            text: format!(": {problem}"),
+            lack: None,
+            places: vec![(String::new(), breach)],
+        }
+    }
+}
 
 impl Validators {
     /// The violations, which never quote the value. `partial` applies the rules of a merge patch.
@@ -43,7 +74,10 @@ impl Validators {
         };
         match &*compiled {
             Ok(validator) => validator.violations(value),
-            Err(error) => vec![(format!(": the document's schema is invalid: {error}"), None)],
+            Err(error) => {
+                let problem = format!("the document's schema is invalid: {error}");
+                vec![Violation::new(&problem, Breach::Form)]
+            }
         }
     }
 }
@@ -75,10 +109,7 @@ fn describe(error: &ValidationError) -> Vec<Violation> {
     let message = match &error.kind {
         // A subtype that lists its own union in `allOf` refers to itself; the value is not at fault.
         ErrorKind::RefCycle { .. } => return Vec::new(),
-        ErrorKind::AnyOf if error.causes.iter().any(|cause| describe(cause).is_empty()) => {
-            return Vec::new();
-        }
-        ErrorKind::AnyOf => "value matches none of the variants".to_owned(),
+        ErrorKind::AnyOf => return Vec::from_iter(describe_union(error)),
         _ if !error.causes.is_empty() => return error.causes.iter().flat_map(describe).collect(),
         // The validator's own text for these quotes the value.
         ErrorKind::Pattern { want, .. } => format!("value does not match {want:?}"),
@@ -89,12 +120,54 @@ fn describe(error: &ValidationError) -> Vec<Violation> {
         ErrorKind::MultipleOf { want, .. } => format!("value is not a multiple of {want}"),
         kind => kind.to_string(),
     };
-    let lack = match error.kind {
-        ErrorKind::Required { .. } => Some(Lack::Property),
-        ErrorKind::AnyOf => Some(Lack::Variant),
-        _ => None,
+    let lack = matches!(error.kind, ErrorKind::Required { .. }).then_some(Lack::Property);
+    vec![Violation {
+        text: format!("{}: {message}", error.instance_location),
+        lack,
+        places: places(error),
+    }]
+}
+
+fn places(error: &ValidationError) -> Vec<(String, Breach)> {
+    let at = error.instance_location.to_string();
+    let member = |name: &str, breach| (format!("{at}/{}", escape(name)), breach);
+    let breach = match &error.kind {
+        ErrorKind::Required { want } => {
+            return Vec::from_iter(want.iter().map(|name| member(name, Breach::Missing)));
+        }
+        ErrorKind::AdditionalProperties { got } => {
+            return Vec::from_iter(got.iter().map(|name| member(name, Breach::Form)));
+        }
+        ErrorKind::Type { .. } => Breach::Type,
+        ErrorKind::Enum { .. } | ErrorKind::Const { .. } => Breach::Enum,
+        ErrorKind::FalseSchema
+        | ErrorKind::Dependency { .. }
+        | ErrorKind::DependentRequired { .. } => Breach::Form,
+        _ => Breach::Limit,
     };
-    vec![(format!("{}: {message}", error.instance_location), lack)]
+    vec![(at, breach)]
+}
+
+fn describe_union(error: &ValidationError) -> Option<Violation> {
+    let at = error.instance_location.to_string();
+    let mut variants =
+        Vec::from_iter(error.causes.iter().map(|variant| {
+            Vec::from_iter(describe(variant).into_iter().flat_map(|one| one.places))
+        }));
+    if variants.iter().any(Vec::is_empty) {
+        return None;
+    }
+    variants.retain(|places| !places.contains(&(at.clone(), Breach::Type)));
+    Some(Violation {
+        text: format!("{at}: value matches none of the variants"),
+        lack: Some(Lack::Variant),
+        // If only one variant has the value's type, as beside `null`, it shows what is wrong.
+        places: match variants.len() {
+            0 => vec![(at, Breach::Type)],
+            1 => variants.remove(0),
+            _ => vec![(at, Breach::Variant)],
+        },
+    })
 }
 
 fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, String> {

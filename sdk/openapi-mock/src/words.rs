@@ -35,6 +35,10 @@ pub fn stem(noun: &str) -> String {
 
 /// Which of `fields` holds the value of an item's path parameter.
 pub fn field_for<'a>(parameter: &str, fields: &[&'a str]) -> Option<&'a str> {
+    // `id` and `@id` fold alike.
+    if let Some(field) = fields.iter().find(|field| **field == parameter) {
+        return Some(field);
+    }
     // Of `id_or_name`, the first.
     let parameter = fold(parameter.split("_or_").next()?.trim_end_matches("OrId"));
     let named = |word: &str| fields.iter().copied().find(|field| fold(field) == word);

@@ -341,13 +341,7 @@ pub fn identify(
 
 /// An id that suits its field if possible, and in any case the schema of its path parameter.
 pub fn new_id(request: &Request, serial: u64, field: &Schema, parameter: &Value) -> String {
-    let (sampler, schema) = (Sampler::new(serial), request.document.schema(parameter));
-    let id = |field| codec::text(&sampler.id(field, &schema)).unwrap_or_default();
-    let shared = id(field);
-    match (request.document).allows(parameter, &codec::typed(&schema, json!(shared))) {
-        true => shared,
-        false => id(&schema),
-    }
+    request.document.id(serial, field, parameter)
 }
 
 fn update(

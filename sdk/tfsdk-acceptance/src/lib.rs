@@ -9,18 +9,20 @@
 //! | Where do generated and hand-written tests begin? | `suite`, `sandbox` |
 //! | How is a test set up, and what plays Terraform? | `test`, `driver` |
 //! | Which steps does it take? | `lifecycle` |
-//! | What differs on the mock? | `placeholders`, `expressions` |
+//! | What differs on the mock? | `placeholders` |
+//! | Is a failure on the mock the provider's? | `origin`, `amend` |
 //! | What differs on a real server, and what cleans up there? | `live`, `sweep` |
 //! | How does `gen test` run a crate's hooks? | `hook_process` |
 //! | What is the result? | `outcome`, `report` |
 #![deny(missing_docs)]
 
+mod amend;
 mod driver;
-mod expressions;
 #[doc(hidden)]
 pub mod hook_process;
 mod lifecycle;
 mod live;
+mod origin;
 mod outcome;
 mod placeholders;
 mod report;

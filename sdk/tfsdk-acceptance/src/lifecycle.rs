@@ -7,6 +7,7 @@ mod remove;
 
 use crate::driver::{Driver, Plan};
 use crate::{Case, Cause, Check, Failure, Report, Step, Verdict};
+use openapi_mock::origin::Offence;
 use openapi_mock::{Exchange, Mock};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -45,6 +46,9 @@ pub(crate) struct Lifecycle<'a, D: Driver> {
     written: D::State,
     /// How many requests have been checked against the document, or need not be.
     checked: usize,
+    /// The index of the first invalid request that fails a step.
+    refused: Option<usize>,
+    has_invalid_removal: bool,
     before_create: Objects,
     before_update: Option<Objects>,
     /// The configuration that had the removed arguments.
@@ -65,6 +69,8 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             config: case.create.clone().into(),
             written: D::State::default(),
             checked: 0,
+            refused: None,
+            has_invalid_removal: false,
             before_create: mock.map(Mock::objects).unwrap_or_default(),
             before_update: None,
             before_removal: None,
@@ -108,8 +114,22 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             .map(|one| format!("{} {} {}", one.method, one.path, one.status))
             .collect();
         report.lacks = self.mock.map(Mock::lacks).unwrap_or_default();
+        report.has_invalid_removal = self.has_invalid_removal;
+        report.offences = self.offences(&report);
         self.driver.set_state(self.written);
         report
+    }
+
+    fn offences(&self, report: &Report) -> Vec<Offence> {
+        let (Some(mock), Some((_, failure))) = (self.mock, report.failure()) else {
+            return Vec::new();
+        };
+        match (failure.cause, self.refused) {
+            _ if report.is_harmful => Vec::new(),
+            (Cause::InvalidRequest, Some(request)) => mock.offences(request),
+            (Cause::UnexpectedPlan, _) => mock.misfits(),
+            _ => Vec::new(),
+        }
     }
 
     fn stages(&self) -> Vec<Stage<'a>> {
@@ -138,12 +158,12 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         match unchecked.find(|(index, one)| {
             !one.violations.is_empty() && !is_corrected(one, requests.get(index + 1))
         }) {
-            Some((_, one)) => Err(Cause::InvalidRequest.with(format!(
-                "{} {}: {}",
-                one.method,
-                one.path,
-                one.violations.join("; ")
-            ))),
+            Some((index, one)) => {
+                self.refused.get_or_insert(index);
+                let violations = one.violations.join("; ");
+                Err(Cause::InvalidRequest
+                    .with(format!("{} {}: {violations}", one.method, one.path)))
+            }
             None => Ok(()),
         }
     }

@@ -83,7 +83,7 @@ pub enum Verdict {
 /// The result of one test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Outcome {
-    /// Why no step ran.
+    /// Why no step ran, or the test could not judge one.
     pub skipped: Option<String>,
     /// The steps that were reached.
     pub steps: BTreeMap<Step, Verdict>,

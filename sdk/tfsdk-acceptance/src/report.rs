@@ -25,6 +25,15 @@ pub struct Report {
     /// Whether the test failed because the provider changed or deleted somebody else's object.
     #[doc(hidden)]
     pub is_harmful: bool,
+    /// Whether the document forbids the generated values of the create, so that the test has looked for others.
+    #[doc(hidden)]
+    pub has_amended_create: bool,
+    /// The values that the document forbids in the step that failed.
+    pub(crate) offences: Vec<openapi_mock::origin::Offence>,
+    /// Whether the test failed at a generated value, and found no valid one.
+    pub(crate) lacks_valid_value: bool,
+    /// Whether `remove` did not run because the provider rejects its configuration.
+    pub(crate) has_invalid_removal: bool,
 }
 
 impl Report {

@@ -101,7 +101,14 @@ impl<'a> Suite<'a> {
 
     fn on_mock(&self, type_name: &str, target: Target<'_>) -> Report {
         let (cases, checks) = self.for_mock();
-        Test::new(cases, checks, type_name, LIMIT).on_mock(self.document(), target)
+        let overrides = match self.has(OVERRIDES) {
+            true => self.read(OVERRIDES, |text| {
+                Ok(serde_yaml::from_str(&overrides_for_mock(text))?)
+            }),
+            false => serde_json::Value::Null,
+        };
+        let test = Test::new(cases, checks, type_name, LIMIT).generated_except(&overrides);
+        test.on_mock(self.document(), target)
     }
 
     fn known_failure(&self, type_name: &str) -> Option<String> {
@@ -136,7 +143,11 @@ impl<'a> Suite<'a> {
             return;
         }
         match terraform_binary() {
-            Some(_) => self.with_terraform(type_name),
+            Some(_) => {
+                if let Some(reason) = self.with_terraform(type_name) {
+                    announce(&format!("{type_name}: {reason}"));
+                }
+            }
             None => announce(&format!(
                 "{type_name}: not repeated with Terraform, which is not installed"
             )),
@@ -182,13 +193,18 @@ impl<'a> Suite<'a> {
         }
     }
 
+    /// Returns the reason if the test was skipped.
     #[track_caller]
-    fn with_terraform(&self, type_name: &str) {
+    fn with_terraform(&self, type_name: &str) -> Option<String> {
         let terraform = require_terraform().display();
         let target = Target::Terraform(Path::new(self.binary));
         let report = self.on_mock(type_name, target);
+        if report.outcome.skipped.is_some() {
+            return Some(report.remarks().join("; "));
+        }
         assert_passed(type_name, "Terraform", &report);
         announce(&format!("{type_name}: also passed with {terraform}"));
+        None
     }
 
     /// Returns the reason if the test did not run.

@@ -1,22 +1,28 @@
 //! Sets up the lifecycle test of one resource: starts the mock API and the provider, and chooses what drives it. The
 //! harness is the simulated Terraform core of `tfsdk_testing`.
 
+use crate::amend::{self, Inputs};
 use crate::driver::{Harness, Terraform};
 use crate::lifecycle::{Lifecycle, Subject};
 use crate::{
     Case, Cases, Cause, Checks, Failure, MOCK_URL, Outcome, Report, Step, UNIQUE, Verdict, live,
+    origin,
 };
 use openapi_mock::{Document, Mock, Options};
 use serde_json::Value as Json;
 use std::error::Error;
 use std::path::Path;
 use std::time::Duration;
+use tfsdk_cases::ResourceChecks;
 use tfsdk_rest::declaration::{self, Extensions};
 use tfsdk_rest::{RestProvider, tfsdk};
 use tfsdk_testing::Core;
 
 /// What `{unique}` is on the mock, which serves a single test.
 const MOCK_MARKER: &str = "tf-acc-mock";
+
+const MISREAD: &str = "the document does not show that its operations belong together (if they do, name the \
+    `create` in the mapping)";
 
 /// The provider under test, and what drives it.
 #[derive(Clone, Copy, Debug)]
@@ -51,6 +57,7 @@ pub struct Test<'a> {
     pub(crate) type_name: &'a str,
     pub(crate) limit: Duration,
     extensions: Extensions,
+    overrides: Option<&'a Json>,
 }
 
 impl<'a> Test<'a> {
@@ -62,6 +69,7 @@ impl<'a> Test<'a> {
             type_name,
             limit,
             extensions: Extensions::new(),
+            overrides: None,
         }
     }
 
@@ -74,10 +82,61 @@ impl<'a> Test<'a> {
         }
     }
 
+    /// States that all values but those of `overrides` are generated, so that the test may replace invalid ones.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn generated_except(self, overrides: &'a Json) -> Self {
+        Self {
+            overrides: Some(&overrides["resources"][self.type_name]),
+            ..self
+        }
+    }
+
     /// Runs it on a mock of its own, which follows the mapping's [`Report::statements`].
     ///
-    /// If that fails, the result is that of a mock that knows only the document.
+    /// If that fails, the result is that of a mock that knows only the document. A failure that is not the provider's
+    /// is a skip.
     pub fn on_mock(self, document: &Document, target: Target<'_>) -> Report {
+        let report = self.on_either_mock(document, target);
+        if report.failure().is_none() || origin::is_inexcusable(&report) {
+            return report;
+        }
+        if let Some(excused) = self.excused(&report, document) {
+            return excused;
+        }
+        let has_created = report.outcome.steps.get(&Step::Create) == Some(&Verdict::Passed);
+        let guessed = document.with_guess(self.type_name, has_created);
+        if let Some(guessed) = guessed
+            && origin::may_be_misread(&report)
+        {
+            let second = self.with_valid_values(&guessed, target);
+            if second.failure().is_none() || self.excused(&second, document).is_some() {
+                return origin::skip(report, MISREAD);
+            }
+        }
+        report
+    }
+
+    /// The skip for a failure that is not the provider's.
+    fn excused(self, report: &Report, document: &Document) -> Option<Report> {
+        let checks = self.checks.resources.get(self.type_name);
+        let departures = document.departures(self.type_name);
+        let progress = |run: &Report| run.verdicts().count();
+        let runs = || report.as_stated.as_deref().into_iter().chain([report]);
+        // The mock on which the test has failed earlier may only have misread the operations.
+        let furthest = runs().map(progress).max()?;
+        runs()
+            .filter(|run| progress(run) == furthest && !origin::is_inexcusable(run))
+            .find_map(|run| {
+                let excuse = origin::excuse(run, departures)
+                    .or_else(|| origin::of_expressions(&checks?.expressions))?;
+                let mut skip = origin::skip(run.clone(), &excuse);
+                skip.statements.clone_from(&report.statements);
+                Some(skip)
+            })
+    }
+
+    fn on_either_mock(self, document: &Document, target: Target<'_>) -> Report {
         let mut statements = document.statements(self.type_name);
         let blocker = statements.iter().find(|one| one.blocks_others);
         let (obstacle, as_stated) = match blocker {
@@ -97,10 +156,7 @@ impl<'a> Test<'a> {
         for statement in &mut statements {
             statement.obstacle = statement.obstacle.take().or(obstacle.clone());
         }
-        let document = document.following(&[]);
-        let report = self.block_on(async |case| self.with_mock(case, &document, target).await);
-        let mut report =
-            crate::expressions::judge(report, self.checks.resources.get(self.type_name));
+        let mut report = self.with_valid_values(&document.following(&[]), target);
         // A wrong id finds nothing on the mock that knows only the document, which hides the worse result.
         if let Some(stated) = &as_stated
             && stated.is_harmful
@@ -116,8 +172,21 @@ impl<'a> Test<'a> {
     /// Runs it only on a mock that follows the mapping.
     #[doc(hidden)]
     pub fn as_stated(self, document: &Document, target: Target<'_>) -> Report {
-        let document = document.following(&[self.type_name]);
-        self.block_on(async |case| self.with_mock(case, &document, target).await)
+        self.with_valid_values(&document.following(&[self.type_name]), target)
+    }
+
+    fn with_valid_values(self, document: &Document, target: Target<'_>) -> Report {
+        let run = |inputs: &Inputs| {
+            self.block_on(async |_| self.with_mock(inputs, document, target).await)
+        };
+        let inputs = Inputs {
+            case: (self.cases.resources.get(self.type_name).cloned()).unwrap_or_default(),
+            checks: self.checks.resources.get(self.type_name).cloned(),
+        };
+        match self.overrides {
+            Some(overrides) => amend::until_valid(inputs, overrides, run),
+            None => run(&inputs),
+        }
     }
 
     /// Runs it on the server that the provider's environment variables select, and destroys what it creates.
@@ -144,13 +213,13 @@ impl<'a> Test<'a> {
     /// The mock makes up the foreign object, so only harm to it counts. After any other failure, the test runs without it.
     async fn with_mock(
         self,
-        case: &Case,
+        Inputs { case, checks }: &Inputs,
         document: &Document,
         target: Target<'_>,
     ) -> Result<Report, Box<dyn Error>> {
         let shared = Setup::start(self.cases, case, document).await?;
         shared.mock.add_foreign_object();
-        let report = self.with_setup(shared, target).await?;
+        let report = self.with_setup(shared, checks.as_ref(), target).await?;
         let may_be_its_doing = |(_, failure): (_, &Failure)| {
             matches!(
                 failure.cause,
@@ -164,14 +233,20 @@ impl<'a> Test<'a> {
             return Ok(report);
         }
         let alone = Setup::start(self.cases, case, document).await?;
-        self.with_setup(alone, target).await
+        self.with_setup(alone, checks.as_ref(), target).await
     }
 
-    async fn with_setup(self, setup: Setup, target: Target<'_>) -> Result<Report, Box<dyn Error>> {
+    async fn with_setup(
+        self,
+        setup: Setup,
+        checks: Option<&ResourceChecks>,
+        target: Target<'_>,
+    ) -> Result<Report, Box<dyn Error>> {
         let Setup { mock, block, case } = setup;
+        mock.trace(self.type_name);
         let subject = Subject {
             case: &case,
-            checks: self.checks.resources.get(self.type_name),
+            checks,
             mock: Some(&mock),
         };
         let mut core = match target {

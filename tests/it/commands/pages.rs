@@ -210,7 +210,7 @@ fn the_mock_refuses_an_example_that_is_only_valid_for_terraform() {
     );
     assert_has(
         &project.text("test"),
-        &[path, "body/limits", "1 wrong\n2 passed"],
+        &[path, "body/limits", "1 wrong\n", "\n2 passed"],
     );
     assert_has(&failure(&project, "test --strict"), &["1 wrong"]);
 }

@@ -215,7 +215,7 @@ fn the_tests_of_a_crate_follow_the_mapping_too() {
     let report = test.on_mock(&document, target);
     assert_eq!((report.failure(), report.followed().len()), (None, 2));
     let unaided = test.on_mock(&document.following(&[]), target);
-    assert!(unaided.failure().is_some(), "{unaided:?}");
+    assert!(unaided.outcome.skipped.is_some(), "{unaided:?}");
 }
 
 #[tokio::test]

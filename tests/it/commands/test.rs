@@ -37,7 +37,7 @@ fn each_attribute_gets_a_test_that_finds_what_the_small_configuration_misses() {
 
     project.write(
         "mapping.yaml",
-        "resources: {barn: {attributes: {roof.pitch: {type: json}}}}",
+        "resources: {barn: {attributes: {roof.pitch: {type: string}}}}",
     );
     project.text("test barn");
     let output = project.output("test barn --attributes=2", 1);

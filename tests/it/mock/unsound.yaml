@@ -27,7 +27,7 @@ paths:
       responses: {"204": {description: Done.}}
   /tubs:
     post:
-      requestBody: {content: {application/json: {schema: {type: object, required: [row], properties: {name: *text, row: {type: integer, not: {const: 1}}}}}}}
+      requestBody: {content: {application/json: {schema: {type: object, required: [row], minProperties: 3, properties: {name: *text, row: {type: integer}}}}}}
       responses: {"200": {description: Done., content: {application/json: {schema: *object}}}}
   /tubs/{id}:
     get:

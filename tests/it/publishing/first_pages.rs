@@ -101,5 +101,5 @@ fn gen_test_accepts_examples_that_leave_arguments_to_the_provider_block() {
 #[test]
 fn gen_test_accepts_the_examples() {
     let text = Project::new(DOCUMENT).text("test");
-    assert_has(&text, &[" 0 only validated, 0 wrong\n4 passed"]);
+    assert_has(&text, &[" 0 only validated, 0 wrong\n", "\n4 passed"]);
 }

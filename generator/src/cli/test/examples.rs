@@ -59,11 +59,13 @@ pub fn check(
     Ok(Checked(all.into_iter().zip(verdicts).collect()))
 }
 
-/// The resources that the mock cannot create.
+/// The resources that the mock cannot create from generated values.
 fn untestable<'a>(model: &'a Provider, reports: &Reports) -> BTreeSet<&'a str> {
     let all = model.resources.iter();
     let untestable = all.filter(|(name, one)| match reports.get(*name) {
-        Some(report) => report.outcome.steps.get(&Step::Create) != Some(&Passed),
+        Some(report) => {
+            report.has_amended_create || report.outcome.steps.get(&Step::Create) != Some(&Passed)
+        }
         None => !one.hooks.is_empty(),
     });
     untestable.map(|(name, _)| name.as_str()).collect()

@@ -6,11 +6,6 @@ use crate::openapi::Api;
 use crate::report::Analysis;
 use crate::source::{Position, property_path};
 
-pub fn sent_object(analysis: &Analysis, call: &Operation) -> Option<Position> {
-    let body = analysis.documented(call)?.body()?.schema.as_ref()?;
-    below(&analysis.api, body, &call.wraps)
-}
-
 /// The schema at a property name or a JSON Pointer.
 pub fn below(api: &Api, schema: &Position, path: &str) -> Option<Position> {
     let mut steps = property_path::steps(&crate::mock_steps::pointer(path));

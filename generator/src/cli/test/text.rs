@@ -7,6 +7,9 @@ use crate::report::one_line;
 use std::collections::BTreeMap;
 use tfsdk_acceptance::{Cause, Check, Report, Step, Verdict};
 
+pub const LIMIT_OF_A_PASS: &str = "\nA pass does not prove that the real API behaves as its document says. \
+    Next: gen test --live URL --dry-run";
+
 pub fn table(reports: &Reports, found: &Found) -> String {
     let steps = Step::ALL.iter().map(Step::to_string);
     let has_column = |check: &&Check| {

@@ -33,7 +33,10 @@ pub fn exchanges<'a>(
 fn input(request: &Request, step: &Step) -> Option<Value> {
     let template = Route::of_name(&step.operation)?;
     let values = template.capture(request.relative_path())?;
-    if !std::ptr::eq(request.document.operation(&step.operation)?, request.route) {
+    if !request
+        .document
+        .is_operation(&step.operation, request.route)
+    {
         return None;
     }
     let names = template.parameters.iter();

@@ -18,6 +18,7 @@ impl<D: Driver> Lifecycle<'_, D> {
         without.retain(|name, _| !arguments.contains_key(name));
         let [with, without] = [with, without].map(Json::from);
         if !(self.driver.is_valid(&with).await && self.driver.is_valid(&without).await) {
+            self.has_invalid_removal = true;
             return not_applicable("the other arguments require or exclude it");
         }
         let names: Vec<_> = arguments.keys().map(|name| format!("`{name}`")).collect();

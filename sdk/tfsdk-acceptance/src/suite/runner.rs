@@ -103,8 +103,7 @@ impl Suite<'static> {
             if is_missing && !is_forced {
                 return Some("needs Terraform".to_owned());
             }
-            self.with_terraform(type_name);
-            None
+            self.with_terraform(type_name)
         })
     }
 
