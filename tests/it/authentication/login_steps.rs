@@ -97,6 +97,20 @@ async fn an_output_follows_its_cookie_and_may_be_url_encoded() {
 }
 
 #[tokio::test]
+async fn a_cookie_may_be_named_by_its_start_and_a_header_may_have_the_endpoint() {
+    let (_, api, created) = start(
+        "call: POST /form, outputs: {session: 'cookie:sid', csrf: 'cookie:xs*'}, \
+         send: {headers: {X-CSRF: '{csrf}', Referer: '{endpoint}/'}}",
+    )
+    .await;
+    created.unwrap();
+    let sent = &api.take_requests()[1];
+    assert_eq!(sent.header("x-csrf"), "second%3D");
+    assert_eq!(sent.header("referer"), format!("{}/", api.url));
+    assert_eq!(sent.header("cookie"), "sid=session-of-ada; xsrf=second%3D");
+}
+
+#[tokio::test]
 async fn a_step_after_the_credentials_may_fetch_a_plain_token() {
     let all = requests(
         "steps: [{call: POST /form, outputs: {session: 'cookie:sid'}}, {call: 'GET /plain?user={username}', token: ''}], \

@@ -412,6 +412,12 @@ fn status(
             placeholders.set("username", username.concat());
             placeholders.set("password", password.concat());
         }
+        // Some APIs demand their own URL in `Referer` or `Origin`.
+        if extensions.login_of(declared.name()).is_some()
+            && let Ok(endpoint) = servers.endpoint()
+        {
+            placeholders.set("endpoint", endpoint.origin());
+        }
         let address = match grant.address {
             None if is_login => servers.login_address(grant.default_address),
             _ => servers.token_address(grant, extensions.discovery_of(declared.name())),

@@ -59,7 +59,7 @@ impl Jar {
     /// The cookies with these `names` of the origin that has responded last. Those of an identity provider, which an
     /// earlier step has asked, are not for the API.
     pub(super) fn returned(&self, names: &[&str]) -> Vec<&Cookie> {
-        let is_named = |name: &str| names.contains(&ALL) || names.contains(&name);
+        let is_named = |name: &str| names.iter().any(|pattern| matches(pattern, name));
         let own = self.cookies.iter().filter(|one| one.origin == self.origin);
         own.filter(|one| is_named(&one.name)).collect()
     }
@@ -72,6 +72,14 @@ impl Jar {
 
     pub(super) fn values(&self) -> impl Iterator<Item = &str> {
         self.cookies.iter().map(|one| one.value.trim_matches('"'))
+    }
+}
+
+/// `csrf*` stands for a name that differs between servers, such as `csrf_443`.
+fn matches(pattern: &str, name: &str) -> bool {
+    match pattern.strip_suffix(ALL) {
+        Some(start) => name.starts_with(start),
+        None => name == pattern,
     }
 }
 

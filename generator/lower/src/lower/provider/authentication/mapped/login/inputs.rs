@@ -1,4 +1,4 @@
-//! Makes the placeholders of a login its inputs, except those for earlier outputs and server variables.
+//! Makes the placeholders of a login its inputs, except those for earlier outputs, server variables and `endpoint`.
 //!
 //! | The templates have | The provider block gets |
 //! | --- | --- |
@@ -131,7 +131,9 @@ impl Entry<'_> {
     fn is_variable(&self, name: &str) -> bool {
         let mut variables = self.api.servers.iter().flat_map(|server| &server.variables);
         let endpoint = self.mapping.provider.endpoint.as_deref();
-        variables.any(|variable| naming::attribute(&variable.name).is_ok_and(|own| own == name))
+        name == "endpoint"
+            || variables
+                .any(|variable| naming::attribute(&variable.name).is_ok_and(|own| own == name))
             || placeholders(endpoint.unwrap_or_default()).any(|variable| variable == name)
     }
 }

@@ -82,7 +82,7 @@ impl Entry<'_> {
                     report(
                         position,
                         "`cookie:*` is not one value",
-                        "name the cookie, or let all go back as they are",
+                        "name the cookie, or its start as in `cookie:csrf*`, or let all go back as they are",
                         sink,
                     );
                 }
