@@ -79,7 +79,7 @@ fn unset_key(
         return None;
     }
     let message = format!(
-        "`{key}` looks for the object by {}, which may have no value then; compare a required argument under `where`",
+        "`{key}` looks for the object by {}, so the provider fails for a configuration without that value; make it `required`, or compare a required argument under `where`",
         listed(&compared)
     );
     Some(finding(subject, Kind::ObjectMissed, key, message))
