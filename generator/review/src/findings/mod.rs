@@ -7,6 +7,7 @@
 //! | What is a question, and which resources share it? | `question`, `entry` |
 //! | Which come from the document, beside those of `crate::audit`? | `checks` |
 //! | Which come from the model's doubts and candidates, or from diagnostics? | `doubts`, `diagnostics` |
+//! | Does each request of the mapping do what its line promises? | `stated_requests` |
 //! | Which values may be secrets? | `secrets` |
 //! | Which tasks does nothing poll? | `tasks` |
 //! | What may be wrong with the provider's credentials? | `provider`, `prefix` |
@@ -24,6 +25,7 @@ mod provider;
 mod question;
 mod repairs;
 mod secrets;
+mod stated_requests;
 mod tasks;
 
 pub use doubts::would_orphan;
@@ -128,7 +130,10 @@ fn of_types(
     for (type_name, resource) in model.resources.iter().filter(|(name, _)| is_wanted(name)) {
         let subject = Subject::new(&audit, type_name, resource, checks::DEEPEST);
         let entry = mapping.resources.get(model.entry_of(type_name));
-        let findings = subject.iter().flat_map(|one| checks::findings(one, entry));
+        let findings = subject.iter().flat_map(|one| {
+            let of_mapping = entry.map(|entry| stated_requests::check(one, entry));
+            checks::findings(one, of_mapping.unwrap_or_default())
+        });
         let findings = findings.chain(subject.iter().flat_map(secrets::findings));
         let findings = findings.filter(|one| question::is_asked(model, one));
         let mut own =

@@ -14,7 +14,7 @@
 //! | Can the update change what it is sent for, and does it send too much? | `updates`, `exact_writes` |
 //! | Is an object replaced although the API can update it? | `replacements`, `setters`, `element_requests` |
 //! | When is the object ready, and when is it gone? | `waits`, `states` |
-//! | Does each line of the mapping do what it promises? | `effects`, `stated_requests`, `further_requests` |
+//! | Does each line of the mapping do what it promises? | `effects`, `further_requests` |
 //! | Do the document's own examples fit? | `examples` |
 //! | What do names and descriptions mean to these checks? | `words` |
 
@@ -35,7 +35,6 @@ mod samples;
 mod scopes;
 mod setters;
 mod shared_lists;
-mod stated_requests;
 mod states;
 mod updates;
 mod waits;
@@ -43,7 +42,6 @@ mod words;
 
 use crate::audit::subject::Subject;
 use crate::audit::{CERTAIN, Check, Finding, Kind};
-use crate::mapping::ResourceMapping;
 
 const ADVISORY: &[Check] = &[
     keys::check,
@@ -68,15 +66,11 @@ const ADVISORY: &[Check] = &[
 /// Deeper attributes are mostly copies of other objects.
 pub const DEEPEST: usize = 5;
 
-/// The findings of a resource, including the certain ones, the worst first.
-pub fn findings(subject: &Subject<'_>, entry: Option<&ResourceMapping>) -> Vec<Finding> {
+/// The findings of a resource, including the certain ones and those `of_mapping`, the worst first.
+pub fn findings(subject: &Subject<'_>, of_mapping: Vec<Finding>) -> Vec<Finding> {
     let checks = CERTAIN.iter().chain(ADVISORY);
     let mut found = Vec::from_iter(checks.flat_map(|check| check(subject)));
-    found.extend(
-        entry
-            .into_iter()
-            .flat_map(|entry| stated_requests::check(subject, entry)),
-    );
+    found.extend(of_mapping);
     found.sort_by_cached_key(|finding| (finding.kind, finding.subject.clone()));
     found.dedup_by(|finding, other| finding.id() == other.id());
     // The envelope is the cause.

@@ -25,6 +25,7 @@ use crate::source::Position;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// The kind of type that has the attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -206,7 +207,8 @@ impl<'a> Rules<'a> {
                     "match",
                     "no object that `type: reference` converts",
                     format!(
-                        "match arguments that are objects with `{key}`; if `{key}` has several types, add `where: {{properties: {key}}}`"
+                        "match arguments that are objects with `{key}`; if `{key}` has several types, add {}",
+                        Suggestion::at(["where"]).set("properties", key)
                     ),
                 ),
                 Reach::Conditions => (

@@ -1,4 +1,4 @@
-//! Does each request that the mapping states do what its line promises? `effects` asks that of each argument.
+//! Does each request that the mapping states do what its line promises? `checks/effects` asks that of each argument.
 //!
 //! | The line | promises | but |
 //! | --- | --- | --- |
