@@ -146,7 +146,7 @@ async fn another_host_never_gets_the_usual_credentials_in_the_place_of_its_own()
     ];
     let home = Mock::start(|_| answer(200, "")).await;
     let parks = Mock::start(|_| answer(200, "")).await;
-    let mut settings = client(&home).settings;
+    let mut settings = client(&home).settings.clone();
     settings.authenticator = signing_in(SCHEMES, &Value::object([("key", "k".into())]), &|_| None);
     settings.servers.insert(
         "parks",
@@ -198,7 +198,7 @@ fn with_tokens(api: &Mock, tokens: &Mock) -> Client {
         ("secret", "hush".into()),
         ("token_url", tokens.address.as_str().into()),
     ]);
-    let mut settings = client(api).settings;
+    let mut settings = client(api).settings.clone();
     settings.authenticator = signing_in(SCHEMES, &config, &|_| None);
     settings
         .headers
