@@ -42,11 +42,13 @@ pub(crate) struct Retry {
 
 /// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
 /// secret: text that may contain one is masked before it gets here.
+///
+/// Its rare parts are behind thin pointers, because nearly every `Result` has room for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Failure {
     text: String,
     /// Applies unless a caller that knows the operation gives better advice.
-    default_advice: Option<Box<str>>,
+    default_advice: Option<Arc<String>>,
     for_maintainer: Option<Box<str>>,
     attribute: Option<Box<AttributePath>>,
     /// The status of the error response.
@@ -293,7 +295,7 @@ impl Failure {
     /// Sets the advice that ends the message unless [`Self::advise`] is called later.
     #[must_use]
     pub(crate) fn or_advise(mut self, advice: &str) -> Self {
-        self.default_advice = Some(advice.into());
+        self.default_advice = Some(Arc::new(advice.to_owned()));
         self
     }
 
