@@ -126,7 +126,7 @@ fn a_reference_that_fits_nothing_is_an_error() {
         ),
         (
             RULE.replace("reference", "reference(uuid)"),
-            "settings do not apply",
+            "objects with `uuid`",
         ),
         (
             mapping(4, "attributes: {site: {type: reference(uuid)}}"),

@@ -43,7 +43,8 @@ fn place_last(
     shape: Shape,
     child_shape: Shape,
 ) -> Option<Placed> {
-    let used: usize = before.iter().map(|text| columns(text)).sum();
+    let closing_line = closing_line(&before[0]);
+    let used = closing_line.map_or_else(|| before.iter().map(|text| columns(text)).sum(), columns);
     let limit = if count == 1 {
         shape.width
     } else {
@@ -55,23 +56,26 @@ fn place_last(
         let shape = child_shape.sub_width(shape.rhs_overhead())?;
         super::rewrite(last, shape)
     };
-    let overflowed = if one_line {
-        shape
-            .offset_left(used)
-            .and_then(|shape| super::rewrite(last, shape))
-    } else {
-        None
+    let overflow_in = |shape: Shape| super::rewrite(last, shape.offset_left(used)?);
+    let overflowed = match closing_line {
+        Some(_) => overflow_in(child_shape),
+        None if one_line => overflow_in(shape),
+        None => None,
     };
     let Some(text) = overflowed else {
+        let text = match closing_line {
+            Some(_) => super::rewrite(last, child_shape),
+            None => own_line(),
+        };
         return Some(Placed {
-            text: own_line()?,
+            text: text?,
             chain: Placement::Vertical,
         });
     };
     let fits = first_line_width(&text) <= budget;
     let lines = text.lines().count();
     let chain = |fits: bool| {
-        if fits {
+        if fits && one_line {
             Placement::OneLine
         } else {
             Placement::Vertical
@@ -80,7 +84,7 @@ fn place_last(
     if fits && lines >= 5 {
         return Some(Placed {
             text,
-            chain: Placement::OneLine,
+            chain: chain(fits),
         });
     }
     match own_line() {
@@ -93,4 +97,11 @@ fn place_last(
             chain: chain(fits),
         }),
     }
+}
+
+/// The last line of `root`, if it only closes delimiters. rustfmt then lays out the last call as if it followed them.
+fn closing_line(root: &str) -> Option<&str> {
+    let (_, last) = root.rsplit_once('\n')?;
+    let only_closes = last.trim().chars().all(|sign| matches!(sign, ')' | ']'));
+    only_closes.then_some(last)
 }

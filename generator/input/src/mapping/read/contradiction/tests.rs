@@ -148,6 +148,9 @@ fn words_of_resources_and_calls() {
             ("{call: POST /a, flow: password}", "call", "flow"),
             ("{call: POST /a, scopes: [b]}", "call", "scopes"),
             ("{call: POST /a, client_in: body}", "call", "client_in"),
+            ("{steps: [], flow: password}", "steps", "flow"),
+            ("{steps: [], scopes: [b]}", "steps", "scopes"),
+            ("{steps: [], client_in: body}", "steps", "client_in"),
         ],
     );
 }
