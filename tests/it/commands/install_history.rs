@@ -46,8 +46,8 @@ fn a_formatter_may_change_the_white_space_of_the_lock_and_nothing_else() {
     let lock = project.read(LOCK);
     let (comments, model) = lock.split_at(lock.find("format_version").unwrap());
     let wider = model.lines().map(|line| {
-        let depth = line.len() - line.trim_start().len();
-        format!("{}{line}\n", if depth > 0 { "  " } else { "" })
+        let is_nested = line.starts_with([' ', '-']);
+        format!("{}{line}\n", if is_nested { "  " } else { "" })
     });
     for text in [
         format!("{comments}\n{model}\n\n"),
@@ -122,6 +122,8 @@ fn versions(project: &Project) -> Vec<String> {
     let commands = ["model", "init --print", "provider --print --sdk 0.1"];
     let version = |command| {
         let text = project.text(command);
+        // Dependabot's file has a version too.
+        let text = text.replace("version: 2\nupdates:", "");
         let mut values = text.lines().filter_map(|line| {
             let line = line.strip_prefix("mapping_").unwrap_or(line);
             line.strip_prefix("version: ")?.split(' ').next()

@@ -91,6 +91,15 @@ impl Tracked<'_> {
     }
 }
 
+/// `key` is empty unless the rule names one.
+fn reference_help(key: &str) -> String {
+    let key = if key.is_empty() { "id" } else { key };
+    let condition = Suggestion::at(["where"]).set("properties", key);
+    format!(
+        "match arguments that are objects with `{key}`; if `{key}` has several types, add {condition}"
+    )
+}
+
 /// All rules of a run.
 pub struct Rules<'a> {
     api: &'a Api,
@@ -205,11 +214,8 @@ impl<'a> Rules<'a> {
                 ),
                 Reach::Conditions if let Some(key) = rule.settings.reference_key() => (
                     "match",
-                    "no object that `type: reference` converts",
-                    format!(
-                        "match arguments that are objects with `{key}`; if `{key}` has several types, add {}",
-                        Suggestion::at(["where"]).set("properties", key)
-                    ),
+                    "no object that can become a reference",
+                    reference_help(key),
                 ),
                 Reach::Conditions => (
                     "match",
