@@ -14,6 +14,7 @@ use crate::lower::overrides::{renaming, retype};
 use crate::mapping::{AttributeMapping, Rule, combine};
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence};
 use std::rc::Rc;
+use tfsdk_conventions::suggestion::Suggestion;
 
 fn may_correct(entry: &AttributeMapping) -> bool {
     entry.is_undocumented() || entry.reference_key().is_some() || entry.stated_type().is_some()
@@ -121,6 +122,15 @@ impl Settings<'_> {
             corrections.types.insert(address.clone(), retyped);
         }
     }
+}
+
+/// For a rule that has made no reference. `key` is empty unless the rule names one.
+pub(super) fn reference_help(key: &str) -> String {
+    let key = if key.is_empty() { "id" } else { key };
+    let condition = Suggestion::at(["where"]).set("properties", key);
+    format!(
+        "match arguments that are objects with `{key}`; if `{key}` has several types, add {condition}"
+    )
 }
 
 /// Finds the object attribute that `address` means, as `site` or `site_id`, and returns its address and the reference.

@@ -25,7 +25,6 @@ use crate::source::Position;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use tfsdk_conventions::suggestion::Suggestion;
 
 /// The kind of type that has the attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,15 +88,6 @@ impl Tracked<'_> {
         }
         holds
     }
-}
-
-/// `key` is empty unless the rule names one.
-fn reference_help(key: &str) -> String {
-    let key = if key.is_empty() { "id" } else { key };
-    let condition = Suggestion::at(["where"]).set("properties", key);
-    format!(
-        "match arguments that are objects with `{key}`; if `{key}` has several types, add {condition}"
-    )
 }
 
 /// All rules of a run.
@@ -215,7 +205,7 @@ impl<'a> Rules<'a> {
                 Reach::Conditions if let Some(key) = rule.settings.reference_key() => (
                     "match",
                     "no object that can become a reference",
-                    reference_help(key),
+                    corrections::reference_help(key),
                 ),
                 Reach::Conditions => (
                     "match",
