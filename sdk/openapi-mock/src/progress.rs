@@ -141,9 +141,9 @@ impl States {
             return Polled::Succeeding;
         };
         let name = at.rsplit('/').next().unwrap_or_default();
-        let sign = match value.as_str().filter(|_| name != "error") {
-            Some(state) => format!("`{name}` is `{state}`"),
-            None => format!("`{name}` has a value"),
+        let sign = match value.as_str() {
+            Some(state) if name != "error" => format!("`{name}` is `{state}`"),
+            _ => format!("`{name}` has a value"),
         };
         match self.has_shown_failure {
             true => Polled::PastFailure(sign),

@@ -123,7 +123,9 @@ impl Entry<'_> {
             json_pointer::normalize(written),
             self.stated.position.child("token"),
         );
-        if let Some(operation) = operation.filter(|_| !pointer.is_empty()) {
+        if let Some(operation) = operation
+            && !pointer.is_empty()
+        {
             let response = (operation, operation.success());
             response_property::report(
                 self.api,

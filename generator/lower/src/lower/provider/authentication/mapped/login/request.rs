@@ -30,11 +30,12 @@ pub fn operation<'a>(api: &'a Api, call: &str) -> Option<&'a Operation> {
     let call = call.split('?').next().unwrap_or_default();
     let mut operations = api.operations.iter();
     let exact = operations.clone().find(|one| is_called(call, one));
-    exact.or_else(|| {
-        let (method, path) = call.split_once(' ').filter(|_| call.contains('{'))?;
-        operations
-            .find(|one| one.method.as_str() == method && infer::key(&one.path) == infer::key(path))
-    })
+    if exact.is_some() || !call.contains('{') {
+        return exact;
+    }
+    let (method, path) = call.split_once(' ')?;
+    operations
+        .find(|one| one.method.as_str() == method && infer::key(&one.path) == infer::key(path))
 }
 
 impl<'a> Entry<'a> {
@@ -266,7 +267,9 @@ impl<'a> Entry<'a> {
             return written.to_owned();
         }
         let pointer = self.pointer(written, call);
-        if let Some(operation) = call.operation.filter(|_| !call.stated.undocumented) {
+        if let Some(operation) = call.operation
+            && !call.stated.undocumented
+        {
             let response = (operation, operation.success());
             response_property::report(
                 self.api,
