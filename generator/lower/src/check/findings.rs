@@ -139,7 +139,7 @@ impl<'a> Findings<'a> {
         let mut diagnostic = match (entry, resource, &self.main_operation) {
             (Some((name, entry)), _, _) => diagnostic
                 .at(&entry.position.child(key), "configured here")
-                .help(help_for_entry(name, key)),
+                .help(help_for_entry(name, entry, key)),
             (None, Some(resource), _) => diagnostic
                 .at(&resource.position.child(key), "configured here")
                 .help(help_without_entry(short_name, address, key)),
@@ -177,12 +177,15 @@ fn entry<'m>(
         .map(|(name, entry)| (name.as_str(), entry))
 }
 
-fn help_for_entry(name: &str, key: &str) -> String {
+fn help_for_entry(name: &str, entry: &AttributeMapping, key: &str) -> String {
+    const IN_PLACE: &str =
+        "to update it in place, name an operation that accepts it under `update` or `then`";
+    let is_written = entry.written.iter().any(|(written, _)| &**written == key);
     match key {
-        "replace" => format!(
-            "remove `replace` from the entry of `{name}`; to update it in place, name an \
-             operation that accepts it under `update` or `then`"
-        ),
+        "replace" if is_written => {
+            format!("remove `replace` from the entry of `{name}`; {IN_PLACE}")
+        }
+        "replace" => format!("add `replace: true` to the entry of `{name}`; {IN_PLACE}"),
         "default" => {
             format!("give `{name}` another `default`, or the value `server` to let the API choose")
         }

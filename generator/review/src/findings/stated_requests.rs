@@ -6,14 +6,16 @@
 //! | `where` | to find the object | the compared attributes may have no value |
 //! | `gone` | to notice a deletion | any response with that status counts as one |
 //! | the only `then` that `sets` a value | a step that follows | it is sent only if users configure that value |
+//! | `wait` | one more wait | it replaces the wait after a delete |
 //! | an update's template | an update in place | it lacks arguments that the operation accepts, which now replace the object |
 
+use super::checks::slow_deletion;
 use crate::audit::finding::listed;
 use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind};
 use crate::fit::Role;
 use crate::mapping::ResourceMapping;
-use crate::model::{OnConflict, Operation, Presence};
+use crate::model::{LifeStep, OnConflict, Operation, Presence};
 
 /// The runtime confirms a 403 by the list.
 const STATUSES_OF_ABSENCE: [u16; 3] = [403, 404, 410];
@@ -37,6 +39,7 @@ pub fn check(subject: &Subject<'_>, entry: &ResourceMapping) -> Vec<Finding> {
     if !entry.then.is_empty() {
         found.extend(optional_steps(subject));
     }
+    found.extend(lost_delete_wait(subject, entry));
     found.extend(partial_template(subject, entry));
     found
 }
@@ -123,6 +126,20 @@ fn optional_steps(subject: &Subject<'_>) -> Vec<Finding> {
         })
     });
     found.collect()
+}
+
+/// `wait: none` states that nothing is awaited.
+fn lost_delete_wait(subject: &Subject<'_>, entry: &ResourceMapping) -> Option<Finding> {
+    let is_stated = !entry.waiting.waits.as_ref()?.is_empty();
+    let mut waits = subject.resource.waiting.waits.iter();
+    if !is_stated || waits.any(|wait| wait.after.contains(&LifeStep::Delete)) {
+        return None;
+    }
+    let message = format!(
+        "{}, but `wait` replaces the inferred waits, so a destroy ends before the object is gone; add `{{after: [delete]}}` to its list",
+        slow_deletion(subject)?
+    );
+    Some(finding(subject, Kind::RequestSkipped, "wait", message))
 }
 
 fn partial_template(subject: &Subject<'_>, entry: &ResourceMapping) -> Option<Finding> {

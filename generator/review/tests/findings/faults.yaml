@@ -456,6 +456,17 @@ faults:
       security: [{token: []}]
       components: {securitySchemes: {token: {type: http, scheme: bearer}}}
       paths: {/kilns: {get: {security: [], responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}}}
+  - id: request.skipped/wait
+    mapping: {version: 7, resources: {kiln: {wait: &ready {field: state, done: [active], fail: [failed]}}}}
+    properties: &deleting {state: {type: string, readOnly: true, enum: [creating, active, failed, deleting]}}
+  - mapping: {version: 7, resources: {kiln: {wait: [*ready, {after: [delete]}]}}}
+    properties: *deleting
+  - id: request.skipped/wait
+    mapping: {version: 7, resources: {kiln: {wait: *ready}}}
+    properties: &lasting {state: {type: string, readOnly: true, enum: [creating, active, failed]}}
+    patch: {paths: {"/kilns/{id}": {delete: {responses: {"202": {description: Accepted}}}}}}
+  - mapping: {version: 7, resources: {kiln: {wait: *ready}}}
+    properties: *lasting
   - id: request.skipped/verdict
     mapping: {version: 7, resources: {kiln: {then: [&approve {call: "POST /kilns/{id}/approve", sets: {verdict: approved}}]}}}
     properties: &verdict {verdict: {type: string, readOnly: true}}

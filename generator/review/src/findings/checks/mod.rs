@@ -40,6 +40,8 @@ mod updates;
 mod waits;
 mod words;
 
+pub use states::slow_deletion;
+
 use crate::audit::subject::Subject;
 use crate::audit::{CERTAIN, Check, Finding, Kind};
 

@@ -6,7 +6,7 @@ use crate::audit::subject::{Member, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::lexicon::deletion::{Actions, Mention};
-use crate::lexicon::states::{self, Endings, States};
+use crate::lexicon::states::{self, Endings, State, States};
 use crate::model::{self, Literal, Presence, Sign};
 use crate::source::Position;
 use tfsdk_conventions::id;
@@ -24,16 +24,28 @@ pub struct Status<'a> {
 }
 
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
-    let statuses = Vec::from_iter(
-        subject
-            .members
-            .iter()
-            .filter_map(|one| status(subject, one)),
-    );
+    let statuses = statuses(subject);
     let after_delete = statuses.iter().find_map(|status| gone(subject, status));
     let mut found = waits::check(subject, &statuses);
     found.extend(after_delete.or_else(|| flagged(subject)));
     found
+}
+
+/// How the document shows that a deletion takes time, if it does.
+pub fn slow_deletion(subject: &Subject<'_>) -> Option<String> {
+    let delete = subject.step(Role::Delete)?.documented;
+    if delete.responses.iter().any(|one| one.status == "202") {
+        return Some(format!("`{}` may return 202", delete.call()));
+    }
+    statuses(subject).iter().find_map(|status| {
+        let value = status.states.those(&[State::Deleting]).pop()?;
+        Some(format!("`{}` may be `{value}`", status.address))
+    })
+}
+
+fn statuses<'a>(subject: &'a Subject<'_>) -> Vec<Status<'a>> {
+    let members = subject.members.iter();
+    members.filter_map(|one| status(subject, one)).collect()
 }
 
 fn status<'a>(subject: &Subject<'_>, member: &'a Member<'_>) -> Option<Status<'a>> {
