@@ -1,10 +1,7 @@
 # shellcheck shell=bash
 # What a part can ask for with `needs`. Each function provides it, or says what is missing and fails.
 
-provide_programs() {
-  [[ -z ${has_programs:-} ]] || return 0
-  step "programs" .ci/install "${tools:?}"
-}
+provide_programs() { step "programs" .ci/install "${tools:?}"; }
 
 provide_root() {
   ((EUID == 0)) || { echo "This part installs software: run it as root on a disposable Debian 12 machine." >&2; return 1; }
