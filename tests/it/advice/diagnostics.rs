@@ -38,6 +38,19 @@ fn objects_that_nothing_deletes_are_forgotten() {
     );
 }
 
+#[test]
+fn an_argument_that_no_update_sends_replaces_the_object() {
+    cured(
+        &serde_yaml::from_str(include_str!(
+            "../../errors/G400-no-update-for-an-argument/openapi.yaml"
+        ))
+        .unwrap(),
+        include_str!("../../errors/G400-no-update-for-an-argument/mapping.yaml"),
+        Code::ModelInvariant,
+        "replace: true",
+    );
+}
+
 #[tokio::test]
 async fn a_delete_that_takes_a_list_of_keys_is_named() {
     let document = described(&format!("{UNDELETED}\npost /widgets/delete widgets[] -"));

@@ -6,6 +6,7 @@ use crate::mapping::{AttributeMapping, Mapping, ResourceMapping};
 use crate::model::{Kind, Literal, Operation, Provider};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
+use tfsdk_conventions::suggestion::Suggestion;
 
 /// The inputs that diagnostics about a model point into.
 #[derive(Clone, Copy, Debug)]
@@ -139,7 +140,7 @@ impl<'a> Findings<'a> {
         let mut diagnostic = match (entry, resource, &self.main_operation) {
             (Some((name, entry)), _, _) => diagnostic
                 .at(&entry.position.child(key), "configured here")
-                .help(help_for_entry(name, entry, key)),
+                .help(help_for_entry(short_name, name, entry, key)),
             (None, Some(resource), _) => diagnostic
                 .at(&resource.position.child(key), "configured here")
                 .help(help_without_entry(short_name, address, key)),
@@ -177,7 +178,7 @@ fn entry<'m>(
         .map(|(name, entry)| (name.as_str(), entry))
 }
 
-fn help_for_entry(name: &str, entry: &AttributeMapping, key: &str) -> String {
+fn help_for_entry(resource: &str, name: &str, entry: &AttributeMapping, key: &str) -> String {
     const IN_PLACE: &str =
         "to update it in place, name an operation that accepts it under `update` or `then`";
     let is_written = entry.written.iter().any(|(written, _)| &**written == key);
@@ -185,7 +186,10 @@ fn help_for_entry(name: &str, entry: &AttributeMapping, key: &str) -> String {
         "replace" if is_written => {
             format!("remove `replace` from the entry of `{name}`; {IN_PLACE}")
         }
-        "replace" => format!("add `replace: true` to the entry of `{name}`; {IN_PLACE}"),
+        "replace" => {
+            let line = Suggestion::attribute(resource, name).set(key, true);
+            format!("add {line} to the mapping; {IN_PLACE}")
+        }
         "default" => {
             format!("give `{name}` another `default`, or the value `server` to let the API choose")
         }

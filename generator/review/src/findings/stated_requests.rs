@@ -16,6 +16,7 @@ use crate::audit::{Finding, Kind};
 use crate::fit::Role;
 use crate::mapping::ResourceMapping;
 use crate::model::{LifeStep, OnConflict, Operation, Presence};
+use tfsdk_conventions::suggestion::Value;
 
 /// The runtime confirms a 403 by the list.
 const STATUSES_OF_ABSENCE: [u16; 3] = [403, 404, 410];
@@ -135,8 +136,9 @@ fn lost_delete_wait(subject: &Subject<'_>, entry: &ResourceMapping) -> Option<Fi
     if !is_stated || waits.any(|wait| wait.after.contains(&LifeStep::Delete)) {
         return None;
     }
+    let wait = Value::object([("after", Value::list(["delete"]))]);
     let message = format!(
-        "{}, but `wait` replaces the inferred waits, so a destroy ends before the object is gone; add `{{after: [delete]}}` to its list",
+        "{}, but `wait` replaces the inferred waits, so a destroy ends before the object is gone; add `{wait}` to its list",
         slow_deletion(subject)?
     );
     Some(finding(subject, Kind::RequestSkipped, "wait", message))
