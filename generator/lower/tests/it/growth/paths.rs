@@ -168,6 +168,33 @@ fn a_locked_delete_that_may_reach_another_object_stops_until_the_mapping_decides
     }
 }
 
+/// Boats whose create takes a pier in its query. The read does too, and may require it.
+fn with_pier_in_query(is_required_by_read: bool) -> String {
+    let mut document: Value =
+        serde_json::from_str(&document("DELETE /piers/{pier}/boats/{boatId}")).expect("JSON");
+    let nested = document["paths"].take();
+    let [mut boats, mut boat] =
+        ["", "/{boatId}"].map(|rest| nested[format!("/piers/{{pier}}/boats{rest}")].clone());
+    let pier = |is_required| json!([{"name": "pier", "in": "query", "required": is_required, "schema": {"type": "string"}}]);
+    boats["parameters"] = pier(true);
+    boat["parameters"] = json!([boat["parameters"][1]]);
+    boat["get"]["parameters"] = pier(is_required_by_read);
+    document["paths"] = json!({"/boats": boats, "/boats/{boatId}": boat});
+    document.to_string()
+}
+
+#[test]
+fn a_locked_delete_by_id_stays_if_the_import_id_ends_with_a_parent() {
+    for version in VERSIONS {
+        let mapping = format!("version: {version}");
+        let lock = model(&with_pier_in_query(true), &mapping, None).expect("a lock");
+        assert_eq!(lock.resources["acme_boat"].import, ["id", "pier"]);
+        let later = model(&with_pier_in_query(false), &mapping, Some(&lock)).expect("a model");
+        let delete = later.resources["acme_boat"].operations.delete.as_ref();
+        assert_eq!(delete.expect("a delete").path_parameters["boatId"], "id");
+    }
+}
+
 #[test]
 fn a_placeholder_overrules_the_lock() {
     let requests = [

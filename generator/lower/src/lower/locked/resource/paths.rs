@@ -137,9 +137,12 @@ pub fn refuse_delete(
 ) -> Option<Diagnostic> {
     let (delete, id) = (merged.operations.delete.as_ref()?, merged.import.last()?);
     let mut unlocked = inferred.operations.delete.as_ref()?.path_parameters.iter();
-    let (parameter, _) = unlocked.find(|(_, address)| inferred.import.last() == Some(address))?;
+    let (parameter, key) = unlocked.find(|(_, address)| inferred.import.last() == Some(address))?;
     let locked = delete.path_parameters.get(parameter)?;
-    let is_parent = merged.import.contains(locked);
+    // The import id of `GET /boats/{id}?pier=` ends with the parent, so its order alone does not show the key.
+    let is_path_of_read = (merged.operations.read.iter())
+        .any(|read| read.path == delete.path && read.path_parameters == delete.path_parameters);
+    let is_parent = merged.import.contains(locked) && locked != key && !is_path_of_read;
     if !is_parent || delete.inputs().any(|input| input == id) {
         return None;
     }
