@@ -68,6 +68,7 @@ resources:
       kiosk_fridges:
         list: fridges
         key: id
+    has_validating_hook: true
     live: {}
   kiosk_keg:
     remove:

@@ -54,7 +54,9 @@ pub(crate) fn until_valid(
         }
     }
     report.has_amended_create = first_create.as_ref() != report.outcome.steps.get(&Step::Create);
-    if cause(&report) == Some(Cause::InvalidConfiguration) && overrides.is_null() {
+    // The owner's overrides or hook may be what makes a configuration invalid.
+    let has_hook = inputs.checks.is_some_and(|one| one.has_validating_hook);
+    if cause(&report) == Some(Cause::InvalidConfiguration) && overrides.is_null() && !has_hook {
         report.lacks_valid_value = true;
     }
     report

@@ -77,6 +77,9 @@ pub struct ResourceChecks {
     /// The keys of its jq expressions, which the mock cannot follow.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub expressions: Vec<String>,
+    /// Whether a hook validates its configuration, and so may reject a value that the document allows.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_validating_hook: bool,
     /// Absent if a test on a real server could change objects that it did not create.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub live: Option<Live>,

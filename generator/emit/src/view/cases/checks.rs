@@ -35,6 +35,7 @@ pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
         own.data_sources
             .retain(|source, _| !finds_other_objects(provider, source, name));
         own.expressions = resource.expressions().into_keys().collect();
+        own.has_validating_hook = !resource.hooked_attributes("validate").is_empty();
         own.live = live(name, resource, case, &parents);
         checks.resources.insert(name.clone(), own);
     }
