@@ -52,6 +52,20 @@ fn a_sound_type_takes_the_same_requests_with_fix_and_few_for_each_argument() {
 }
 
 #[test]
+fn a_deletion_that_the_provider_notices_only_with_a_warning_gets_its_line() {
+    let shop = Shop::start(|call| match call.usual() {
+        (404, _) => (403, json!({"message": "forbidden"})),
+        response => response,
+    });
+    assert_eq!(shop.project.json("shelf", 0)["passed"], 1);
+    let report = shop.project.json("shelf --fix", 0);
+    assert!(
+        entry(&shop, "shelf").to_string().contains("403"),
+        "{report}"
+    );
+}
+
+#[test]
 fn the_search_is_about_the_failed_argument() {
     let shop = vans(
         &format!("{}, width: {{type: integer}}", texts(20)),

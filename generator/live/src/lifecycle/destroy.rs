@@ -78,6 +78,8 @@ impl Lifecycle<'_> {
                 Action::Create => Ok(()),
                 _ => Err(self.unexpected_plan(&plan, "after a deletion on the server")),
             });
+            self.outcome.is_absence_guessed =
+                result.is_ok() && self.fixture.terraform.has_last_read_warned();
             self.fixture.terraform.forget(&address);
             self.record(Step::Disappears, "", result.map_err(with_reads));
         }

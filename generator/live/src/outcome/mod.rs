@@ -161,6 +161,8 @@ pub struct Outcome {
     pub suspects: BTreeSet<String>,
     /// Whether the write of one argument has changed another, or some have failed without the others.
     pub has_interplay: bool,
+    /// Whether the provider has noticed the deleted object only with a warning, as after a 403 that `gone` lacks.
+    pub is_absence_guessed: bool,
     /// They do not count in trials, because no line of this resource ends them.
     pub conflicts: Vec<Conflict>,
     /// For a resource that refreshes from its list: some reads, each with the list's element.

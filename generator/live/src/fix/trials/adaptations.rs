@@ -8,9 +8,10 @@
 //! | Repeat a partial update with more arguments | `update.body: full` or `echo` |
 //! | Send an update, because the create ignored a value | That update under `then`, with `when: create` |
 //! | Leave out a response property that it first sent back | `undocumented` and `computed` for that property |
+//! | Conclude from the list that a 403 means a deleted object, and warn | `gone` |
 //!
-//! The line for the body comes from `derive`. The modules `effect` and `harmful` judge it, and ask
-//! `ends_adaptation` whether it helps.
+//! The lines for the body and for `gone` come from `derive`. The modules `effect` and `harmful` judge them, and ask
+//! `ends_adaptation` whether they help.
 
 use super::describe::describe;
 use super::{Kind, Line, Need, ResourceTest};
@@ -44,6 +45,9 @@ impl ResourceTest<'_, '_> {
 
     /// Whether `outcome` has an adaptation that the line should avoid. A line for a removal concerns only its own argument.
     fn is_adapted(&self, fix: &Fix, outcome: &Outcome) -> bool {
+        if fix.value_of("gone").is_some() {
+            return outcome.is_absence_guessed;
+        }
         let avoided = self.avoided_by(fix).iter();
         let mut occurrences = avoided.filter_map(|adaptation| outcome.adaptations.get(adaptation));
         match fix.attribute_path() {
@@ -124,8 +128,10 @@ impl ResourceTest<'_, '_> {
                 .iter()
                 .filter_map(|name| computed_attribute(name)),
         );
-        // A line that an earlier step has rejected or set aside gets no second trial.
-        let dropped = self.set_aside.iter().map(|line| &line.fix);
+        // A line that an earlier step has rejected or set aside gets no second trial, unless it had no chance.
+        let dropped = self.set_aside.iter();
+        let dropped = dropped.filter(|line| !self.may_help_now(line));
+        let dropped = dropped.map(|line| &line.fix);
         let known = Vec::from_iter(self.tried.iter().map(|tried| &tried.fix).chain(dropped));
         fixes.retain(|fix| {
             !known.contains(&fix)
@@ -133,6 +139,15 @@ impl ResourceTest<'_, '_> {
                 && fixer.can_add(self.type_name, fix)
         });
         fixes
+    }
+
+    /// Whether another line has mended the argument: a list's `clear` shows no effect while the list fails for its order.
+    fn may_help_now(&self, set_aside: &Line) -> bool {
+        let path = set_aside.fix.attribute_path();
+        let mut kept = self.best.lines.iter();
+        set_aside.kind != Kind::Advice
+            && path.is_some()
+            && kept.any(|line| line.fix.attribute_path() == path)
     }
 }
 

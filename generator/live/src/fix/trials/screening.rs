@@ -84,8 +84,10 @@ impl ResourceTest<'_, '_> {
         let has_object_failed = judged
             .failures()
             .any(|(key, _)| attribute_of(key).is_none());
+        let may_lack_gone = judged.is_absence_guessed && self.fixer.borrow().may_write();
         if suspects.is_empty()
             && !has_object_failed
+            && !may_lack_gone
             && !self.may_lack_writes()
             && self.next_candidate(&[]).is_none()
         {
