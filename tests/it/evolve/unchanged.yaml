@@ -32,6 +32,7 @@ components:
         labels: &labels {type: object, additionalProperties: *text}, metadata: {type: object, properties: {labels: *labels, by: *text}},
         owner: &part {$ref: '#/components/schemas/BriefPart'}, parts: &parts {type: array, items: *part}, rules: *parts,
         limits: {type: object, properties: {soft: {type: boolean}, most: {type: integer}, marks: *labels}}, children: *children,
+        outcome: *computed, fault: *computed, results: {type: array, readOnly: true, items: {type: object, properties: {status: *text, reason: *text}}},
         status: *computed, host: *computed, updated_at: *text, engine: {type: object, readOnly: true, properties: {power: *text}}, source: {$ref: '#/components/schemas/Monitor'}
       }
   responses:

@@ -111,6 +111,7 @@ fn shared_texts(pages: &BTreeMap<String, String>) -> BTreeSet<&str> {
         let stem = name.strip_suffix("_id").or(name.strip_suffix("_ids"));
         let is_about_key = text.to_lowercase().contains("id")
             || text.starts_with("Defaults")
+            || text.starts_with("Must ")
             || text.starts_with("If omitted")
             || text.starts_with("Changing");
         if let Some(stem) = stem.filter(|_| !is_about_key) {
