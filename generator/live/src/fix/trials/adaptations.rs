@@ -103,6 +103,7 @@ impl ResourceTest<'_, '_> {
             fixes.retain(|fix| self.ends_adaptation(fix, &trial.outcome, &self.best.outcome));
             if fixes.len() == new_lines.len() {
                 self.best = trial;
+                self.tried.retain(|tried| !fixes.contains(&tried.fix));
                 // `Presumed` keeps a line although no check has failed without it.
                 for fix in &fixes {
                     self.set_need(fix, Need::Presumed);
@@ -128,26 +129,26 @@ impl ResourceTest<'_, '_> {
                 .iter()
                 .filter_map(|name| computed_attribute(name)),
         );
-        // A line that an earlier step has rejected or set aside gets no second trial, unless it had no chance.
-        let dropped = self.set_aside.iter();
-        let dropped = dropped.filter(|line| !self.may_help_now(line));
-        let dropped = dropped.map(|line| &line.fix);
-        let known = Vec::from_iter(self.tried.iter().map(|tried| &tried.fix).chain(dropped));
         fixes.retain(|fix| {
-            !known.contains(&fix)
+            !self.has_had_its_trial(fix)
                 && self.is_adapted(fix, outcome)
                 && fixer.can_add(self.type_name, fix)
         });
         fixes
     }
 
-    /// Whether another line has mended the argument: a list's `clear` shows no effect while the list fails for its order.
-    fn may_help_now(&self, set_aside: &Line) -> bool {
-        let path = set_aside.fix.attribute_path();
+    /// Whether an earlier step has rejected the line or set it aside. That does not count if another line has mended
+    /// its argument: a list's `clear` shows no effect while the list fails for its order.
+    fn has_had_its_trial(&self, fix: &Fix) -> bool {
+        let set_aside = self.set_aside.iter().find(|line| line.fix == *fix);
+        if set_aside.is_some_and(|line| line.kind == Kind::Advice) {
+            return true;
+        }
+        let path = fix.attribute_path();
         let mut kept = self.best.lines.iter();
-        set_aside.kind != Kind::Advice
-            && path.is_some()
-            && kept.any(|line| line.fix.attribute_path() == path)
+        let is_mended = path.is_some() && kept.any(|line| line.fix.attribute_path() == path);
+        let is_tried = self.tried.iter().any(|tried| tried.fix == *fix);
+        (set_aside.is_some() || is_tried) && !is_mended
     }
 }
 
