@@ -16,6 +16,7 @@ impl Lifecycle<'_> {
     pub(super) async fn reorder_lists(&mut self) -> bool {
         let mut paths = self.sampled_paths();
         paths.retain(|path| self.has_unproven_order(path));
+        self.outcome.ordered_lists.extend(paths.clone());
         for path in paths {
             let config = self.subject.config.clone();
             let adaptations = self.outcome.adaptations.clone();

@@ -9,6 +9,10 @@ impl Outcome {
     pub fn gains<'o>(&self, other: &'o Self) -> Vec<&'o Key> {
         let is_gain = |key: &Key, old: &Cell| match (old, self.cells.get(key)) {
             (Cell::Proven, _) | (_, Some(Cell::Failed(_))) => false,
+            // A server that shuffles a list keeps its order by chance. Only a line that accepts any order helps.
+            (Cell::Failed(failure), Some(Cell::Proven)) if failure.cause == Cause::Reordered => {
+                !self.ordered_lists.contains(&key.1)
+            }
             (_, Some(Cell::Proven)) => true,
 
             (Cell::Failed(_) | Cell::Limited(_), Some(Cell::NotApplicable(_))) => true,
@@ -105,6 +109,9 @@ impl Outcome {
             .cells
             .extend(cells.map(|(key, cell)| (key.clone(), cell.clone())));
         outcome.update_adaptations(&later);
+        let is_kept = |path: &String| !later.includes(&(Step::Update, path.clone()));
+        outcome.ordered_lists.retain(is_kept);
+        outcome.ordered_lists.extend(later.ordered_lists);
         outcome
     }
 

@@ -159,6 +159,8 @@ pub struct Outcome {
     pub refused_properties: BTreeSet<String>,
     /// The arguments whose values the server has refused or ignored, or that a screening has dropped from their group.
     pub suspects: BTreeSet<String>,
+    /// The lists whose order was checked, because it matters to the provider.
+    pub ordered_lists: BTreeSet<String>,
     /// Whether the write of one argument has changed another, or some have failed without the others.
     pub has_interplay: bool,
     /// Whether the provider has noticed the deleted object only with a warning, as after a 403 that `gone` lacks.

@@ -100,7 +100,10 @@ impl ResourceTest<'_, '_> {
                 }
                 return;
             }
-            fixes.retain(|fix| self.ends_adaptation(fix, &trial.outcome, &self.best.outcome));
+            fixes.retain(|fix| {
+                self.ends_adaptation(fix, &trial.outcome, &self.best.outcome)
+                    || self.has_become_evident(fix, &trial.outcome)
+            });
             if fixes.len() == new_lines.len() {
                 self.best = trial;
                 self.tried.retain(|tried| !fixes.contains(&tried.fix));
@@ -144,11 +147,23 @@ impl ResourceTest<'_, '_> {
         if set_aside.is_some_and(|line| line.kind == Kind::Advice) {
             return true;
         }
+        let is_tried = self.tried.iter().any(|tried| tried.fix == *fix);
+        (set_aside.is_some() || is_tried) && !self.is_argument_mended(fix)
+    }
+
+    fn is_argument_mended(&self, fix: &Fix) -> bool {
         let path = fix.attribute_path();
         let mut kept = self.best.lines.iter();
-        let is_mended = path.is_some() && kept.any(|line| line.fix.attribute_path() == path);
-        let is_tried = self.tried.iter().any(|tried| tried.fix == *fix);
-        (set_aside.is_some() || is_tried) && !is_mended
+        path.is_some() && kept.any(|line| line.fix.attribute_path() == path)
+    }
+
+    /// Whether `evident` would have kept this line for a removal, had its argument been mended earlier. One apply
+    /// removes many arguments, so an adaptation for another may remain.
+    fn has_become_evident(&self, fix: &Fix, with: &Outcome) -> bool {
+        let is_removed = |path| with.is_proven(Step::Remove, path);
+        fix.states_removal()
+            && self.is_argument_mended(fix)
+            && fix.attribute_path().is_some_and(is_removed)
     }
 }
 
