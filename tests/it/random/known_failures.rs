@@ -152,6 +152,42 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::NeedlessOverwrite,
         reason: "the same happens to a secret that reads show encoded",
     },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_143,
+        kind: Kind::NeedlessOverwrite,
+        reason: "the same happens to an encoded secret after an import",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_141_526,
+        kind: Kind::NeedlessOverwrite,
+        reason: "an update that echoes a stale read removes a child that the read lacks, with a warning",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_141_651,
+        kind: Kind::NeedlessAdaptation,
+        reason: "after a write of doubtful outcome, a removal is sent in a second way",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_149,
+        kind: Kind::UnconfiguredValueChanged,
+        reason: "after a change of the mapping, a full update erases the masked secret of someone else's child",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_458,
+        kind: Kind::UnconfiguredValueChanged,
+        reason: "a child's omitted secret is erased while someone else writes",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_962,
+        kind: Kind::ForeignValueOverwritten,
+        reason: "a child's omitted secret that someone has changed is overwritten",
+    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

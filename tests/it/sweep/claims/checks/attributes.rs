@@ -25,6 +25,9 @@ pub(super) const ATTRIBUTE: &[Meaning] = &[
         is_sent_while_unset(claim, &claim.history.provider[claim.parts[0]])
     }),
     ("the API's default is %", |claim| {
+        if claim.row.says(&["unsetting it keeps the current value"]) {
+            return starts_with_default(claim);
+        }
         is_reset(claim, &stated_value(claim))
     }),
     ("false if unset", |claim| {
@@ -207,6 +210,15 @@ fn is_sent_while_unset(claim: &Claim<'_>, value: &Json) -> Verdict {
     each(unset_steps(claim), |step| {
         stored(claim, step)[1] == scalars(vec![value])
     })
+}
+
+/// Whether a create without the attribute has stored the stated value.
+fn starts_with_default(claim: &Claim<'_>) -> Verdict {
+    let create = &claim.history.applies[0];
+    let [_, chosen] = stored(claim, create);
+    let is_shown = create.configured(&claim.row.subject)[1].is_empty() && !chosen.is_empty();
+    let default = scalars(vec![&stated_value(claim)]);
+    is_shown.then(|| chosen.iter().all(|value| default.contains(value)))
 }
 
 /// A removal gives what the server chose for an object without the argument. If it never had to, `fallback` or the

@@ -214,7 +214,10 @@ fn meets_requirement(claim: &Claim<'_>) -> Verdict {
     let is_met = each(requests(claim), |(step, sent)| {
         sent.response[name] == value && step.stored[1][name] == step.configs[1][name]
     });
-    Some(is_met? && refused.all(|step| step.error.is_some() && step.writes().next().is_none()))
+    // The update of other arguments precedes the follow-up requests.
+    let updates = |step: &Step| usize::from(step.first(claim.sheet.text("update")).is_some());
+    let has_failed = |step: &Step| step.error.is_some() && step.writes().count() == updates(step);
+    Some(is_met? && refused.all(has_failed))
 }
 
 /// Whether the sheet says that `step` fails, because it needs a switch whose requirement is neither met nor configured.
