@@ -142,51 +142,21 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
     KnownDraw {
         subject: "relay",
-        seed: 295_183_722,
-        kind: Kind::NeedlessOverwrite,
-        reason: "a rotated secret looks like a hash, so an element's write drops those of its siblings, with a warning",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 295_183_391,
-        kind: Kind::NeedlessOverwrite,
-        reason: "the same happens to a secret that reads show encoded",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_143,
-        kind: Kind::NeedlessOverwrite,
-        reason: "the same happens to an encoded secret after an import",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_141_526,
-        kind: Kind::NeedlessOverwrite,
-        reason: "an update that echoes a stale read removes a child that the read lacks, with a warning",
-    },
-    KnownDraw {
-        subject: "relay",
         seed: 811_141_651,
         kind: Kind::NeedlessAdaptation,
-        reason: "after a write of doubtful outcome, a removal is sent in a second way",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_149,
-        kind: Kind::UnconfiguredValueChanged,
-        reason: "after a change of the mapping, a full update erases the masked secret of someone else's child",
+        reason: "the removal of a value that the server keeps is sent in a second way",
     },
     KnownDraw {
         subject: "relay",
         seed: 811_142_458,
         kind: Kind::UnconfiguredValueChanged,
-        reason: "a child's omitted secret is erased while someone else writes",
+        reason: "a repair sends the children back without a secret that someone has set and no read shows",
     },
     KnownDraw {
         subject: "relay",
         seed: 811_142_962,
         kind: Kind::ForeignValueOverwritten,
-        reason: "a child's omitted secret that someone has changed is overwritten",
+        reason: "a full body restores a child's secret that someone has rotated, and the warning names only the parent's",
     },
 ];
 

@@ -253,7 +253,7 @@ impl Exchange<'_> {
             && filter.has_dropped()
         {
             let masks = Masks::of(self.attributes, decision.content(), &read.value);
-            (self.omitted_secrets()).set_masked(masks, read.captured.json.clone());
+            (self.omitted_secrets()).add_masked(masks, read.captured.json.clone());
         }
     }
 }

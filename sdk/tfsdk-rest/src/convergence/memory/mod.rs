@@ -62,6 +62,11 @@ impl Memory {
         self.is_imported() || self.has(OBJECT, Fact::Unexplained)
     }
 
+    /// Whether the provider has seen the result of the last write, and no secret in another form than it was sent.
+    pub(crate) fn has_seen_secrets_as_sent(&self) -> bool {
+        !self.has_missed_write() && !self.has_anywhere(Fact::Digest)
+    }
+
     pub(crate) fn mark_missed_write(&mut self) {
         self.mark(OBJECT, Fact::Unexplained);
     }

@@ -12,8 +12,9 @@ pub(crate) struct OmittedSecrets {
     paths: BTreeSet<String>,
     /// The addresses of the secrets that the partial update of an element has omitted, while it reset other values.
     reset: BTreeSet<String>,
-    /// The object that a write was built from, if it had masks or hashes.
-    masked: Option<(Masks, Json)>,
+    /// The objects that the writes were built from, if they had masks or hashes. A later one lacks what an earlier write
+    /// has erased.
+    masked: Vec<(Masks, Json)>,
     /// The last object that lacked edits of this run, before and after they were applied.
     caught_up: Option<[Json; 2]>,
 }
@@ -41,22 +42,22 @@ impl OmittedSecrets {
         std::mem::take(&mut self.reset)
     }
 
-    pub(crate) fn set_masked(&mut self, masks: Masks, object: Json) {
+    pub(crate) fn add_masked(&mut self, masks: Masks, object: Json) {
         // No later read can show the loss of a secret that reads as an empty string.
         if !masks.erased(&object, &masks.strip(&object)).is_empty() {
-            self.masked = Some((masks, object));
+            self.masked.push((masks, object));
         }
     }
 
-    pub(crate) fn take_masked(&mut self) -> Option<(Masks, Json)> {
-        self.masked.take()
+    pub(crate) fn take_masked(&mut self) -> Vec<(Masks, Json)> {
+        std::mem::take(&mut self.masked)
     }
 
     pub(in crate::exchange) fn set_caught_up(&mut self, objects: Option<[Json; 2]>) {
         self.caught_up = objects;
     }
 
-    pub(crate) fn take_caught_up(&mut self) -> Option<[Json; 2]> {
-        self.caught_up.take()
+    pub(crate) fn caught_up(&self) -> Option<[Json; 2]> {
+        self.caught_up.clone()
     }
 }

@@ -72,7 +72,7 @@ pub(crate) fn list_to_send_back(
     let had_masks = json != *read;
     // `side_effects::masked` checks after the write whether those secrets have survived.
     if erases_omitted && had_masks {
-        exchange.omitted_secrets().set_masked(masks, object.clone());
+        exchange.omitted_secrets().add_masked(masks, object.clone());
     }
     let Json::Array(json_elements) = &mut json else {
         return Some(json);

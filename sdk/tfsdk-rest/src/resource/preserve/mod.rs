@@ -21,6 +21,7 @@
 //! | Must that read include the further reads? | `further` |
 //! | What is known of the object just before the writes? | `before` |
 //! | Which unmanaged properties must a `PUT` send back? | `unmanaged` |
+//! | Which values of the read only stand for secrets? | `masks` |
 //! | Which other settings must a request send that replaces a sub-object? | `sub_objects` |
 //! | Which unchanged arguments must a partial body repeat? | `repeat` |
 //! | Which unchanged values can the request leave out? | `unchanged` |
@@ -28,6 +29,7 @@
 pub(crate) mod before;
 pub(crate) mod contested;
 mod further;
+pub(crate) mod masks;
 pub(crate) mod read_first;
 pub(crate) mod reads;
 pub(crate) mod repeat;

@@ -21,7 +21,7 @@ use crate::resource::write::{self, Write};
 use crate::resource::{RestResource, switches};
 use crate::value::{at, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{Decision, Masks, Phase, View, carries, is_form, is_json_object, kind};
+use crate::wire::request::{Decision, Phase, View, carries, is_form, is_json_object, kind};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -199,16 +199,4 @@ pub(crate) fn without_read_only(resource: &RestResource, json: &Json) -> Json {
         pointer::remove_each(&mut writable, place);
     }
     writable
-}
-
-/// `json`, the object as just read, without its masks and hashes. If it had any, the exchange keeps `json`, so that
-/// `side_effects::masked` can check whether the secrets have survived the write.
-pub(crate) fn unmasked(exchange: &Exchange<'_>, masks: &Masks, json: &Json) -> Json {
-    let stripped = masks.strip(json);
-    if stripped != *json {
-        exchange
-            .omitted_secrets()
-            .set_masked(masks.clone(), json.clone());
-    }
-    stripped
 }

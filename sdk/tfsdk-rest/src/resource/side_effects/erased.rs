@@ -95,9 +95,9 @@ async fn lost_withheld_and_secrets(rpc: AfterWrites<'_>) -> Lost {
     let masked = Masked::take_unchecked(rpc);
 
     // If this read fails, every withheld property counts as lost.
-    let needs_read = !withheld.is_empty() || masked.is_some();
+    let needs_read = !withheld.is_empty() || !masked.is_empty();
     if needs_read && let Some(after) = Box::pin(read_written(rpc)).await {
-        if let Some(masked) = &masked {
+        for masked in &masked {
             others.extend(masked.lost_in(&after, rpc));
         }
         // The properties that a further request would send back.

@@ -18,21 +18,19 @@ pub(super) struct Masked {
 }
 
 impl Masked {
-    /// The object whose masks a read must check. `None` if the write has left out no mask, or if the last response
+    /// The objects whose masks a read must check: none if the writes have left out no mask, or if the last response
     /// still has them all.
-    pub(super) fn take_unchecked(rpc: AfterWrites<'_>) -> Option<Self> {
+    pub(super) fn take_unchecked(rpc: AfterWrites<'_>) -> Vec<Self> {
         // A write that was built from a read has recorded that read if it had to strip masks from it.
-        let recorded = rpc.exchange.omitted_secrets().take_masked();
-        let masked = match recorded {
-            Some((masks, object)) => Self { masks, object },
-            None => Self::baseline_if_state_has_masks(rpc)?,
-        };
-        if let Some(response) = rpc.exchange.written_json()
-            && masked.masks.erased(&masked.object, &response).is_empty()
-        {
-            return None;
+        let recorded = rpc.exchange.omitted_secrets().take_masked().into_iter();
+        let mut all = Vec::from_iter(recorded.map(|(masks, object)| Self { masks, object }));
+        if all.is_empty() {
+            all.extend(Self::baseline_if_state_has_masks(rpc));
         }
-        Some(masked)
+        if let Some(response) = rpc.exchange.written_json() {
+            all.retain(|masked| !masked.masks.erased(&masked.object, &response).is_empty());
+        }
+        all
     }
 
     /// The read before the write, if a request has replaced a secret for which the state has only a mask, as after an
@@ -68,7 +66,7 @@ impl Masked {
         let masked_paths = |json: Json| self.masks.erased(&json, &self.masks.strip(&json));
         // If the read lagged, this run's earlier edits were applied to it, and may have added secrets of the resource
         // itself. A later read may lag and lack them too, so those do not count as lost.
-        let caught_up = rpc.exchange.omitted_secrets().take_caught_up();
+        let caught_up = rpc.exchange.omitted_secrets().caught_up();
         let [as_read, with_edits] = caught_up.unwrap_or_default().map(masked_paths);
         let is_own_edit = |path: &String| {
             with_edits.contains(path)

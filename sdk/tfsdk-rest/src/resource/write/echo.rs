@@ -12,17 +12,17 @@ use super::echo_decision::decision_for_echo;
 use super::element::{self, Intent};
 use super::{Write, current};
 use crate::declaration::{Body, Operation};
-use crate::exchange::{Accepted, Reply};
+use crate::exchange::{Accepted, Reply, further_reads};
 use crate::failure::Failure;
 use crate::resource::concurrency::etag::explain_version_conflict;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::in_parent;
 use crate::resource::ownership::shared_collections;
 use crate::resource::preserve::reads::unread;
-use crate::resource::preserve::{before, read_first, unchanged, unmanaged};
+use crate::resource::preserve::{before, masks, read_first, unchanged};
 use crate::resource::waiting::consistency;
 use crate::value::pointer;
-use crate::wire::request::{Decision, Masks, kind};
+use crate::wire::request::{Decision, kind};
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
@@ -64,7 +64,7 @@ async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Fai
     decision
 }
 
-/// Reads the object, again while it has an older revision than the state, and echoes it.
+/// Reads the object, again while it has an older revision than the state or lacks a member, and echoes it.
 async fn read_and_echo(write: Write<'_>, read: &'static Operation) -> Result<Reply, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let mut retries = consistency::read_retries(declaration, exchange);
@@ -75,11 +75,31 @@ async fn read_and_echo(write: Write<'_>, read: &'static Operation) -> Result<Rep
         };
         let object = object_in_response(write, read, &accepted)?;
         let stored = response::decode(declaration.attributes, &object, "").value;
-        if !before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await {
+        if before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await {
+            continue;
+        }
+        if !lacks_members(write, &object) || !retries.pause().await {
             break object;
         }
     };
     echo(write, object).await
+}
+
+/// Whether an echo of `object` would delete an element under `members` that the plan keeps.
+fn lacks_members(write: Write<'_>, object: &Json) -> bool {
+    let declaration = write.resource.declaration;
+    let mut lists = in_parent::lists_in_update(declaration);
+    for name in further_reads::of(declaration).flat_map(further_reads::supplied) {
+        lists.retain(|list| list.attribute.name != *name);
+    }
+    if lists.is_empty() {
+        return false;
+    }
+    // An expression may convert the elements' keys.
+    let converted = write.exchange.after_hooks(object).ok().flatten();
+    let object = converted.as_ref().unwrap_or(object);
+    let stored = response::decode(declaration.attributes, object, "").value;
+    in_parent::lacks_elements(write, &stored)
 }
 
 fn object_in_response(
@@ -119,8 +139,8 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     read_first::note_changes_of_others(write, &stored);
 
     let decision = decision_for_echo(write);
-    let masks = Masks::of(attributes, decision.content(), &stored);
-    let mut body = unmanaged::unmasked(exchange, &masks, &object);
+    let masks = masks::of_read(write.with(&decision), &stored);
+    let mut body = masks::unmasked(exchange, &masks, &object);
     // A list under `members` is changed by requests of its own, so the body must keep its current elements.
     for list in in_parent::lists_in_update(resource.declaration) {
         let elements = in_parent::list_to_send_back(resource, exchange, &decision, &list, &object);

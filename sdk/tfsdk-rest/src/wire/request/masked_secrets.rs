@@ -1,8 +1,8 @@
 //! Strips the masks and hashes from an object that was read, so that no write sends them back as values. Afterwards,
 //! finds which of these secrets the write has erased.
 
-use super::Content;
 use super::decision::Transition;
+use super::{Content, Phase};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{embedded, pointer};
@@ -33,29 +33,34 @@ impl Masks {
         content: Content<'_>,
         stored: &Value,
     ) -> Self {
-        let (phase, mut evidence) = (content.phase, Vec::new());
-        for (wanted, is_state) in [(content.prior, true), (content.config, false)] {
-            let both = Transition {
-                phase,
-                wanted,
-                prior: stored,
-            };
-            both.walk(attributes, &[], &mut |attribute, _, step| {
-                let is_hidden = match (step.wanted.as_str(), step.prior.as_str()) {
-                    // The API takes hashes here.
-                    (Some(own), _) if !is_state => mask::is_hash(own).then_some(false),
-                    // After an import, the state has the mask too.
-                    (Some(own), Some(shown)) if !mask::is_stand_in(own) => Some(own != shown),
-                    _ => None,
-                };
-                evidence.extend(is_hidden.map(|is_hidden| (attribute, is_hidden)));
-                true
-            });
+        let mut evidence = Vec::new();
+        for (attribute, own, shown) in strings(attributes, content.phase, content.prior, stored) {
+            // After an import, the state has the mask too.
+            if let Some(shown) = shown.filter(|_| !mask::is_stand_in(&own)) {
+                evidence.push((attribute, !is_same_secret(&own, &shown)));
+            }
+        }
+        for (attribute, own, _) in strings(attributes, content.phase, content.config, stored) {
+            // The API takes hashes here.
+            if mask::is_hash(&own) {
+                evidence.push((attribute, false));
+            }
         }
         Self {
             attributes,
             evidence,
             is_foreign: false,
+        }
+    }
+
+    /// Withdraws the evidence that an attribute is hidden, where the read `stored` has the value that `real` has. Its
+    /// values are then judged by their looks.
+    pub(crate) fn explain_by(&mut self, real: &Value, stored: &Value) {
+        for (attribute, own, shown) in strings(self.attributes, Phase::Update, real, stored) {
+            if shown.is_some_and(|shown| is_same_secret(&own, &shown)) {
+                self.evidence
+                    .retain(|(known, is_hidden)| !is_hidden || !std::ptr::eq(*known, attribute));
+            }
         }
     }
 
@@ -175,6 +180,32 @@ impl Masks {
     }
 }
 
+/// The strings in `own`, one of Terraform's objects, each with its attribute and with what the read `stored` has there.
+fn strings(
+    attributes: &'static [Attribute],
+    phase: Phase,
+    own: &Value,
+    stored: &Value,
+) -> Vec<(&'static Attribute, String, Option<String>)> {
+    let both = Transition {
+        phase,
+        wanted: own,
+        prior: stored,
+    };
+    let mut found = Vec::new();
+    both.walk(attributes, &[], &mut |attribute, _, step| {
+        let [own, shown] = [step.wanted, step.prior].map(|value| value.as_str().map(str::to_owned));
+        found.extend(own.map(|own| (attribute, own, shown)));
+        true
+    });
+    found
+}
+
+/// A server may trim a key in PEM, or change its line endings, which hides nothing.
+fn is_same_secret(own: &str, shown: &str) -> bool {
+    own.split_whitespace().eq(shown.split_whitespace())
+}
+
 /// Terraform has the string of a JSON attribute in quotes.
 fn unquoted(owner: Option<&Attribute>, text: &str) -> String {
     let is_json = owner.is_some_and(|owner| matches!(owner.kind, Kind::Json));
@@ -289,4 +320,49 @@ fn successor(element: &Json, later: &[Json]) -> Option<(usize, Option<String>)> 
             _ => None,
         }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::string;
+
+    static ATTRIBUTES: &[Attribute] = &[string("key").optional().sensitive()];
+
+    fn object(key: &str) -> Value {
+        Value::object([("key", Value::string(key))])
+    }
+
+    fn masks(config: &str, state: &str, read: &str) -> Masks {
+        let (config, state) = (object(config), object(state));
+        let content = Content::update(&config, &config, &state);
+        Masks::of(ATTRIBUTES, content, &object(read))
+    }
+
+    fn sends_back(masks: &Masks, key: &str) -> bool {
+        let sibling = Json::parse(&format!(r#"{{"key":"{key}"}}"#)).unwrap();
+        masks.strip(&sibling) == sibling
+    }
+
+    #[test]
+    fn the_secrets_of_others_go_back_if_the_read_shows_the_own() {
+        for (config, state, read, is_shown) in [
+            ("new", "old", "old", true),
+            ("new", "a\r\nb\n", "a\nb", true),
+            ("new", "old", "9f86d081", false),
+        ] {
+            let masks = masks(config, state, read);
+            assert_eq!(sends_back(&masks, "theirs"), is_shown, "{state} {read}");
+        }
+    }
+
+    #[test]
+    fn a_difference_that_a_real_value_explains_is_no_evidence() {
+        let mut masks = masks("old", "old", "rotated");
+        masks.explain_by(&object("old"), &object("rotated"));
+        assert!(!sends_back(&masks, "theirs"));
+        masks.explain_by(&object("rotated"), &object("rotated"));
+        assert!(sends_back(&masks, "theirs"));
+        assert!(!sends_back(&masks, "xxxxxxxx"));
+    }
 }

@@ -3,7 +3,7 @@
 use super::paths::{MAIN, in_main};
 use super::run::{Edit, Script, Step};
 use super::server::Trouble;
-use super::shape::{Conversion, Feature, Level, Rewrite, Role, Shape, Update};
+use super::shape::{Conversion, Feature, Level, Rewrite, Role, Secrets, Shape, Update};
 use crate::random::known_failures::UNSEEN_ROTATION;
 use crate::sweep::transcript::Transcript;
 use crate::sweep::whole::terraform::{Engine, Terraform};
@@ -123,6 +123,46 @@ async fn an_update_of_the_parent_keeps_the_secrets_of_its_elements() {
     };
     let relay = json!({"slots": [{"label": "a", "weight": 1, "passphrase": "hush-first"}]});
     require_right(shape, relay, &[change(json!({"note": "amber"}))]).await;
+}
+
+fn sibling(password: &str) -> Vec<Edit> {
+    vec![
+        ("relays.foreign".to_owned(), json!({})),
+        ("relays.foreign.password".to_owned(), json!(password)),
+    ]
+}
+
+fn element_with_readable_secrets(features: Vec<Feature>) -> Shape {
+    Shape {
+        role: Role::Element,
+        secrets: Secrets::Returned,
+        features,
+        ..Shape::default()
+    }
+}
+
+#[tokio::test]
+async fn a_rotated_secret_does_not_cost_a_sibling_its_own() {
+    let update = Step {
+        drift: sibling("hush-theirs"),
+        ..raced("amber", json!({"password": "hush-rotated"}))
+    };
+    let shape = element_with_readable_secrets(Vec::new());
+    require_right(shape, json!({"password": "hush-first"}), &[update]).await;
+}
+
+#[tokio::test]
+async fn an_imported_encoded_secret_does_not_cost_a_sibling_its_own() {
+    let update = Step {
+        drift: sibling("aHVzaC10aGVpcnM="),
+        imports: true,
+        ..change(json!({"note": "amber"}))
+    };
+    let shape = Shape {
+        conversion: Conversion::Exact,
+        ..element_with_readable_secrets(vec![Feature::EncodedSecrets])
+    };
+    require_right(shape, json!({"password": "hush-first"}), &[update]).await;
 }
 
 #[tokio::test]

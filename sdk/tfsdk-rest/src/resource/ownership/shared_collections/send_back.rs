@@ -18,7 +18,7 @@ use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::preserve::reads::unread;
 use crate::resource::preserve::unmanaged;
-use crate::resource::preserve::{before, read_first};
+use crate::resource::preserve::{before, masks, read_first};
 use crate::resource::read;
 use crate::resource::waiting::consistency;
 use crate::resource::write::Write;
@@ -51,7 +51,7 @@ pub(crate) async fn decision_with_foreign_elements(
     exchange.pre_read().set_orders(orders.collect());
 
     // A mask such as `****` in a foreign element would overwrite its secret, so masks are left out.
-    let mut masks = Masks::of(attributes, content, &current);
+    let mut masks = masks::of_read(write, &current);
     // In those elements, any attribute that reads should not return is presumed to be masked, even if it is no secret.
     masks.is_foreign = true;
     let mut decision = write.decision.clone();
@@ -70,7 +70,7 @@ pub(crate) async fn decision_with_foreign_elements(
 /// Lets the check after the write notice if a secret that `json` shows as a mask is lost.
 fn record_masked_secrets(write: Write<'_>, masks: &Masks, json: &Json) {
     // `unmasked` stores `json` in the exchange if it has masks. Only that effect is needed here.
-    let _json_without_masks = unmanaged::unmasked(write.exchange, masks, json);
+    let _json_without_masks = masks::unmasked(write.exchange, masks, json);
 }
 
 /// An update with a JSON object as its body also sends back the *unmanaged* properties, which have no attribute. They are

@@ -12,7 +12,7 @@ use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::lookup::find;
-use crate::resource::preserve::read_first;
+use crate::resource::preserve::{masks, read_first};
 use crate::resource::write::Write;
 use crate::value::{decode_quietly, entries, pointer};
 use crate::wire::request::Masks;
@@ -58,11 +58,7 @@ impl Parent {
         if !stored.is_null() {
             read_first::note_changes_of_others(write, &stored);
         }
-        let masks = Masks::of(
-            write.resource.declaration.attributes,
-            write.decision.content(),
-            &stored,
-        );
+        let masks = masks::of_read(write, &stored);
         let mut without_masks = masks.strip(&with_masks);
         // A key such as `*` in `["*", "a"]` looks like a mask, so a list of keys is put back as it was read.
         if collection.is_list_of_keys()
