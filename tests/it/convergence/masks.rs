@@ -1,10 +1,10 @@
 //! A mask is recognised inside strings, in any spelling of its name and after a conversion. Stars in plain text are none.
 
-use super::api::{Store, api, document, text_of};
+use super::api::{Response, Store, api, document, text_of};
 use super::hidden_parts::{at_each_level, map_of};
 use super::secret_gate::{MASK, masking};
 use super::unconverted::{ignoring, mapping};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 #[tokio::test]
 async fn an_ignored_mask_is_sent_in_no_form_and_the_plan_warns() {
@@ -165,5 +165,53 @@ async fn the_response_shows_that_the_looks_of_a_siblings_value_have_misled() {
             is_named,
             "{before}: {warning}"
         );
+    }
+}
+
+/// Shows each password as a digest that does not look like one, and keeps a password that a write omits.
+fn digesting(store: &mut Store, line: &str, body: &Json) -> Response {
+    let mut body = body.clone();
+    let rules = body.get_mut("rules").and_then(Json::as_array_mut);
+    for rule in rules.into_iter().flatten() {
+        rule["password"] = match rule["password"].as_str() {
+            Some(sent) => json!(String::from_iter(sent.chars().rev())),
+            None => json!("kept"),
+        };
+    }
+    store.respond(line, &body)
+}
+
+/// The state of the first release records no digest, and a plan without a refresh does not find one.
+#[tokio::test]
+async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
+    const RULE: &str = "acme_rule.r";
+    let text = json!({"type": "string"});
+    let rule = json!({"type": "object", "required": ["name"], "properties": {"name": text, "filler": text, "password": text}});
+    let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
+    let config =
+        |filler| json!({"widget_id": "w1", "name": "y", "password": "ours", "filler": filler});
+    for (version, is_recorded) in [(1, false), (5, false), (6, false), (6, true), (7, true)] {
+        let mapping = format!(
+            "version: {version}\nresources: {{widget: {{attributes: {{rules: {{ignore: true}}}}}}, \
+            rule: {{element: {{of: 'GET /widgets/{{id}}', write: 'PUT /widgets/{{id}}', at: rules, key: name}}}}}}"
+        );
+        let mut api = api(&document, &mapping, digesting).await;
+        api.converges(&json!({"name": "a"})).await;
+        let plan = api.core.plan(RULE, config("old")).await.unwrap();
+        api.core.apply_plan(&plan, config("old")).await.unwrap();
+        if !is_recorded {
+            let mut stored = api.core.state(RULE).unwrap().clone();
+            stored.private = "".into();
+            api.core.set_state(RULE, Some(stored));
+        }
+        let own = api.first()["rules"][0].clone();
+        api.set("rules", json!([{"name": "x", "password": "5f4dcc3b"}, own]));
+
+        let plan = api.core.plan_without_refresh(RULE, config("new"));
+        let plan = plan.await.unwrap();
+        api.core.apply_plan(&plan, config("new")).await.unwrap();
+        let rules = api.first()["rules"].clone();
+        assert_eq!(rules[0]["password"], "kept", "{version} {is_recorded}");
+        assert_eq!(rules[1]["filler"], "new", "{version} {is_recorded}");
     }
 }

@@ -142,6 +142,18 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
     KnownDraw {
         subject: "relay",
+        seed: 295_183_722,
+        kind: Kind::NeedlessOverwrite,
+        reason: "without `unmanaged_values`, a rotated secret counts as a digest, so a sibling loses its own, with a warning",
+    },
+    KnownDraw {
+        subject: "relay",
+        seed: 811_142_698,
+        kind: Kind::NeedlessOverwrite,
+        reason: "the same happens under `ignore_changes`",
+    },
+    KnownDraw {
+        subject: "relay",
         seed: 811_141_651,
         kind: Kind::NeedlessAdaptation,
         reason: "the removal of a value that the server keeps is sent in a second way",

@@ -57,6 +57,10 @@ impl OmittedSecrets {
         self.caught_up = objects;
     }
 
+    pub(crate) fn has_caught_up(&self) -> bool {
+        self.caught_up.is_some()
+    }
+
     pub(crate) fn caught_up(&self) -> Option<[Json; 2]> {
         self.caught_up.clone()
     }

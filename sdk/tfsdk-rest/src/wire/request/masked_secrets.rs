@@ -36,7 +36,9 @@ impl Masks {
         let mut evidence = Vec::new();
         for (attribute, own, shown) in strings(attributes, content.phase, content.prior, stored) {
             // After an import, the state has the mask too.
-            if let Some(shown) = shown.filter(|_| !mask::is_stand_in(&own)) {
+            if let Some(shown) = shown
+                && !mask::is_stand_in(&own)
+            {
                 evidence.push((attribute, !is_same_secret(&own, &shown)));
             }
         }

@@ -159,6 +159,9 @@ impl Shape {
         }
         // Not by the dice, so that existing seeds keep their draws.
         relay["exact_writes"] = json!(self.features.len() % 2 == 1);
+        if self.has(Feature::Safeguarded) {
+            relay["safeguards"] = json!({"unmanaged_values": true});
+        }
         json!({
             "version": 5,
             "generate": {"resources": "listed", "data_sources": "none", "list": "none"},

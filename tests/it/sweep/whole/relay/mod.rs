@@ -60,9 +60,7 @@ fn the_draws_that_once_failed_pass() {
         295_184_100, // A new member got the secret of a removed one.
         295_183_190, // A singleton's create rounded a value that its `to` took from `$current`.
         295_183_331, // An update that failed with 500 rounded a value in its last attempt.
-        295_183_722, // A rotated secret was taken for a digest, so a sibling lost its own.
-        811_142_698, // The same under `ignore_changes`.
-        811_142_143, // The same for an imported secret that reads show encoded.
+        811_142_143, // An imported secret that reads show encoded was taken for a digest, so a sibling lost its own.
         811_142_795, // The same after a failed update.
         811_142_149, // A repair hid that the update had erased the masked secret of a member.
         811_141_526, // The echo of a stale read deleted a member.

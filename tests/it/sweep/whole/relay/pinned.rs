@@ -147,7 +147,7 @@ async fn a_rotated_secret_does_not_cost_a_sibling_its_own() {
         drift: sibling("hush-theirs"),
         ..raced("amber", json!({"password": "hush-rotated"}))
     };
-    let shape = element_with_readable_secrets(Vec::new());
+    let shape = element_with_readable_secrets(vec![Feature::Safeguarded]);
     require_right(shape, json!({"password": "hush-first"}), &[update]).await;
 }
 

@@ -92,6 +92,8 @@ pub enum Feature {
     SharedSlots,
     /// A `PATCH` that omits `filters` empties them. Every other server is honest.
     ResetsFilters,
+    /// The mapping has the safeguard `unmanaged_values`. Only written scripts have this.
+    Safeguarded,
 }
 
 #[derive(Clone, Debug, Default)]
