@@ -13,19 +13,21 @@ mod hook_points;
 mod matrix;
 mod mill;
 mod orchard;
+mod pottery;
+mod regenerated;
 mod shop;
 mod tannery;
 mod wharf;
 
 use api::Api;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use regenerated::Regenerated;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use tests::build::{program, root};
-use tests::preview::Preview;
 use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Core, Failure, Instance};
 
@@ -99,13 +101,6 @@ fn instances(provider: &str) -> BTreeMap<String, Instance> {
     instances.collect()
 }
 
-fn workspace(name: &str, binary: &str) -> Workspace {
-    let workspace = Workspace::with_override(name, &program(binary));
-    copy(&frozen(name), workspace.path());
-    workspace.write("terraform.tfstate", &read(&format!("{name}/state.json")));
-    workspace
-}
-
 #[test]
 fn mappings_and_models_load_and_give_no_breaking_change() {
     for (folder, model) in [
@@ -127,6 +122,8 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
         ("mill", "package/model.yaml"),
         ("orchard", "crate/model.yaml"),
         ("orchard", "package/model.yaml"),
+        ("pottery", "crate/model.yaml"),
+        ("pottery", "package/model.yaml"),
         ("tannery", "crate/model.yaml"),
         ("tannery", "package/model.yaml"),
         ("wharf", "model.yaml"),
@@ -200,15 +197,21 @@ fn the_states_have_every_kind_of_private_data() {
     );
 }
 
-#[tokio::test]
-async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
-    const LOCKER: &str = "depot_locker.created";
-    let api = Api::start("depot").await;
-    let mut core = Core::start(&program("terraform-provider-depot")).await?;
+/// The provider `depot` with its frozen state.
+async fn start(provider: &Regenerated, api: &Api) -> Result<Core, Failure> {
+    let mut core = Core::start(&provider.binary).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     for (address, instance) in instances("depot") {
         core.set_state(&address, Some(instance));
     }
+    Ok(core)
+}
+
+#[tokio::test]
+async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
+    const LOCKER: &str = "depot_locker.created";
+    let api = Api::start("depot").await;
+    let mut core = start(&Regenerated::installed("depot"), &api).await?;
     let locker = |pin: &str, seal: Option<&str>| json!({"name": "first", "size": 3, "tags": ["a", "b"], "door": {"colour": "red"}, "pin": pin, "seal": seal});
     core.plan(LOCKER, locker("1234", None))
         .await?
@@ -231,18 +234,16 @@ async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
         .await?
         .expect_empty();
     api.assert_received("GET /jobs/interrupted");
-    core.plan("depot_label.hooked", json!({"text": "fragile"}))
-        .await?
-        .expect_empty();
-    api.assert_received("GET /labels/1?view=full");
     Ok(())
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
-async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
+async fn the_regenerated_provider_plans_empty_and_sends_the_stored_etag() {
     let api = Api::start("depot").await;
-    let mut workspace = workspace("depot", "terraform-provider-depot");
+    // No hook removes the prefix, or finds the printed text.
+    api.edit(|all| all["/labels/1"] = json!({"id": "1", "text": "fragile"}));
+    let mut workspace = Regenerated::installed("depot").workspace();
     workspace
         .env("DEPOT_ENDPOINT", &api.url)
         .expect_empty_plan();
@@ -257,30 +258,24 @@ async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
     api.assert_received("DELETE /lockers/1 \"v1\"");
 }
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs Terraform"]
-async fn the_regenerated_provider_plans_empty() {
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_hooks_compile_and_run() -> Result<(), Failure> {
     let api = Api::start("depot").await;
-    let mut workspace = Workspace::new();
-    for (from, to) in [
-        ("depot/main.tf", "main.tf"),
-        ("depot/state.json", "terraform.tfstate"),
-    ] {
-        // A preview has the mapping's source address, and runs no hook that would remove the prefix.
-        let text = read(from).replace("example.com/test", "registry.terraform.io/acme");
-        workspace.write(to, &text.replace("fragile", "label:fragile"));
-    }
-    let mut command = gen_in(&frozen("depot"), "preview --spec openapi.yaml --lock crate");
-    let preview = Preview::start(command.env("DEPOT_ENDPOINT", &api.url));
-    preview.attach(&mut workspace);
-    workspace.expect_empty_plan();
-    api.assert_received("GET /lockers/1");
+    let mut core = start(&Regenerated::compiled("depot"), &api).await?;
+    core.plan("depot_label.hooked", json!({"text": "fragile"}))
+        .await?
+        .expect_empty();
+    api.assert_received("GET /labels/1?view=full");
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs Terraform"]
 fn the_hand_written_provider_plans_empty_and_keeps_its_private_data() {
-    let workspace = workspace("notes", "compatibility-notes");
+    let workspace = Workspace::with_override("notes", &program("compatibility-notes"));
+    copy(&frozen("notes"), workspace.path());
+    workspace.write("terraform.tfstate", &read("notes/state.json"));
     workspace.expect_empty_plan();
     workspace.apply().success();
     let [before, after] = ["state.json", "terraform.tfstate"].map(|file| {

@@ -1,6 +1,6 @@
 //! The version 4 crate, the installed package with its lock, and the state in `tests/compatibility/apiary`.
 
-use super::{Api, REGENERATE, copy, frozen, instances, read, succeed};
+use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, read, succeed};
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ fn package(mirror: &Path, version: &str) -> PathBuf {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_empty_with_the_private_data_that_this_release_added()
+async fn the_package_and_its_successor_plan_empty_with_the_private_data_that_this_release_added()
 -> Result<(), Failure> {
     let (api, mirror) = (
         Api::start("apiary").await,
@@ -26,7 +26,8 @@ async fn the_crate_and_the_package_plan_empty_with_the_private_data_that_this_re
     copy(&frozen("apiary/package"), &package);
     let installed = package.join(format!("{BINARY}_v{VERSION}"));
     fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("apiary");
+    for binary in [regenerated.binary.clone(), installed] {
         let mut core = Core::start(&binary).await?;
         let block = json!({"endpoint": api.url, "default_labels": {"site": "north"}});
         core.configure(block).await?;

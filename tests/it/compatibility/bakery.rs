@@ -1,6 +1,6 @@
 //! The mapping, the crate, the installed package, the state and the review record in `tests/compatibility/bakery`.
 
-use super::{Api, REGENERATE, gen_in, instances, project, read, succeed, workspace};
+use super::{Api, REGENERATE, Regenerated, gen_in, instances, project, read, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -36,13 +36,14 @@ fn the_state_has_the_private_data_that_this_release_added() {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<(), Failure> {
+async fn the_package_and_its_successor_plan_and_send_as_the_release_did() -> Result<(), Failure> {
     let project = project("bakery");
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.1103616"));
     std::fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("bakery");
+    for binary in [regenerated.binary.clone(), installed] {
         let api = Api::start("bakery").await;
         let mut core = start(&binary, json!({"endpoint": api.url})).await?;
         for (address, config) in [(LOAF, loaf()), (OVEN, oven(2))] {
@@ -72,7 +73,7 @@ async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<
 #[ignore = "needs Terraform"]
 async fn terraform_plans_no_change() {
     let api = Api::start("bakery").await;
-    let mut workspace = workspace("bakery", BINARY);
+    let mut workspace = Regenerated::installed("bakery").workspace();
     workspace
         .env("BAKERY_ENDPOINT", &api.url)
         .expect_empty_plan();

@@ -1,6 +1,6 @@
 //! The project, the crate, the installed package, the state and the review record in `tests/compatibility/brewery`.
 
-use super::{Api, instances, project, succeed, workspace};
+use super::{Api, Regenerated, instances, project, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use tests::build::program;
@@ -14,13 +14,14 @@ fn tank(name: &str, level: &str) -> Json {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<(), Failure> {
+async fn the_package_and_its_successor_plan_and_send_as_the_release_did() -> Result<(), Failure> {
     let project = project("brewery");
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.1599316"));
     std::fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("brewery");
+    for binary in [regenerated.binary.clone(), installed] {
         let api = Api::start("brewery").await;
         let mut core = Core::start(&binary).await?;
         core.configure(json!({"endpoint": api.url})).await?;
@@ -47,7 +48,7 @@ async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<
 #[ignore = "needs Terraform"]
 async fn terraform_plans_no_change() {
     let api = Api::start("brewery").await;
-    let mut workspace = workspace("brewery", BINARY);
+    let mut workspace = Regenerated::installed("brewery").workspace();
     workspace
         .env("BREWERY_ENDPOINT", &api.url)
         .expect_empty_plan();

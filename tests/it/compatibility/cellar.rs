@@ -1,6 +1,6 @@
 //! The crate, the installed package and the state in `tests/compatibility/cellar`.
 
-use super::{Api, REGENERATE, copy, frozen, instances, succeed};
+use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, succeed};
 use crate::convergence::api::text_of;
 use serde_json::json;
 use std::path::Path;
@@ -29,13 +29,14 @@ fn the_state_has_the_private_data_that_this_release_added() {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failure> {
+async fn the_package_and_its_successor_plan_as_the_release_did() -> Result<(), Failure> {
     let api = Api::start("cellar").await;
     let package = tempfile::tempdir().expect("a folder");
     copy(&frozen("cellar/package"), package.path());
     let installed = package.path().join(format!("{BINARY}_v0.0.1186966"));
     std::fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("cellar");
+    for binary in [regenerated.binary.clone(), installed] {
         let mut core = start(&binary, &api).await?;
         for (address, config) in [
             ("cellar_cask.oak", json!({"name": "oak", "wood": "oak"})),
@@ -58,7 +59,7 @@ async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failu
 #[tokio::test]
 async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
     let api = Api::start("cellar").await;
-    let mut core = start(&program(BINARY), &api).await?;
+    let mut core = start(&Regenerated::installed("cellar").binary, &api).await?;
     for (name, config, action, warning) in [
         (
             "similar",

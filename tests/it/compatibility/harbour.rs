@@ -1,17 +1,13 @@
 //! The version 2 crate and the state in `tests/compatibility/harbour`. Each stored fact has a test of its effect.
 
-use super::{Api, REGENERATE, copy, frozen, gen_in, instances, read, succeed, workspace};
+use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, read, succeed};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use tests::build::program;
-use tests::preview::Preview;
 use tfsdk::PrivateState;
 use tfsdk_rest::findings::{Finding, Mismatch};
-use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Core, Failure, Instance, Refreshed};
 
-const BINARY: &str = "terraform-provider-harbour";
 /// The state has a digest of the URL at which it was recorded.
 const RECORDED_PORT: u16 = 18467;
 const BERTH: &str = "harbour_berth.normalised";
@@ -41,16 +37,21 @@ fn config(address: &str, changes: Json) -> Json {
 }
 
 async fn start() -> Result<(Api, Core), Failure> {
-    load(Api::start("harbour").await).await
+    load(
+        Api::start("harbour").await,
+        Regenerated::installed("harbour"),
+    )
+    .await
 }
 
 async fn start_as_recorded() -> Result<(Api, Core), Failure> {
-    load(Api::start_at("harbour", RECORDED_PORT).await).await
+    let provider = Regenerated::installed("harbour");
+    load(Api::start_at("harbour", RECORDED_PORT).await, provider).await
 }
 
-/// The frozen crate with the frozen state.
-async fn load(api: Api) -> Result<(Api, Core), Failure> {
-    let mut core = Core::start(&program(BINARY)).await?;
+/// The regenerated provider with the frozen state.
+async fn load(api: Api, provider: Regenerated) -> Result<(Api, Core), Failure> {
+    let mut core = Core::start(&provider.binary).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     for (address, instance) in instances("harbour") {
         core.set_state(&address, Some(instance));
@@ -87,6 +88,8 @@ fn the_state_has_every_key_and_observed_fact() {
 #[tokio::test]
 async fn every_object_plans_empty_and_keeps_its_private_data() -> Result<(), Failure> {
     let (api, mut core) = start_as_recorded().await?;
+    // No hook removes the prefix.
+    api.edit(|all| all["/cranes/1"]["name"] = "tall".into());
     for (address, before) in instances("harbour") {
         let plan = core.plan(&address, config(&address, json!({}))).await?;
         plan.expect_empty();
@@ -100,7 +103,7 @@ async fn every_object_plans_empty_and_keeps_its_private_data() -> Result<(), Fai
     }
     let mut polls = api.requests();
     polls.retain(|request| request.contains("/jobs/"));
-    assert_eq!(polls, ["GET /jobs/interrupted harbour"]);
+    assert_eq!(polls, ["GET /jobs/interrupted"]);
     Ok(())
 }
 
@@ -132,12 +135,12 @@ async fn updates_use_the_observed_default_and_repeat_what_would_be_blanked() -> 
         (
             BERTH,
             json!({"depth": null}),
-            r#"PATCH /berths/1 "v2" harbour {"depth":5,"name":"North"}"#,
+            r#"PATCH /berths/1 "v2" {"depth":5,"name":"North"}"#,
         ),
         (
             "harbour_buoy.blanked",
             json!({"name": "third"}),
-            r#"PATCH /buoys/2 harbour {"colour":"red","name":"third"}"#,
+            r#"PATCH /buoys/2 {"colour":"red","name":"third"}"#,
         ),
     ] {
         let refused = core.apply(address, config(address, changes)).await;
@@ -218,8 +221,10 @@ fn findings_are_read() {
 }
 
 #[tokio::test]
-async fn hooks_run_on_blocks() -> Result<(), Failure> {
-    let (api, mut core) = start().await?;
+#[ignore = "slow"]
+async fn the_hooks_compile_and_run_on_blocks() -> Result<(), Failure> {
+    let provider = Regenerated::compiled("harbour");
+    let (api, mut core) = load(Api::start("harbour").await, provider).await?;
     let boom = |paint, tonnes| json!({"boom": [{"paint": paint, "hoist": [{"tonnes": tonnes}, {"tonnes": 5}]}]});
     assert_eq!(
         action(&mut core, CRANE, boom("YELLOW", 40)).await?,
@@ -255,6 +260,7 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
     }
 
     copy(&frozen("harbour"), folder);
+    assert!(folder.join("crate/src/resources/buoy.rs").exists());
     for (file, old, new) in [
         (
             "openapi.yaml",
@@ -287,9 +293,11 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
-async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
+async fn the_regenerated_provider_plans_empty_and_sends_the_stored_etag() {
     let api = Api::start("harbour").await;
-    let mut workspace = workspace("harbour", BINARY);
+    // No hook removes the prefix.
+    api.edit(|all| all["/cranes/1"]["name"] = "tall".into());
+    let mut workspace = Regenerated::installed("harbour").workspace();
     workspace
         .env("HARBOUR_ENDPOINT", &api.url)
         .expect_empty_plan();
@@ -297,29 +305,5 @@ async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
     workspace
         .run(&["destroy", "-auto-approve", "-refresh=false", &target])
         .failure("400");
-    api.assert_received("DELETE /berths/1 \"v2\" harbour");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs Terraform"]
-async fn the_regenerated_provider_plans_empty() {
-    let api = Api::start("harbour").await;
-    // A preview has the mapping's source address, and runs no hook that would remove the prefix.
-    api.edit(|all| all["/cranes/1"]["name"] = "tall".into());
-    let mut workspace = Workspace::new();
-    for (from, to) in [("main.tf", "main.tf"), ("state.json", "terraform.tfstate")] {
-        let text = read(&format!("harbour/{from}"));
-        workspace.write(
-            to,
-            &text.replace("example.com/test", "registry.terraform.io/acme"),
-        );
-    }
-    let mut command = gen_in(
-        &frozen("harbour"),
-        "preview --spec openapi.yaml --lock crate",
-    );
-    let preview = Preview::start(command.env("HARBOUR_ENDPOINT", &api.url));
-    preview.attach(&mut workspace);
-    workspace.expect_empty_plan();
-    api.assert_received("GET /berths/1");
+    api.assert_received("DELETE /berths/1 \"v2\"");
 }

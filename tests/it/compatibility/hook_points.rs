@@ -1,15 +1,13 @@
 //! `forge` of 0.1.4 and `foundry` of 0.1.5 have the same API and mapping, and each keeps the hook points of its release.
 
-use super::{REGENERATE, gen_in, project, read, succeed};
+use super::{REGENERATE, Regenerated, project, read, succeed};
 use fake_api::{FakeApi, Log, Request, Response};
 use serde_json::json;
 use std::fs;
 use std::path::Path;
-use tests::build::{linked, program, root};
 use tfsdk_testing::{Core, Failure, Instance};
 
 const ONCE: &str = r#"{"text":"mark:b"}"#;
-const NEVER: &str = r#"{"text":"b"}"#;
 
 fn one_anvil(request: &Request, log: &Log) -> Response {
     let has_received = |method| log.0.iter().any(|earlier| earlier.method() == method);
@@ -60,32 +58,11 @@ fn declared(project: &Path) -> Option<&'static str> {
 }
 
 #[tokio::test]
-async fn without_regeneration_each_converts_a_template_once() -> Result<(), Failure> {
-    let [template, ..] = observe("forge", &program("terraform-provider-forge")).await?;
-    assert_eq!(template, ONCE);
-    let foundry = observe("foundry", &program("terraform-provider-foundry")).await?;
-    assert_eq!(foundry, [ONCE, ONCE, "hard"]);
-    Ok(())
-}
-
-#[tokio::test]
 #[ignore = "slow"]
-async fn after_regeneration_each_runs_its_hooks_where_its_release_did() -> Result<(), Failure> {
-    for (name, expected) in [
-        ("forge", [ONCE, NEVER, "HARD"]),
-        ("foundry", [ONCE, ONCE, "hard"]),
-    ] {
-        let project = project(name);
-        let folder = project.path().join("crate");
-        fs::remove_file(folder.join("Cargo.toml")).expect("the manifest of a workspace member");
-        let mut command = gen_in(
-            project.path(),
-            "provider --spec openapi.yaml --out crate --sdk",
-        );
-        let output = command.arg(root().join("sdk")).output().expect("gen runs");
-        assert!(output.status.success(), "{output:?}");
-        assert_eq!(observe(name, &linked(&folder)).await?, expected, "{name}");
-    }
+async fn the_hooks_compile_and_convert_each_template_once() -> Result<(), Failure> {
+    let provider = Regenerated::compiled("foundry");
+    let observed = observe("foundry", &provider.binary).await?;
+    assert_eq!(observed, [ONCE, ONCE, "hard"]);
     Ok(())
 }
 

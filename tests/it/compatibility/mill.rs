@@ -1,6 +1,6 @@
 //! The mapping, the crate, the installed package, the state and the live record in `tests/compatibility/mill`.
 
-use super::{Api, REGENERATE, gen_in, instances, project, read, succeed};
+use super::{Api, REGENERATE, Regenerated, gen_in, instances, project, read, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -34,13 +34,14 @@ fn the_state_has_the_private_data_that_this_release_added() {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failure> {
+async fn the_package_and_its_successor_plan_as_the_release_did() -> Result<(), Failure> {
     let (api, project) = (Api::start("mill").await, project("mill"));
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.2858461"));
     std::fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("mill");
+    for binary in [regenerated.binary.clone(), installed] {
         let mut core = start(&binary, &api).await?;
         for (address, config, action) in [
             (
@@ -79,7 +80,7 @@ async fn the_crate_and_the_package_plan_as_the_release_did() -> Result<(), Failu
 #[tokio::test]
 async fn an_unconfirmed_value_is_still_reported() -> Result<(), Failure> {
     let api = Api::start("mill").await;
-    let mut core = start(&program(BINARY), &api).await?;
+    let mut core = start(&Regenerated::installed("mill").binary, &api).await?;
     let config = json!({"name": "unconfirmed"});
     let warnings = text_of(&core.plan("mill_sack.unconfirmed", config).await?.warnings);
     assert!(

@@ -1,6 +1,6 @@
 //! The version 3 crate, the installed package and the state in `tests/compatibility/orchard`.
 
-use super::{Api, REGENERATE, copy, frozen, instances, read, succeed, workspace};
+use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, read, succeed};
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,10 +10,10 @@ use tfsdk_testing::{Action, Core, Failure};
 
 const BINARY: &str = "terraform-provider-orchard";
 
-/// The frozen crate with the frozen state.
+/// The regenerated provider with the frozen state.
 async fn start() -> Result<(Api, Core), Failure> {
     let api = Api::start("orchard").await;
-    let mut core = Core::start(&program(BINARY)).await?;
+    let mut core = Core::start(&Regenerated::installed("orchard").binary).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     for (address, instance) in instances("orchard") {
         core.set_state(&address, Some(instance));
@@ -114,7 +114,7 @@ fn the_next_install_keeps_the_package_and_its_state_upgrade() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
-async fn terraform_plans_empty_with_the_crate_and_with_the_packages_model() {
+async fn terraform_plans_empty_after_a_regeneration_and_with_the_packages_model() {
     let api = Api::start("orchard").await;
     let mirror = tempfile::tempdir().expect("a folder");
     let package = package(mirror.path(), "0.0.2");
@@ -124,7 +124,7 @@ async fn terraform_plans_empty_with_the_crate_and_with_the_packages_model() {
     installed.write("main.tf", &read("orchard/main.tf"));
     installed.write("terraform.tfstate", &read("orchard/state.json"));
     installed.init().success();
-    for mut workspace in [installed, workspace("orchard", BINARY)] {
+    for mut workspace in [installed, Regenerated::installed("orchard").workspace()] {
         workspace
             .env("ORCHARD_ENDPOINT", &api.url)
             .expect_empty_plan();

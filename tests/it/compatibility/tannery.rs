@@ -1,6 +1,6 @@
 //! The project, the crate, the installed package, the state and the records in `tests/compatibility/tannery`.
 
-use super::{Api, instances, project, succeed, workspace};
+use super::{Api, Regenerated, instances, project, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use tests::build::program;
@@ -21,13 +21,14 @@ async fn api() -> Api {
 }
 
 #[tokio::test]
-async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<(), Failure> {
+async fn the_package_and_its_successor_plan_and_send_as_the_release_did() -> Result<(), Failure> {
     let project = project("tannery");
     let installed = project
         .path()
         .join(format!("package/{BINARY}_v0.0.1967003"));
     std::fs::copy(program("gen"), &installed).expect("a copy");
-    for binary in [program(BINARY), installed] {
+    let regenerated = Regenerated::installed("tannery");
+    for binary in [regenerated.binary.clone(), installed] {
         let api = api().await;
         let mut core = Core::start(&binary).await?;
         let block = json!({"endpoint": api.url, "username": "tanner", "password": "sample", "site": "north"});
@@ -68,7 +69,7 @@ async fn the_crate_and_the_package_plan_and_send_as_the_release_did() -> Result<
 #[ignore = "needs Terraform"]
 async fn terraform_plans_no_change() {
     let api = api().await;
-    let mut workspace = workspace("tannery", BINARY);
+    let mut workspace = Regenerated::installed("tannery").workspace();
     workspace
         .env("TANNERY_ENDPOINT", &api.url)
         .env("TANNERY_USERNAME", "tanner")
