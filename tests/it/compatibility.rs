@@ -6,22 +6,21 @@ mod badges;
 mod bakery;
 mod brewery;
 mod cellar;
-mod conflicts;
 mod dairy;
 mod harbour;
-mod hook_points;
 mod matrix;
 mod mill;
 mod orchard;
 mod pottery;
 mod regenerated;
+mod retired;
 mod shop;
 mod tannery;
 mod wharf;
 
 use api::Api;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use regenerated::Regenerated;
+use regenerated::{Regenerated, confirm_hooks};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -133,15 +132,16 @@ fn mappings_and_models_load_and_give_no_breaking_change() {
             &format!("diff {model} --spec openapi.yaml"),
         );
         assert!(changes.contains(", 0 breaking"), "{changes}");
-        let out = tempfile::tempdir().expect("a folder");
-        copy(&frozen(folder), out.path());
+        // Their hooks need an upgrade step, which `retired` checks.
+        if ["depot", "forge", "foundry", "harbour", "kiosk"].contains(&folder) {
+            continue;
+        }
+        let out = project(folder);
         succeed(
             out.path(),
             &format!("provider --model {model} --out replayed --sdk 0.1"),
         );
         let changes = succeed(out.path(), &format!("diff {model} replayed"));
-        // `conflicts` checks the places that depend on the release.
-        let (changes, _undecided) = changes.split_once("\n\n").unwrap_or((&changes, ""));
         let is_remark =
             |line: &&str| line.starts_with("review: ") || line.starts_with("not compared: ");
         let changes = changes.lines().filter(|line| !is_remark(line));
@@ -154,6 +154,7 @@ fn the_crate_regenerates_and_keeps_its_history_and_the_users_files() {
     let folder = tempfile::tempdir().expect("a folder");
     let folder = folder.path();
     copy(&frozen("depot"), folder);
+    confirm_hooks(folder);
     let output = succeed(folder, REGENERATE);
     assert!(!output.contains("G402"), "{output}");
     succeed(folder, &format!("{REGENERATE} --check"));

@@ -44,18 +44,10 @@ const UNUSED: &[(&str, &str)] = &[
         "Extensions::login_bodies",
         "see `authentication::login_bodies`",
     ),
-    (
-        "Extensions::avoiding_duplicates",
-        "only the crates of 0.1.7 have it",
-    ),
     ("Extensions::safeguards", "see `convergence::safeguards`"),
     ("Extensions::exact_writes", "it needs mapping version 6"),
     ("Extensions::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),
-    (
-        "Extensions::behaves_as_0_1_5",
-        "see `convergence::releases`",
-    ),
     ("Extensions::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     (
@@ -326,7 +318,7 @@ fn the_kiosk_uses_every_word_of_the_declaration() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// The number of words in the SDK of each `api-level`. A released word is never removed, so the number identifies them.
+/// The number of words in the SDK of each `api-level`.
 const LEVELS: &[(usize, usize)] = &[
     (5, 498),
     (6, 499),
@@ -335,6 +327,7 @@ const LEVELS: &[(usize, usize)] = &[
     (9, 512),
     (10, 516),
     (11, 535),
+    (12, 530),
 ];
 
 #[test]

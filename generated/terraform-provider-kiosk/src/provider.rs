@@ -161,7 +161,6 @@ pub static EXTENSIONS: Extensions = Extensions::new()
         ("oidc_token_file", "KIOSK_OIDC_TOKEN_FILE"),
         OidcFlow::ClientAssertion,
     )])
-    .hook_points(HookPoints::All)
     .before_request(crate::hooks::before_request::before_request)
     .arguments(&[
         hook_argument("relay_key", "KIOSK_RELAY_KEY")

@@ -47,7 +47,7 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     });
     let expressions = model.expressions().into_iter();
     let expressions = expressions.map(|(address, all)| (text(&address), pairs(&all)));
-    with_versioned_behaviour(model)
+    with_safeguards(model)
         .controls()
         .expressions(slice(expressions))
         .read_only(slice(read_only))
@@ -94,18 +94,10 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
 }
 
-fn with_versioned_behaviour(model: &model::Provider) -> declared::Extensions {
+fn with_safeguards(model: &model::Provider) -> declared::Extensions {
     let safeguards = model.declared_safeguards();
     let safeguards = safeguards.map(|(name, own)| (text(&name), slice(own)));
-    let mut extensions = declared::Extensions::new().safeguards(slice(safeguards));
-    if model.extensions.behaves_as == Some(model::BehavesAs::Release015) {
-        extensions = extensions.behaves_as_0_1_5();
-    }
-    match model.extensions.hook_points {
-        Some(model::HookPoints::Basic) => extensions.hook_points(declared::HookPoints::Basic),
-        Some(model::HookPoints::All) => extensions.hook_points(declared::HookPoints::All),
-        _ => extensions,
-    }
+    declared::Extensions::new().safeguards(slice(safeguards))
 }
 
 fn switches(

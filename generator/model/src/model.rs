@@ -19,7 +19,7 @@
 //! | How do Terraform and its registry see a type? | `layout`, `state`, `page` |
 //! | Why was something decided, and how surely? | `reasons`, `facts`, `confidence` |
 //! | Which other operations may concern an object? | `unused_updates`, `parents` |
-//! | Which format does `model.yaml` have? | `format` |
+//! | Which format does `model.yaml` have, and how is an older one read? | `format`, `migration` |
 
 mod action;
 mod attribute_map;
@@ -43,6 +43,7 @@ mod kind;
 mod layout;
 mod login;
 mod method;
+mod migration;
 mod operation;
 mod page;
 mod paging;
@@ -101,6 +102,7 @@ pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
 #[doc(hidden)]
 pub use login::{Login, LoginOutput, LoginRequest};
 pub use method::Method;
+pub use migration::ONE_BEHAVIOUR;
 pub use operation::{Operation, Operations};
 pub use page::Page;
 pub use paging::{Pages, Paging, Size};
@@ -128,7 +130,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, remote = "Self")] // `format` wraps the derived code.
 pub struct Provider {
-    /// The `version` of the mapping whose rules were followed; absent for 1.
+    /// Shows which migrations a stored model needs; absent for 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mapping_version: Option<u8>,
     /// The prefix of all type names.

@@ -7,7 +7,7 @@ use super::proofs::{ProofArguments, Stale};
 use super::review::Reviews;
 use super::{DIFFERS, DONE, USAGE, WRONG, input, project, regenerate, report};
 use crate::diagnostic::Sink;
-use crate::evolve::{self, Change, Conflict, Lock, changelog};
+use crate::evolve::{self, Change, Lock, changelog};
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::provider_schema::Remaining;
@@ -102,7 +102,6 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
     let mut reviews = Reviews::open(input, arguments.new.as_deref().unwrap_or(Path::new("")));
     let Comparison {
         mut changes,
-        undecided,
         earlier,
         new,
     } = match changes(arguments, &mut reviews) {
@@ -134,18 +133,12 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
     let breaking = changes.iter().filter(|change| change.breaking).count();
     report::out(&match input.format {
         Format::Text | Format::Html => {
-            text(&changes)
-                + &undecided_text(&undecided, "undecided   ")
-                + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
+            text(&changes) + &remaining.map_or_else(String::new, |all| remaining_text(&all, "  "))
         }
         Format::Json => {
             let mut result = serde_json::json!({ "breaking": breaking, "changes": changes });
             if let Some(remaining) = remaining {
                 result["remaining"] = serde_json::json!(remaining);
-            }
-            if !undecided.is_empty() {
-                result["undecided"] =
-                    serde_json::json!({"places": undecided, "help": evolve::release_lines()});
             }
             if !not_compared.is_empty() {
                 result["not_compared"] = serde_json::json!(not_compared);
@@ -157,7 +150,6 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         }
         Format::Markdown => {
             changelog::section(&changes)
-                + &undecided_text(&undecided, "- ")
                 + &remaining.map_or_else(String::new, |all| remaining_text(&all, "- "))
         }
     });
@@ -189,8 +181,6 @@ struct NewSide {
 
 struct Comparison {
     changes: Vec<Change>,
-    /// What may have changed, depending on the release that the mapping was written for.
-    undecided: Vec<Conflict>,
     earlier: Option<Earlier>,
     new: NewSide,
 }
@@ -220,10 +210,8 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
                 .old
                 .as_ref()
                 .map(|path| Earlier::of(previous, path));
-            let undecided = evolve::undecided(previous, &new.model);
             Ok(Comparison {
                 changes,
-                undecided,
                 earlier,
                 new,
             })
@@ -248,7 +236,6 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
             };
             Ok(Comparison {
                 changes,
-                undecided: Vec::new(),
                 earlier: Some(earlier),
                 new,
             })
@@ -265,7 +252,6 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
             };
             Ok(Comparison {
                 changes: old.changes(&new.model),
-                undecided: Vec::new(),
                 earlier: None,
                 new,
             })
@@ -310,20 +296,6 @@ fn load_new(arguments: &DiffArguments, lock: &Lock, reviews: &mut Reviews) -> Op
         replay::read(sources, number, sink).ok()
     })?;
     Some(NewSide { model, old: None })
-}
-
-/// Lists the places that depend on a release that the lock does not name, each after a `bullet`.
-fn undecided_text(undecided: &[Conflict], bullet: &str) -> String {
-    if undecided.is_empty() {
-        return String::new();
-    }
-    let mut text =
-        "\nThe lock does not say which release of gen wrote it, so these may have changed:\n\n"
-            .to_owned();
-    for conflict in undecided {
-        text += &format!("{bullet}{}\n", conflict.sentence());
-    }
-    text + &format!("\nTo decide, {}.\n", evolve::release_lines())
 }
 
 /// Lists the types that the old provider of `--beside` still serves, each after a `bullet`.

@@ -32,7 +32,6 @@ pub use source::Mistake;
 
 use budget::{Machine, Metered};
 use jaq_core::{Ctx, Error, Filter, Vars};
-use pattern::Syntax;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use value::Val;
@@ -94,31 +93,9 @@ impl Program {
     /// # Errors
     /// A clause such as "it has no result". It never has a value, which might be a secret.
     pub fn run(self: &Arc<Self>, input: String, variables: [String; 3]) -> Result<Output, String> {
-        self.run_in(Syntax::Jq, input, variables)
-    }
-
-    /// Like [`Self::run`], but regular expressions follow ECMA-262, in which `\w` matches only ASCII.
-    #[doc(hidden)]
-    pub fn run_with_ecma_patterns(
-        self: &Arc<Self>,
-        input: String,
-        variables: [String; 3],
-    ) -> Result<Output, String> {
-        self.run_in(Syntax::Ecma, input, variables)
-    }
-
-    fn run_in(
-        self: &Arc<Self>,
-        syntax: Syntax,
-        input: String,
-        variables: [String; 3],
-    ) -> Result<Output, String> {
         let program = Arc::clone(self);
         let bytes = input.len() + variables.iter().map(String::len).sum::<usize>();
-        budget::isolated(bytes, move || {
-            syntax.use_in_this_run();
-            program.evaluate(&input, &variables)
-        })?
+        budget::isolated(bytes, move || program.evaluate(&input, &variables))?
     }
 
     fn evaluate(&self, input: &str, variables: &[String; 3]) -> Result<Output, String> {

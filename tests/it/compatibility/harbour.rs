@@ -1,6 +1,6 @@
 //! The version 2 crate and the state in `tests/compatibility/harbour`. Each stored fact has a test of its effect.
 
-use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, read, succeed};
+use super::{Api, REGENERATE, Regenerated, confirm_hooks, copy, frozen, instances, read, succeed};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -249,6 +249,7 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
     let folder = folder.path();
     let text = |file: &str| fs::read_to_string(folder.join(file)).expect(file);
     copy(&frozen("harbour"), folder);
+    confirm_hooks(folder);
     let output = succeed(folder, REGENERATE);
     assert!(!output.contains("G402"), "{output}");
     succeed(folder, &format!("{REGENERATE} --check"));
@@ -276,6 +277,7 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
     ] {
         fs::write(folder.join(file), text(file).replace(old, new)).expect(file);
     }
+    confirm_hooks(folder);
     succeed(folder, REGENERATE);
     let model: Json = serde_yaml::from_str(&text("crate/model.yaml")).expect("YAML");
     assert_eq!(

@@ -40,6 +40,7 @@ fn stored_resources(writer: &str) -> Vec<Json> {
 fn mapping(change: Change) -> Json {
     let mut mapping: Json = serde_yaml::from_str(&read("depot/mapping.yaml")).expect("YAML");
     mapping["provider"]["registry"] = json!(SOURCE);
+    mapping["provider"]["hook_points"] = json!("all");
     let all = mapping["resources"].as_object_mut().expect("resources");
     for name in RESOURCES {
         match change {

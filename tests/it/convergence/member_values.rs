@@ -219,21 +219,6 @@ async fn a_refused_addition_removes_nothing() {
 }
 
 #[tokio::test]
-async fn as_in_0_1_5_an_error_about_a_limit_makes_room() {
-    let mapping = members("PATCH", "") + "\nprovider: {behaves_as: 0.1.5}";
-    let respond = |store: &mut Store, line: &str, body: &Json| {
-        if line == "POST /widgets/w1/parts" && store.widgets["w1"]["parts"] != json!([]) {
-            return (422, json!({"message": "the limit is reached"}));
-        }
-        respond(store, line, body)
-    };
-    let mut api = api(&parts_document("application/json"), &mapping, respond).await;
-    for name in ["x", "y"] {
-        api.converges(&widget("a", &json!([{"name": name}]))).await;
-    }
-}
-
-#[tokio::test]
 async fn an_adoption_leaves_removals_to_the_next_plan() {
     let keys = "find: {list: GET /widgets, where: {name: name}}, on_conflict: adopt";
     let existing = json!([{"name": "x", "zone": "north", "ttl": 5}, {"name": "y"}]);

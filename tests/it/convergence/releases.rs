@@ -1,12 +1,12 @@
-//! Mappings that 0.1.5 and 0.1.6 ran differently. Either one behaviour suits both, or `behaves_as` chooses.
+//! Expressions whose meaning differed between early releases, with today's.
 
 use super::api::{Api, Store, api, content, document};
 use super::{WIDGET, attach};
 use fake_api::{FakeApi, Response};
 use serde_json::{Value as Json, json};
 
-fn mapping(release: &str, keys: &str) -> String {
-    format!("version: 5\nprovider: {{behaves_as: {release}}}\nresources: {{widget: {{{keys}}}}}")
+fn mapping(keys: &str) -> String {
+    format!("resources: {{widget: {{{keys}}}}}")
 }
 
 fn widgets() -> Json {
@@ -50,7 +50,7 @@ async fn a_value_that_the_server_refuses_as_it_returns_it_is_converted() {
                 widget["days"] = json!(["2030-01-03T00:00:00Z"]);
             })
         };
-        let mut api = api(&widgets(), &mapping("0.1.6", keys), respond).await;
+        let mut api = api(&widgets(), &mapping(keys), respond).await;
         for name in ["a", "b"] {
             api.converges(&json!({"name": name, "expires": "2030-01-02", "days": ["2030-01-03"]}))
                 .await;
@@ -59,70 +59,53 @@ async fn a_value_that_the_server_refuses_as_it_returns_it_is_converted() {
 }
 
 #[tokio::test]
-async fn the_release_decides_whether_to_alone_converts_the_servers_value() {
-    for (release, sent) in [("0.1.5", 120), ("0.1.6", 2)] {
-        let respond = |store: &mut Store, line: &str, body: &Json| {
-            store.count = body["grace"]
-                .as_u64()
-                .map_or(store.count, |grace| grace as usize);
-            store.editing(line, body, |widget| widget["grace"] = json!(2))
-        };
-        let mapping = mapping(release, "attributes: {grace: {to: {jq: '. * 60'}}}");
-        let mut api = api(&widgets(), &mapping, respond).await;
-        rename(&mut api, json!({})).await;
-        assert_eq!(api.store().count, sent, "{release}");
-    }
+async fn to_alone_does_not_convert_the_servers_value() {
+    let respond = |store: &mut Store, line: &str, body: &Json| {
+        store.count = body["grace"]
+            .as_u64()
+            .map_or(store.count, |grace| grace as usize);
+        store.editing(line, body, |widget| widget["grace"] = json!(2))
+    };
+    let mapping = mapping("attributes: {grace: {to: {jq: '. * 60'}}}");
+    let mut api = api(&widgets(), &mapping, respond).await;
+    rename(&mut api, json!({})).await;
+    assert_eq!(api.store().count, 2);
 }
 
 #[tokio::test]
-async fn the_release_decides_whether_hidden_elements_go_back() {
+async fn hidden_elements_go_back() {
     for keys in [
         r#"attributes: {rules: {to: {jq: .}, from: {jq: '. - ["default"]'}}}"#,
         r#"to: {jq: .}, from: {jq: '.rules -= ["default"]'}"#,
     ] {
-        for (release, copies) in [("0.1.5", 1), ("0.1.6", 3)] {
-            let respond = |store: &mut Store, line: &str, body: &Json| {
-                store.editing(line, body, |widget| {
-                    widget["rules"]
-                        .as_array_mut()
-                        .unwrap()
-                        .push(json!("default"));
-                })
-            };
-            let mut api = api(&widgets(), &mapping(release, keys), respond).await;
-            rename(&mut api, json!({"rules": ["x"]})).await;
-            let stored = api.first()["rules"].to_string();
-            assert_eq!(
-                stored.matches("default").count(),
-                copies,
-                "{release}, {keys}: {stored}"
-            );
-        }
+        let respond = |store: &mut Store, line: &str, body: &Json| {
+            store.editing(line, body, |widget| {
+                widget["rules"]
+                    .as_array_mut()
+                    .unwrap()
+                    .push(json!("default"));
+            })
+        };
+        let mut api = api(&widgets(), &mapping(keys), respond).await;
+        rename(&mut api, json!({"rules": ["x"]})).await;
+        let stored = api.first()["rules"].to_string();
+        assert_eq!(stored.matches("default").count(), 3, "{keys}: {stored}");
     }
 }
 
 #[tokio::test]
-async fn the_release_decides_what_a_pattern_matches() {
-    for (release, slug) in [("0.1.5", "K-ln"), ("0.1.6", "Köln")] {
-        let mapping = mapping(
-            release,
-            r#"attributes: {slug: {to: {jq: 'gsub("\\W"; "-")'}}}"#,
-        );
-        let mut api = api(&widgets(), &mapping, Store::respond).await;
-        api.converges(&json!({"name": "a", "slug": "Köln"})).await;
-        assert_eq!(api.first()["slug"], slug);
-    }
+async fn a_pattern_knows_all_scripts() {
+    let mapping = mapping(r#"attributes: {slug: {to: {jq: 'gsub("\\W"; "-")'}}}"#);
+    let mut api = api(&widgets(), &mapping, Store::respond).await;
+    api.converges(&json!({"name": "a", "slug": "Köln"})).await;
+    assert_eq!(api.first()["slug"], "Köln");
 }
 
 #[tokio::test]
 async fn a_total_that_from_drops_ends_no_list() {
     let keys = "list: {call: GET /widgets, pagination: {offset: offset}}, \
                 read: {list: GET /widgets, unwrap: items, from: {jq: '{items}'}}";
-    for (release, wrong_total, is_gone) in [
-        ("0.1.6", 2, true),
-        ("0.1.5", 99, true),
-        ("0.1.6", 99, false),
-    ] {
+    for (wrong_total, is_gone) in [(2, true), (99, false)] {
         let server = FakeApi::start(Store::default(), move |store, request| {
             if (request.method(), request.path()) != ("GET", "/widgets") {
                 return Response::from(store.respond(&request.line, &request.json()));
@@ -135,12 +118,12 @@ async fn a_total_that_from_drops_ends_no_list() {
             let items = Vec::from_iter(all.skip(offset).take(2));
             Response::new(200, json!({"items": items, "total": wrong_total}))
         });
-        let core = attach(&enveloped(), &mapping(release, keys), &server.url).await;
+        let core = attach(&enveloped(), &mapping(keys), &server.url).await;
         let mut api = Api { core, server };
         api.converges(&json!({"name": "a"})).await;
         api.store().widgets.clear();
         let refreshed = api.core.refresh(WIDGET).await;
-        assert_eq!(refreshed.is_ok(), is_gone, "{release}, {wrong_total}");
+        assert_eq!(refreshed.is_ok(), is_gone, "{wrong_total}");
         assert_eq!(api.core.state(WIDGET).is_none(), is_gone);
     }
 }
@@ -148,11 +131,10 @@ async fn a_total_that_from_drops_ends_no_list() {
 #[tokio::test]
 async fn a_response_without_its_list_is_empty_if_it_confirms_or_the_mapping_says_so() {
     let gone = ", gone: [404, {status: 200, body: {result: empty}}]";
-    for (release, keys, result, is_empty) in [
-        ("0.1.6", "", "ok", true),
-        ("0.1.6", "", "empty", false),
-        ("0.1.6", gone, "empty", true),
-        ("0.1.5", "", "empty", true),
+    for (keys, result, is_empty) in [
+        ("", "ok", true),
+        ("", "empty", false),
+        (gone, "empty", true),
     ] {
         let respond = move |store: &mut Store, line: &str, body: &Json| {
             if !line.starts_with("GET /widgets") {
@@ -166,14 +148,11 @@ async fn a_response_without_its_list_is_empty_if_it_confirms_or_the_mapping_says
         let keys = format!(
             "list: {{call: GET /widgets, pagination: none}}, read: {{list: GET /widgets}}{keys}"
         );
-        let mut api = api(&enveloped(), &mapping(release, &keys), respond).await;
+        let mut api = api(&enveloped(), &mapping(&keys), respond).await;
         api.converges(&json!({"name": "a"})).await;
         api.store().widgets.clear();
         match api.core.refresh(WIDGET).await {
-            Ok(_) => assert!(
-                is_empty && api.core.state(WIDGET).is_none(),
-                "{release}, {keys}"
-            ),
+            Ok(_) => assert!(is_empty && api.core.state(WIDGET).is_none(), "{keys}"),
             Err(error) => assert!(!is_empty && error.to_string().contains("`gone`"), "{error}"),
         }
     }

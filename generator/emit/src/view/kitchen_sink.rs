@@ -465,7 +465,7 @@ pub fn provider(text: &str) -> Provider {
         tests: true,
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
-        mapping_version: Some(6),
+        mapping_version: Some(7),
         skipped: Vec::from(
             [
                 format!("PUT {text}/boolean"),

@@ -248,10 +248,8 @@ fn every_word_of_the_vocabulary_is_used() {
         let end = word
             .find(|letter: char| !letter.is_alphanumeric() && letter != '_')
             .unwrap_or(word.len());
-        // The crates of 0.1.7 have this word, where later ones have `safeguards`.
-        let is_superseded = &word[..end] == "avoiding_duplicates";
         assert!(
-            is_superseded || rust.contains(&word[..end]),
+            rust.contains(&word[..end]),
             "the kitchen sink never says `{}`",
             &word[..end]
         );

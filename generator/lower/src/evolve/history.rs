@@ -6,17 +6,16 @@
 
 use super::advice::Advice;
 use super::derive::{Derived, derive};
-use super::{AFRESH, Lock, hook_points, pairs, releases, simulate};
+use super::{AFRESH, Lock, pairs, retired, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
 use crate::model::{Attributes, Fact, Migration, Provider, Resource, Upgrade};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Sets each resource's import formats, identity, schema version, upgrades and former names in `model`. Reports the
-/// schema changes for which no upgrade can be derived. Also sets the provider's hook points, and the release that it behaves as.
+/// schema changes for which no upgrade can be derived.
 pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut Sink) {
-    hook_points::decide(model, mapping, lock, sink);
-    releases::decide(model, mapping, lock, sink);
+    retired::check(model, mapping, lock, sink);
     let prefix = format!("{}_", model.name);
     let empty = StateMapping::default();
     for (name, entry) in mapping

@@ -10,8 +10,7 @@
 //! | Which schema version and state upgrades does a resource get? | `history`, `derive`, `merged`, `simulate` |
 //! | Which values may no derived upgrade convert? | `conversions` |
 //! | What is suggested if no upgrade can be derived? | `advice`, `moves` |
-//! | Where do the provider's hooks run? | `hook_points` |
-//! | Which release does the provider behave as, where two conflict? | `releases` |
+//! | Does the provider rely on a retired behaviour? | `retired` |
 
 mod advice;
 pub mod changelog;
@@ -20,24 +19,19 @@ mod derive;
 mod diff;
 mod entries;
 mod history;
-mod hook_points;
 mod lock;
 mod merged;
 mod moves;
 pub(crate) mod offers;
 mod pairs;
-mod releases;
+mod retired;
 mod simulate;
 
-#[doc(hidden)]
-pub use crate::replay::conflicts::Conflict;
 pub use diff::{Change, Rule, diff, serves};
 #[doc(hidden)]
 pub use entries::{Entry, entries};
 pub use history::record;
 pub use lock::{AFRESH, Lock};
-#[doc(hidden)]
-pub use releases::{release_lines, undecided};
 
 use crate::model::Kind;
 

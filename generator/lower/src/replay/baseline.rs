@@ -1,6 +1,6 @@
 //! Reads the previous run's `model.yaml` (the lock) quickly: as a stream, skipping its bulky documentation.
 
-use super::{Faults, conflicts, hook_points, nesting};
+use super::{Faults, nesting};
 use crate::diagnostic::Sink;
 use crate::model::{Fact, Provider};
 use crate::source::has_line;
@@ -51,7 +51,5 @@ fn streamed(path: &Path, skip: &mut dyn FnMut(&str, &str, usize) -> bool) -> Opt
     nesting::check(&model, &mut Faults { file: 0, sink });
     sink.stop_if_errors().ok()?;
     model.link().ok()?;
-    hook_points::recover(&mut model, path);
-    conflicts::close_needless_question(&mut model);
     Some(model)
 }

@@ -1,8 +1,6 @@
 //! Reads and validates a `model.yaml`, for `--model` and the lock. It may have been edited, so nothing is trusted.
 
 mod baseline;
-pub(crate) mod conflicts;
-pub(crate) mod hook_points;
 mod nesting;
 mod references;
 mod values;
@@ -12,7 +10,7 @@ pub(crate) use baseline::whole;
 
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};
-use crate::model::{FORMAT_KEY, FORMAT_VERSION, HookPoints, Provider};
+use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
 use crate::naming;
 use crate::source::{self, Pointer, Position, Sources};
 
@@ -42,9 +40,7 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
     if let Err(message) = model.link() {
         sink.push(error(message));
     }
-    hook_points::recover(&mut model, &file.path);
     sink.stop_if_errors()?;
-    conflicts::close_needless_question(&mut model);
     Ok(model)
 }
 
@@ -79,18 +75,27 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
 /// # Errors
 /// The diagnostics are in `sink`.
 pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
-    let mut model = read(sources, number, sink)?;
-    if hook_points::are_relevant(&model) {
-        // The files that are about to be generated would pass for those of 0.1.5.
-        let points = &mut model.extensions.hook_points;
-        points.get_or_insert(HookPoints::Unknown);
-    }
+    let model = read(sources, number, sink)?;
     let mut faults = Faults { file: number, sink };
+    refuse_retired(&model, &mut faults);
     references::check(&model, &mut faults);
     values::check(&model, &mut faults);
     sink.stop_if_errors()?;
     check::check_file(&model, number, &sources.file(number).tree, sink);
     sink.stop_if_errors().map(|()| model)
+}
+
+/// A crate from such a model would send other requests than its predecessor.
+fn refuse_retired(model: &Provider, faults: &mut Faults<'_>) {
+    let help = "generate the crate from its document and mapping, which names the upgrade step";
+    if model.extensions.behaves_as.is_some() {
+        let message = "`behaves_as: \"0.1.5\"` is no longer supported";
+        faults.add(&entry("extensions", "behaves_as"), message, help);
+    }
+    if model.has_unconfirmed_hooks() {
+        let message = "the model's hooks may predate `hook_points: all`";
+        faults.add(&Pointer::root().child("resources"), message, help);
+    }
 }
 
 /// Reports errors at positions in one model file.

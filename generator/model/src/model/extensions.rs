@@ -22,6 +22,9 @@ pub struct Extensions {
     #[serde(skip_serializing_if = "super::is_false")]
     #[doc(hidden)]
     pub fallback_credentials: bool,
+    /// The arguments of the provider block that the lock keeps, although inference would now decide otherwise.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub kept_settings: BTreeSet<String>,
     /// Whether the provider has the hook of that name.
     #[serde(skip_serializing_if = "super::is_false")]
     pub before_request: bool,
@@ -39,10 +42,10 @@ pub struct Extensions {
     pub default_values: BTreeMap<String, Vec<String>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub beside: Option<super::Beside>,
-    /// `None` if the provider has no hook that depends on them.
+    /// `All` if the provider has a hook that converts values. Only a stored model has another value.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hook_points: Option<HookPoints>,
-    /// `None` if the provider behaves as the release that has generated it.
+    /// Only a stored model has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub behaves_as: Option<BehavesAs>,
     /// See [`Provider::safeguards`](super::Provider::safeguards).
@@ -51,22 +54,20 @@ pub struct Extensions {
     pub safeguards: BTreeMap<String, Vec<String>>,
 }
 
-/// The release whose behaviour a provider has where releases conflict.
+/// The retired `behaves_as`.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum BehavesAs {
     #[serde(rename = "0.1.5")]
     Release015,
-    /// Only a mapping has it, because later releases behave alike.
     #[serde(rename = "0.1.6")]
     Release016,
-    /// It comes from a lock that names no release. It behaves as 0.1.6, and `gen` asks.
     #[serde(rename = "undecided")]
     Undecided,
 }
 
-/// Where the hooks `encode`, `decode` and `after_read` run.
+/// The points for which the hooks `encode`, `decode` and `after_read` were written. They always run at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -75,7 +76,7 @@ pub enum HookPoints {
     Basic,
     /// As since 0.1.5.
     All,
-    /// Nothing shows which release the hooks were written for, so the crate declares no points.
+    /// Nothing shows which release the hooks were written for.
     Unknown,
 }
 

@@ -1,7 +1,7 @@
 //! The format version of a serialized model, and the release that wrote it. They describe the file, so they are no fields of
 //! [`Provider`].
 
-use super::{BehavesAs, Provider};
+use super::Provider;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{DeserializeSeed, Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -53,16 +53,7 @@ impl<'de> Visitor<'de> for FileVisitor {
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Provider, A::Error> {
         let mut entries = WithoutHeader { map, release: None };
         let mut model = Provider::deserialize(MapAccessDeserializer::new(&mut entries))?;
-        match entries.release.as_deref() {
-            None => {
-                let behaves_as = &mut model.extensions.behaves_as;
-                behaves_as.get_or_insert(BehavesAs::Undecided);
-                // Token requests have placeholders since 0.1.7.
-                model.extensions.literal_braces = model.token_templates().cloned().collect();
-            }
-            Some("0.1.7") => model.record_safeguards_of_0_1_7(),
-            Some(_) => {}
-        }
+        model.migrate(entries.release.as_deref());
         Ok(model)
     }
 }

@@ -47,14 +47,4 @@ impl Provider {
         let safeguards = self.safeguards(Safeguard::OTHER_TYPES);
         safeguards.contains(&Safeguard::Duplicates)
     }
-
-    /// A model of 0.1.7 has no safeguards. That release chose them by the mapping's version.
-    pub(super) fn record_safeguards_of_0_1_7(&mut self) {
-        let safeguards = match self.mapping_version {
-            Some(6) => Safeguard::OF_0_1_7,
-            _ => &[],
-        };
-        let safeguards = safeguards.iter().copied().collect();
-        self.record_safeguards(Safeguard::OTHER_TYPES, &safeguards);
-    }
 }

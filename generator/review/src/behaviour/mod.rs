@@ -17,7 +17,7 @@ pub use fields::{Fields, is_digest};
 use crate::decisions::{Definition, Managed, Unmanaged};
 use attributes::Objects;
 use gen_model::model::data::Expression;
-use gen_model::model::{BehavesAs, Provider, Reason};
+use gen_model::model::{Provider, Reason};
 use gen_model::naming;
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,7 +27,7 @@ use tfsdk_conventions::Safeguard;
 const IGNORED: [&str; 5] = ["at", "description", "doubts", "example", "reasons"];
 
 /// What cannot matter in the provider. `*` stands for every key.
-const IGNORED_IN_PROVIDER: [&str; 20] = [
+const IGNORED_IN_PROVIDER: [&str; 21] = [
     // How it is published.
     "name",
     "registry",
@@ -38,6 +38,7 @@ const IGNORED_IN_PROVIDER: [&str; 20] = [
     "mapping_version",
     "candidates",
     "skipped",
+    "extensions.kept_settings",
     // It follows from the texts that it lists, and keeps them as an earlier release sent them.
     "extensions.literal_braces",
     // Documentation and tests.
@@ -221,11 +222,6 @@ fn provider_block(model: &Provider) -> Provider {
     block.ephemeral.clear();
     block.objects.clear();
     block.extensions.safeguards.clear();
-    // An open question changes no behaviour.
-    block
-        .extensions
-        .behaves_as
-        .take_if(|release| *release == BehavesAs::Undecided);
     if let Some(connection) = &mut block.connection {
         canonical::omit_default_limits(connection);
     }

@@ -7,7 +7,6 @@ mod ecma;
 use crate::budget;
 use dialect::Options;
 use fancy_regex::{Input, Regex, RegexBuilder};
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -21,24 +20,6 @@ const USUAL_AUTOMATON: usize = 1 << 20;
 const LARGEST_AUTOMATON: usize = 32 << 20;
 /// For a search that backtracks without reading its text, which the budget does not see.
 const MOST_BACKTRACKS: usize = 50_000_000;
-
-/// The syntax that is tried first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Syntax {
-    Jq,
-    Ecma,
-}
-
-thread_local! {
-    /// Each run has a thread of its own.
-    static SYNTAX: Cell<Syntax> = const { Cell::new(Syntax::Jq) };
-}
-
-impl Syntax {
-    pub(crate) fn use_in_this_run(self) {
-        SYNTAX.set(self);
-    }
-}
 
 /// The name of each group.
 type Names = Arc<[Option<String>]>;
@@ -70,17 +51,12 @@ impl Pattern {
     /// # Errors
     /// What is wrong with `source`, which may quote it.
     pub(crate) fn compile(source: &str, flags: &str, text: &str) -> Result<Arc<Self>, String> {
-        type Cache = BTreeMap<(String, String, bool, Syntax), Arc<Pattern>>;
+        type Cache = BTreeMap<(String, String, bool), Arc<Pattern>>;
         static COMPILED: Mutex<Cache> = Mutex::new(BTreeMap::new());
         let cache = || COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
 
         let has_final_newline = text.ends_with('\n');
-        let key = (
-            source.to_owned(),
-            flags.to_owned(),
-            has_final_newline,
-            SYNTAX.get(),
-        );
+        let key = (source.to_owned(), flags.to_owned(), has_final_newline);
         if let Some(known) = cache().get(&key) {
             return Ok(Arc::clone(known));
         }
@@ -96,12 +72,6 @@ impl Pattern {
 
     fn build(source: &str, flags: &str, has_final_newline: bool) -> Result<Self, String> {
         let is_global = flags.contains('g');
-        if SYNTAX.get() == Syntax::Ecma
-            && let Some(regex) = ecma::compile(source, flags)
-        {
-            let matcher = Matcher::Ecma(Box::new(regex));
-            return Ok(Self { matcher, is_global });
-        }
         let attempt = |has_atomic_classes, size_limit| -> Result<Matcher, String> {
             let options = Options {
                 is_extended: flags.contains('x'),

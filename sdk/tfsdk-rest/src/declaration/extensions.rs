@@ -1,6 +1,6 @@
 //! Additions to a provider's declaration.
 
-use super::{HookPoints, Layout, Login, Operation, Safeguard, Source, Switch};
+use super::{Layout, Login, Operation, Safeguard, Source, Switch};
 use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
@@ -25,8 +25,6 @@ pub struct Extensions {
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
-    hook_points: Option<HookPoints>,
-    pub(crate) behaves_as_0_1_5: bool,
     pub(crate) basic_logins: &'static [&'static str],
     pub(crate) literal_braces: &'static [&'static str],
     pub(crate) refreshed_from_list: &'static [&'static str],
@@ -58,8 +56,6 @@ impl Extensions {
             before_request: None,
             arguments: &[],
             has_controls: false,
-            hook_points: None,
-            behaves_as_0_1_5: false,
             basic_logins: &[],
             literal_braces: &[],
             refreshed_from_list: &[],
@@ -107,12 +103,6 @@ impl Extensions {
         by_type: &'static [(&'static str, &'static [Safeguard])],
     ) -> Self {
         self.safeguards = by_type;
-        self
-    }
-
-    /// Gives all types the [safeguards](Self::safeguards) [`Safeguard::Duplicates`] and [`Safeguard::RenewedSecrets`].
-    pub const fn avoiding_duplicates(mut self) -> Self {
-        self.safeguards = &[(Safeguard::OTHER_TYPES, Safeguard::OF_0_1_7)];
         self
     }
 
@@ -246,20 +236,6 @@ impl Extensions {
         self
     }
 
-    /// Sets where the hooks `encode`, `decode` and `after_read` run. Without it they run at all points, except on a
-    /// template whose `before_…` hook makes the same conversion itself.
-    pub const fn hook_points(mut self, points: HookPoints) -> Self {
-        self.hook_points = Some(points);
-        self
-    }
-
-    /// Keeps the behaviour of release 0.1.5 where that of 0.1.6 conflicts with it. For example, an update does not send
-    /// back the elements that a `from` expression hides.
-    pub const fn behaves_as_0_1_5(mut self) -> Self {
-        self.behaves_as_0_1_5 = true;
-        self
-    }
-
     /// Makes these [`login`](super::login) schemes, named by their first attribute, send the username and the password
     /// by HTTP basic authentication. The body has them too, unless their [`names`](super::Grant::names) are empty.
     pub const fn basic_logins(mut self, schemes: &'static [&'static str]) -> Self {
@@ -291,14 +267,6 @@ impl Extensions {
     pub const fn arguments(mut self, arguments: &'static [HookArgument]) -> Self {
         self.arguments = arguments;
         self
-    }
-
-    /// The declared hook points, or those of 0.1.5 if the declaration has a feature that no earlier release printed.
-    pub(crate) fn known_hook_points(&self) -> Option<HookPoints> {
-        let is_since_0_1_5 =
-            !self.expressions.is_empty() || !self.read_only.is_empty() || !self.polls.is_empty();
-        self.hook_points
-            .or(is_since_0_1_5.then_some(HookPoints::All))
     }
 
     /// The argument for the discovery URL of `scheme`, and its default.

@@ -131,14 +131,3 @@ impl Hooks {
         self
     }
 }
-
-/// Where the hooks `encode`, `decode` and `after_read` run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum HookPoints {
-    /// On the object in the body of a create, an update or a `then`, and in the response of a create, a read, an update
-    /// or a list. These are the points of the releases up to 0.1.4.
-    Basic,
-    /// Also on body templates, deletes, elements, further reads, the responses of a `then` and the results of a wait.
-    All,
-}

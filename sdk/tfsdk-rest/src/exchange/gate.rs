@@ -68,8 +68,7 @@ impl Exchange<'_> {
         current: Option<&Json>,
     ) -> Result<Json, Failure> {
         let evidence = self.read_so_far(operation, decision, current)?;
-        let limited = self.beyond_basic_points();
-        let writable = current.map(|json| limited.writable(json)).transpose()?;
+        let writable = current.map(|json| self.writable(json)).transpose()?;
         let build = |decision: &Decision, transforms: Option<Transforms<'_>>| {
             let mut json = element_body(decision, writable.as_ref())?;
             if let Some(transforms) = transforms {
@@ -78,9 +77,9 @@ impl Exchange<'_> {
             evidence.masks.apply(&mut json);
             Ok::<_, Failure>(json)
         };
-        let json = build(decision, limited.transforms)?;
+        let json = build(decision, self.transforms)?;
         self.note_body(operation, decision, &evidence, &Payload::of_json(&json));
-        if let Some(transforms) = limited.transforms {
+        if let Some(transforms) = self.transforms {
             let probe = Probe {
                 transforms,
                 decision: Some(decision),

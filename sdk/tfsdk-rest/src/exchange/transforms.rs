@@ -13,9 +13,7 @@ impl<'a> Exchange<'a> {
     /// Enables the hooks and expressions of a resource or data source.
     pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
         let expressions = owner.expressions(&self.client.extensions);
-        let transforms = Transforms::new(owner, expressions, known);
-        self.transforms =
-            transforms.map(|transforms| transforms.declared_by(&self.client.extensions));
+        self.transforms = Transforms::new(owner, expressions, known);
         self.mask_converted_secrets();
         self.with_error_checks(Checked::Owner(owner))
     }
@@ -24,14 +22,6 @@ impl<'a> Exchange<'a> {
     pub(crate) fn with_error_checks(mut self, checked: Checked) -> Self {
         self.error_checks = ErrorChecks::new(checked, &self.client.extensions);
         self
-    }
-
-    /// A copy for a point at which only some crates run their hooks.
-    pub(crate) fn beyond_basic_points(&self) -> Self {
-        Self {
-            transforms: self.transforms.map(Transforms::beyond_basic_points),
-            ..self.clone()
-        }
     }
 
     /// Enables those that apply to the further reads of `resource`, which follow the read of `main`.
@@ -135,7 +125,7 @@ impl<'a> Exchange<'a> {
     /// The `object` of a response as a write starts from it, which the transforms for requests turn back.
     pub(crate) fn writable(&self, object: &Json) -> Result<Json, Failure> {
         Ok(match self.transforms {
-            Some(transforms) => transforms.writable(object, transforms.echoed(object)?),
+            Some(transforms) => transforms.writable(object, transforms.object(object.clone())?),
             None => object.clone(),
         })
     }
@@ -143,7 +133,7 @@ impl<'a> Exchange<'a> {
     /// The converted JSON of an object or element that has only the values of `decision`.
     pub(crate) fn element_body(&self, decision: &Decision) -> Result<Json, Failure> {
         let json = element_body(decision, None)?;
-        match self.transforms.map(Transforms::beyond_basic_points) {
+        match self.transforms {
             Some(transforms) => transforms.element(decision, json, None, None),
             None => Ok(json),
         }

@@ -80,11 +80,7 @@ impl ErrorChecks {
         let Some(&(key, source)) = all.find(|(own, _)| Some(*own) == key.as_deref()) else {
             return Ok(None);
         };
-        let expression = Expression {
-            key,
-            source,
-            has_ecma_patterns: false,
-        };
+        let expression = Expression { key, source };
         let variables = Variables {
             attributes: &[],
             known: Known::nothing(),

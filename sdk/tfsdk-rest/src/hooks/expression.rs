@@ -15,9 +15,6 @@ pub(super) struct Expression {
     /// Where the mapping has it, such as `update.to`.
     pub key: &'static str,
     pub source: &'static str,
-    /// Whether its regular expressions follow ECMA-262 instead of jq.
-    #[cfg_attr(not(feature = "jq"), expect(dead_code, reason = "only a run reads it"))]
-    pub has_ecma_patterns: bool,
 }
 
 /// What the variables of an expression stand for.
@@ -113,11 +110,7 @@ impl Expression {
 
     fn run(self, input: String, variables: [String; 3]) -> Result<(String, bool), String> {
         let program = tfsdk_jq::Program::compile(self.source).map_err(|mistake| mistake.message)?;
-        let output = if self.has_ecma_patterns {
-            program.run_with_ecma_patterns(input, variables)?
-        } else {
-            program.run(input, variables)?
-        };
+        let output = program.run(input, variables)?;
         Ok((output.json, output.has_found_collection))
     }
 }

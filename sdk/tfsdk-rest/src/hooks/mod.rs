@@ -9,7 +9,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | What does a hook see? | `known` for the configuration, plan and prior state; `planning` for a plan; `outgoing` for a request; `attempt` for one attempt of it |
-//! | Which hooks and expressions does a type have? | `transforms`; `points` limits the hook points; `attribute` for validators and plan modifiers |
+//! | Which hooks and expressions does a type have? | `transforms`; `attribute` for validators and plan modifiers |
 //! | Where do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks` for an error in a 2xx |
 //! | How is a jq expression evaluated? | `expression`; `evidence` for the reads before a write |
 //! | How does a write keep what an expression hides? | `original` finds the unconverted object; `stored` selects values that go back unconverted; `restore` puts back omitted parts |
@@ -21,7 +21,7 @@
 // | Question | Modules |
 // | --- | --- |
 // | What does a hook see? | `known`, `planning`, `outgoing`, `attempt`; `site` names the running hook |
-// | Which hooks and expressions does a type have? | `transforms`, `expression`, `points`; `attribute` for validators and plan modifiers |
+// | Which hooks and expressions does a type have? | `transforms`, `expression`; `attribute` for validators and plan modifiers |
 // | When do they run? | `apply` on plans and after a delete; `requests`; `responses`; `error_checks` for an error in a 2xx; `remote` in another process |
 // | How does a value survive a conversion without an exact inverse? | `evidence` has the earlier reads, and `original` the unconverted object; `stored` skips the conversion, and `restore` puts back what it hides |
 // | What do they make of secrets? | `secrets` |
@@ -36,7 +36,6 @@ mod known;
 mod original;
 mod outgoing;
 mod planning;
-mod points;
 #[doc(hidden)]
 pub mod remote;
 mod requests;

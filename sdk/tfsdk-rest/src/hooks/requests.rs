@@ -50,19 +50,16 @@ impl<'a> Draft<'a> {
             _ => known,
         };
         let hooks = transforms.knowing(known);
-        let mut request = hooks.build_at_points(self.operation, |limited| {
-            let transforms = limited.knowing(transforms.known);
-            let rewriter = Rewriter {
-                decision: self.decision,
-                evidence: self.evidence,
-                ..transforms.rewriter(role, self.source.arguments, self.current)
-            };
-            let others = Others {
-                rewrite: Some(&rewriter),
-                ..self.others
-            };
-            Request::build_onto(self.operation, self.source, self.decision, others)
-        })?;
+        let rewriter = Rewriter {
+            decision: self.decision,
+            evidence: self.evidence,
+            ..transforms.rewriter(role, self.source.arguments, self.current)
+        };
+        let others = Others {
+            rewrite: Some(&rewriter),
+            ..self.others
+        };
+        let mut request = Request::build_onto(self.operation, self.source, self.decision, others)?;
         hooks.run_before(self.operation, &mut request)?;
         Ok(request)
     }

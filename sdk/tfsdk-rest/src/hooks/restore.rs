@@ -158,7 +158,7 @@ impl Transforms<'_> {
         let from = Vec::from_iter(of_responses.into_iter().flatten());
         let is_pure =
             self.hooks.after_read.is_none() && from.iter().all(|from| from.is_pure_function());
-        if from.is_empty() || !is_pure || self.behaves_as_0_1_5 {
+        if from.is_empty() || !is_pure {
             return None;
         }
         let [in_read, in_body] = object_places([&original.json, body])?;

@@ -324,10 +324,6 @@ impl Finder<'_> {
         let Some((to, from)) = self.expressions(attribute, &value.address) else {
             return true;
         };
-        if self.transforms.behaves_as_0_1_5 {
-            // The digits that `from` rounds away cannot be the server's additions.
-            return from.is_some() && matches!(stored, Json::Number(_));
-        }
         // Without a `from`, `to` would convert what is already in the server's form.
         if from.is_none() {
             return true;

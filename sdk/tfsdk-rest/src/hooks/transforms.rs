@@ -14,9 +14,7 @@
 use super::error_checks::is_check;
 use super::expression::{Expression, PLAN, PRIOR, Variables};
 use super::{BeforeCall, Convert, Known};
-use crate::declaration::{
-    self, Attribute, DataSource, Extensions, HookPoints, Hooks, Operation, Resource,
-};
+use crate::declaration::{self, Attribute, DataSource, Extensions, Hooks, Operation, Resource};
 use crate::value::places;
 use tfsdk::Value;
 
@@ -121,10 +119,6 @@ pub(crate) struct Transforms<'a> {
     pub(super) known: Known<'a>,
     /// Whether the responses are those of further reads, which are not the object.
     pub(super) is_for_parts: bool,
-    /// `None` if the declaration does not show them.
-    pub(super) points: Option<HookPoints>,
-    /// Whether expressions have the meaning that they had in that release.
-    pub(super) behaves_as_0_1_5: bool,
     /// Whether an attribute of a response is omitted if its conversion fails.
     pub(super) is_lenient: bool,
     runs_before_hooks: bool,
@@ -144,18 +138,9 @@ impl<'a> Transforms<'a> {
             expressions,
             known,
             is_for_parts: false,
-            points: None,
-            behaves_as_0_1_5: false,
             is_lenient: false,
             runs_before_hooks: true,
         })
-    }
-
-    /// Applies the provider's settings for all hooks and expressions.
-    pub(crate) fn declared_by(mut self, extensions: &Extensions) -> Self {
-        self.points = extensions.known_hook_points();
-        self.behaves_as_0_1_5 = extensions.behaves_as_0_1_5;
-        self
     }
 
     pub(crate) fn known(self) -> Known<'a> {
@@ -169,8 +154,6 @@ impl<'a> Transforms<'a> {
             expressions: self.expressions,
             known,
             is_for_parts: self.is_for_parts,
-            points: self.points,
-            behaves_as_0_1_5: self.behaves_as_0_1_5,
             is_lenient: self.is_lenient,
             runs_before_hooks: self.runs_before_hooks,
         }
@@ -188,7 +171,7 @@ impl<'a> Transforms<'a> {
 
     pub(crate) fn for_parts(mut self) -> Self {
         self.is_for_parts = true;
-        self.beyond_basic_points().without_before_hooks()
+        self.without_before_hooks()
     }
 
     pub(super) fn without_before_hooks(mut self) -> Self {
@@ -269,11 +252,7 @@ impl<'a> Transforms<'a> {
 
     fn all(self) -> impl Iterator<Item = Expression> {
         let all = self.expressions.iter().filter(|(key, _)| !is_check(key));
-        all.map(move |(key, source)| Expression {
-            key,
-            source,
-            has_ecma_patterns: self.behaves_as_0_1_5,
-        })
+        all.map(|(key, source)| Expression { key, source })
     }
 
     fn at(self, key: &str) -> Option<Expression> {

@@ -85,8 +85,6 @@ pub fn extensions(text: &str) -> Extensions {
     extensions.literal_braces = [text.to_owned()].into();
     extensions.safeguards = [(text.to_owned(), vec!["absence".to_owned()])].into();
     extensions.before_request = true;
-    extensions.hook_points = Some(HookPoints::Basic);
-    extensions.behaves_as = Some(crate::model::BehavesAs::Release015);
     extensions.arguments = [("region".to_owned(), argument)].into();
     extensions.default_values = [(
         "labels".to_owned(),

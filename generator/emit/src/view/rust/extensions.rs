@@ -4,10 +4,7 @@
 use super::authentication::{login, source};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{
-    BEFORE_REQUEST, BehavesAs, Discovery, Fact, HookArgument, HookPoints, Provider, Resource,
-    Switched,
-};
+use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, Provider, Resource, Switched};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -146,12 +143,6 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         .logins()
         .map(|(name, stated)| tuple([string(name), login(stated)]));
     all = with_list(all, "logins", logins.collect());
-    if let Some(points @ (HookPoints::Basic | HookPoints::All)) = model.hook_points {
-        all = all.method("hook_points", [atom(format!("HookPoints::{points:?}"))]);
-    }
-    if model.behaves_as == Some(BehavesAs::Release015) {
-        all = all.method("behaves_as_0_1_5", []);
-    }
     if model.before_request {
         let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
         all = all.method("before_request", [atom(function)]);

@@ -486,12 +486,12 @@ provider: {default_values: [tags]}
 # `default_labels` reaches maps, lists of keys and values, and nested labels.
 provider: {default_values: [{at: labels, lists: true}, metadata.labels]}
 ---
-# A mapping from 0.1.5 relies on `\W` matching letters outside ASCII.
-provider: {behaves_as: 0.1.5}
+# The retired key still parses.
+provider: {behaves_as: 0.1.6}
 resources:
   widget: {attributes: {name: {to: {jq: 'gsub("\\W"; "-")'}}}}
 ---
-# The hooks of a crate from before 0.1.5 also run on body templates and further reads.
+# The hooks of a crate from an earlier release make no conversion twice.
 provider: {hook_points: all}
 resources:
   widget: {hooks: [encode.name, decode.name]}

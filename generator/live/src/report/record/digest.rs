@@ -3,7 +3,7 @@
 //! They are taken from the model in the form that `model.yaml` stores, which omits defaults, so a new version of `gen`
 //! gives the same ones. A change of this file makes every stored proof stale.
 
-use gen_model::model::{AttributeMap, BehavesAs, Fact, Provider, Resource};
+use gen_model::model::{AttributeMap, Fact, Provider, Resource};
 use gen_review::digest;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
@@ -107,9 +107,6 @@ fn requests(model: &Provider, type_name: &str, resource: &Resource) -> Json {
     safeguards.retain(|one| *one != Safeguard::EmptyLists && !Safeguard::OF_0_1_7.contains(one));
     if !safeguards.is_empty() {
         all["safeguards"] = safeguards.iter().map(|one| one.name()).collect();
-    }
-    if model.extensions.behaves_as == Some(BehavesAs::Release015) {
-        all["behaves_as"] = json!(model.extensions.behaves_as);
     }
     all
 }

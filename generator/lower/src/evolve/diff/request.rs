@@ -8,8 +8,8 @@ use super::{ChangeLog, Rule, code};
 use crate::evolve::pairs;
 use crate::evolve::simulate::MOVED;
 use crate::model::{
-    Action, Attribute, AttributeMap, BehavesAs, DataSource, Ephemeral, Expressions, HookPoints,
-    Kind, Presence, Provider, Reset, Resource, Sent, Then, When,
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Expressions, HookPoints, Kind,
+    Presence, Provider, Reset, Resource, Sent, Then, When,
 };
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,8 +28,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         connections.each_ref(),
         &log.renames,
     ));
-    hook_points(old, new, log);
-    behaves_as(old, new, log);
+    retired_behaviours(old, new, log);
     // The hook's arguments are compared with the other attributes of the provider block.
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
@@ -38,6 +37,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
         extensions.example_scheme = None;
         extensions.hook_points = None;
         extensions.behaves_as = None;
+        extensions.kept_settings.clear();
         extensions.safeguards.clear();
         extensions
     });
@@ -47,27 +47,15 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut ChangeLog) {
     });
 }
 
-fn hook_points(old: &Provider, new: &Provider, log: &mut ChangeLog) {
-    let what = match [old, new].map(|model| model.extensions.hook_points) {
-        [Some(HookPoints::Basic), Some(HookPoints::All)] => {
-            "changed `hook_points` from `basic` to `all`"
-        }
-        [Some(HookPoints::All), Some(HookPoints::Basic)] => {
-            "changed `hook_points` from `all` to `basic`"
-        }
-        _ => return,
-    };
-    log.breaking("", Rule::Request, what, REVIEW);
-}
-
-/// An answer to an open question is no change: it keeps what the mapping was written for.
-fn behaves_as(old: &Provider, new: &Provider, log: &mut ChangeLog) {
-    let what = match [old, new].map(|model| model.extensions.behaves_as) {
-        [None, Some(BehavesAs::Release015)] => "changed `behaves_as` from `0.1.6` to `0.1.5`",
-        [Some(BehavesAs::Release015), None] => "changed `behaves_as` from `0.1.5` to `0.1.6`",
-        _ => return,
-    };
-    log.breaking("", Rule::Request, what, REVIEW);
+fn retired_behaviours(old: &Provider, new: &Provider, log: &mut ChangeLog) {
+    let [before, after] = [old, new].map(|model| &model.extensions);
+    if before.hook_points == Some(HookPoints::Basic) && after.hook_points == Some(HookPoints::All) {
+        let what = "changed `hook_points` from `basic` to `all`";
+        log.breaking("", Rule::Request, what, REVIEW);
+    }
+    if before.behaves_as.is_some() && after.behaves_as.is_none() {
+        log.breaking("", Rule::Request, "no longer behaves as 0.1.5", REVIEW);
+    }
 }
 
 /// Puts each scheme's name in place of its index, and drops the differences that `credentials` reports.

@@ -126,6 +126,13 @@ impl Direction {
 #[derive(Debug, PartialEq)]
 pub struct EntryDigests(pub BTreeMap<String, String>);
 
+impl EntryDigests {
+    /// For a type from a release that stored no digests.
+    pub fn unknown() -> Self {
+        Self([("every key".to_owned(), "unknown".to_owned())].into())
+    }
+}
+
 // What the document states, or inference has found.
 
 /// The name that a rule has given a type.

@@ -89,9 +89,6 @@ impl Elements<'_> {
     }
 
     fn omits_list(&self, json: &Json) -> bool {
-        if self.exchange.client.extensions.behaves_as_0_1_5 && !is_notice(json) {
-            return true;
-        }
         let resource = self.exchange.resource;
         if resource.is_some_and(|resource| resource.binding.element.is_some()) {
             return parent_omits_collection(self.operation, json);
@@ -132,7 +129,7 @@ impl Elements<'_> {
         let is_parent = self.operation.pages.is_none()
             && Template::new(self.operation.path).ends_in_parameter();
         let has_groups = envelope.as_array().is_some_and(|rest| !rest.is_empty());
-        if is_parent || has_groups || self.exchange.client.extensions.behaves_as_0_1_5 {
+        if is_parent || has_groups {
             return None;
         }
         let Json::Object(mut members) = unconverted else {

@@ -37,7 +37,7 @@
 //! | What does the state say of an element that the server has already? | `first_state` |
 //! | Has someone else added an element since the plan? | `races` |
 //! | How does the write of a list begin and end? | `session` |
-//! | In which order are the elements written, and what if the list is full? | `schedule`, `order`, `full_list` |
+//! | In which order are the elements written, and what if the list is full? | `schedule`, `order` |
 //! | Which steps add, update or remove one element? | `element` |
 //! | What is the request for one element, and how is it sent? | `requests`, `send` |
 //! | What has the update of an element erased? | `erased` |
@@ -51,7 +51,6 @@ pub(crate) mod attempt;
 mod element;
 mod erased;
 mod first_state;
-mod full_list;
 pub(crate) mod in_parent;
 pub(crate) mod list;
 mod new_state;

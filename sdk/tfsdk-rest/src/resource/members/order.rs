@@ -49,17 +49,12 @@ impl Session<'_> {
         };
 
         // The request has failed. It is tried once more if a pending removal may be the remedy.
-        let is_full = self
-            .list
-            .is_reported_full(self.parent.exchange, &failed.failure);
         let failure = self.explained(slot, failed.failure);
         if removals.is_empty() {
             return Err(failure);
         }
         let position = match self.likely_obstacle(slot, removals) {
-            Some(position) if failed.is_conflict || is_full => position,
-            // Any removal makes room in a full list, so the first is taken.
-            None if is_full => 0,
+            Some(position) if failed.is_conflict => position,
             _ if is_addition => return Err(self.with_room_advice(failure)),
             _ => return Err(failure),
         };

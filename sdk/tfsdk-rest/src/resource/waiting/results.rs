@@ -98,12 +98,8 @@ fn take_from_object(
     result: &Json,
 ) {
     // Hooks and expressions convert the result as they would a read. It need not be the object that they expect, so it
-    // is used as it is if they fail. `beyond_basic_points` skips the hooks of a crate with `HookPoints::Basic`.
-    let transformed = exchange
-        .beyond_basic_points()
-        .after_hooks(result)
-        .ok()
-        .flatten();
+    // is used as it is if they fail.
+    let transformed = exchange.after_hooks(result).ok().flatten();
     let json = transformed.as_ref().unwrap_or(result);
     let root_pointer = "";
     let object = response::decode(declaration.attributes, json, root_pointer).value;

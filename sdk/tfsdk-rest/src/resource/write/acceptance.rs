@@ -58,10 +58,9 @@ pub(super) fn objects_in_response(write: Write<'_>, accepted: &Accepted) -> Vec<
         let Some(object) = response::unwrap(&json, operation.unwraps) else {
             continue;
         };
-        // The response hooks convert the object unless the crate has only `HookPoints::Basic`. Their errors are
+        // The response hooks convert the object. Their errors are
         // ignored, because this response need not have the shape of a read.
-        let exchange = write.exchange.beyond_basic_points();
-        let transformed = exchange.after_hooks(object).ok().flatten();
+        let transformed = write.exchange.after_hooks(object).ok().flatten();
         let object = transformed.as_ref().unwrap_or(object);
         let root_pointer = "";
         objects.push(response::decode(declaration.attributes, object, root_pointer).value);

@@ -220,7 +220,11 @@ impl Digests {
         self.0.contains_key(key)
     }
 
+    /// Without recorded digests, the mapping is taken to be the one that the lock was written for.
     pub fn changed_since(&self, reasons: &[Reason]) -> Changed {
+        if Reason::find(reasons) == Some(EntryDigests::unknown()) {
+            return Changed::default();
+        }
         let recorded = Self::recorded(reasons);
         let keys = self.0.keys().chain(recorded.0.keys());
         let changed = keys.filter(|key| self.0.get(*key) != recorded.0.get(*key));
