@@ -2,7 +2,6 @@
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 
-use crate::mapping::version::{Rule, Version};
 use crate::model::{
     Attribute, AttributeMap, Authentication, Flow, LifeStep, Presence, Provider, Resource, Sent,
     Sign, Topic,
@@ -78,10 +77,12 @@ fn logins(model: &Provider) -> Map<String, Value> {
 fn by_operation(model: &Provider) -> Map<String, Value> {
     let mut all = Map::new();
     for resource in model.resources.values() {
-        let mut moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
-        if Version::of_recorded(model.mapping_version).follows(Rule::LifecycleStates) {
-            moves.extend(of_waits(resource));
-        }
+        let moves = [
+            of_parameters(resource),
+            of_object(&resource.attributes),
+            of_waits(resource),
+        ]
+        .concat();
         let create = &resource.operations.create;
         if !moves.is_empty() {
             all.insert(create.call(), moves.into());

@@ -88,10 +88,6 @@ const providerSheet = coverage.sheets?.find(sheet => sheet.kind === "provider");
 const providerQuestions = providerSheet?.questions.filter(entry => !entry.resources.length) ?? [];
 const findings = [
   ...providerQuestions.map(entry => ({ name: "provider", kind: "doubtful", body: () => question(entry) })),
-  ...coverage.unmarked_secrets.map(name => ({
-    name, kind: "likely_secret",
-    body: () => element("p", prose(`Plans show its value. To hide it, add to \`rules\`: \`{match: "${name.replace(".", ":")}", sensitive: true}\``)),
-  })),
   ...Object.entries(coverage.candidates).map(([name, one]) => ({
     name, kind: "not_generated",
     body: () => [one.doubts.map(doubt), element("p", prose(`\`gen review ${name}\` shows what it would do, and the line that generates it.`))],
@@ -237,7 +233,7 @@ const views = [
   { name: "operations", title: `Operations ${coverage.operations.length}`, filters: STATUSES, rows: operations },
   { name: "types", title: `Types ${coverage.types.length}`, filters: ["resource", "data_source", "action", "ephemeral_resource", "high", "medium", "low"], rows: types },
   ...coverage.sheets ? [{ name: "sheets", title: `Sheets ${coverage.sheets.length}`, filters: [...Object.keys(REVIEW_STATES), ...new Set(allSheets.map(sheet => sheet.kind))], rows: sheets }] : [],
-  { name: "review", title: `Questions ${findings.length}`, filters: ["likely_secret", "not_generated", "doubtful"], rows: review },
+  { name: "review", title: `Questions ${findings.length}`, filters: ["not_generated", "doubtful"], rows: review },
 ];
 
 function navigate() {

@@ -25,7 +25,7 @@ mod subsets;
 mod unknown;
 pub(crate) mod widgets;
 
-use crate::cases::{self, Version};
+use crate::cases;
 use fake_api::{FakeApi, Store};
 use generator::declared;
 use serde_json::{Map, Value as Json};
@@ -38,8 +38,8 @@ struct Bench {
     core: Core,
 }
 
-async fn bench(case: &str, version: Version, api: FakeApi) -> Result<Bench, Failure> {
-    let model = cases::model(&cases::folder(case), version);
+async fn bench(case: &str, api: FakeApi) -> Result<Bench, Failure> {
+    let model = cases::model(&cases::folder(case));
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::direct(service).await?;
     core.configure(serde_json::json!({"endpoint": api.url}))

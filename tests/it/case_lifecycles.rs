@@ -6,7 +6,6 @@
 //! - `server`: members that the API then gives the object behind Terraform's back; it is read again.
 //! - `state`: values of the state, by JSON pointers. `planned: again`: the next plan changes something.
 //! - `refused`: words of the message that refuses this configuration. Nothing else happens.
-//! - `since v2`: keys that replace those of the step from that mapping version on.
 //!
 //! In the end the object is imported, which plans no change of the last configuration, and deleted.
 //! `import_updates: true` in the last step records the known fault that this plan is an update, which must converge.
@@ -14,34 +13,23 @@
 use crate::cases;
 use fake_api::FakeApi;
 use generator::declared;
-use generator::mapping::version::Version;
-use serde_json::{Map, Value as Json, json};
+use serde_json::{Value as Json, json};
 use std::path::Path;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
 /// Steps by type name, in the order of the file.
-fn lives(case: &Path, version: Version) -> Vec<(String, Vec<Json>)> {
+fn lives(case: &Path) -> Vec<(String, Vec<Json>)> {
     let text = std::fs::read_to_string(case.join("life.yaml")).expect("life.yaml");
     let lives: serde_yaml::Mapping = serde_yaml::from_str(&text).expect("steps by type name");
     let read = |(name, steps)| {
         let name: String = serde_yaml::from_value(name).expect("a type name");
-        let steps: Vec<_> = serde_yaml::from_value(steps).expect("a list of steps");
-        let steps = steps.into_iter().map(|step| in_version(step, version));
-        (name, steps.collect())
+        (
+            name,
+            serde_yaml::from_value(steps).expect("a list of steps"),
+        )
     };
     lives.into_iter().map(read).collect()
-}
-
-fn in_version(mut step: Map<String, Json>, version: Version) -> Json {
-    for since in cases::VERSIONS.into_iter().rev() {
-        if let Some(keys) = step.remove(&format!("since v{}", since as u8))
-            && since <= version
-        {
-            step.extend(keys.as_object().expect("keys of a step").clone());
-        }
-    }
-    step.into()
 }
 
 struct Life<'a> {
@@ -170,15 +158,15 @@ fn same(found: &Json, expected: &Json, what: &str) -> Result<(), String> {
     }
 }
 
-async fn lived(case: &Path, version: Version) -> Result<(), String> {
-    let model = cases::model(case, version);
+async fn lived(case: &Path) -> Result<(), String> {
+    let model = cases::model(case);
     let api = FakeApi::rest();
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let told = |failure: Failure| failure.to_string();
     let mut core = Core::direct(service).await.map_err(told)?;
     let config = json!({"endpoint": api.url});
     core.configure(config).await.map_err(told)?;
-    for (name, steps) in lives(case, version) {
+    for (name, steps) in lives(case) {
         let resource = model.resources.get(&name).ok_or("no such resource")?;
         let mut life = Life {
             api: &api,
@@ -201,14 +189,12 @@ async fn lived(case: &Path, version: Version) -> Result<(), String> {
 async fn resources_of_small_documents_live() {
     let mut faults = Vec::new();
     let mut all = cases::all();
-    all.retain(|(case, _)| case.join("life.yaml").is_file());
+    all.retain(|case| case.join("life.yaml").is_file());
     assert!(!all.is_empty(), "no case has a life.yaml");
-    for (case, version) in all {
-        if let Err(fault) = lived(&case, version).await {
+    for case in all {
+        if let Err(fault) = lived(&case).await {
             let name = case.file_name().unwrap_or_default().to_string_lossy();
-            faults.push(format!(
-                "tests/cases/{name}/life.yaml, version {version:?}: {fault}"
-            ));
+            faults.push(format!("tests/cases/{name}/life.yaml: {fault}"));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

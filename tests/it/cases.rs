@@ -1,62 +1,45 @@
-//! The folders of `tests/cases` as models, under each mapping version.
-
-#[path = "../../generator/lower/tests/it/versions.rs"]
-mod versions;
+//! The folders of `tests/cases` as models.
 
 use generator::diagnostic::Sink;
-use generator::evolve::Lock;
-pub(crate) use generator::mapping::version::Version;
 use generator::model::Provider;
 use generator::openapi::Operation;
 use generator::source::Sources;
 use generator::{Inputs, understand_with};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-pub(crate) use versions::VERSIONS;
 
 pub(crate) fn folder(name: &str) -> PathBuf {
     tests::build::root().join("tests/cases").join(name)
 }
 
-/// Every folder with every version.
-pub(crate) fn all() -> Vec<(PathBuf, Version)> {
+pub(crate) fn all() -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder("")).expect("tests/cases");
     let paths = entries.map(|entry| entry.expect("readable").path());
     let mut folders: Vec<_> = paths.filter(|path| path.is_dir()).collect();
     assert!(folders.len() >= 100, "tests/cases/ lost its folders");
     folders.sort();
-    let pairs = folders
-        .iter()
-        .flat_map(|case| VERSIONS.map(|version| (case.clone(), version)));
-    pairs.collect()
-}
-
-/// Prints each version before it is used, so that the output of a failed test names it.
-pub(crate) fn versions() -> impl Iterator<Item = Version> {
-    let all = VERSIONS.into_iter();
-    all.inspect(|version| println!("mapping version {}", *version as u8))
+    folders
 }
 
 pub(crate) struct Lowered {
     pub folder: PathBuf,
-    pub version: Version,
     pub model: Provider,
     /// All operations of the documents, as `METHOD path`.
     pub operations: Vec<String>,
 }
 
-/// Every folder with every version, lowered once for all tests.
+/// Every folder , lowered once for all tests.
 pub(crate) fn lowered() -> &'static [Lowered] {
     static ALL: LazyLock<Vec<Lowered>> =
-        LazyLock::new(|| Vec::from_iter(all().iter().map(|(case, version)| lower(case, *version))));
+        LazyLock::new(|| Vec::from_iter(all().iter().map(|case| lower(case))));
     &ALL
 }
 
-pub(crate) fn model(case: &Path, version: Version) -> Provider {
-    lower(case, version).model
+pub(crate) fn model(case: &Path) -> Provider {
+    lower(case).model
 }
 
-fn lower(case: &Path, version: Version) -> Lowered {
+fn lower(case: &Path) -> Lowered {
     let sources = Sources::default();
     let read = |name: &str| {
         let text = std::fs::read_to_string(case.join(name)).ok()?;
@@ -67,7 +50,6 @@ fn lower(case: &Path, version: Version) -> Lowered {
         more_documents: read("second.yaml").into_iter().collect(),
         mapping: read("mapping.yaml"),
         fallback_name: "sample".to_owned(),
-        lock: Lock::of_version(version),
         ..Inputs::default()
     };
     let mut sink = Sink::default();
@@ -77,7 +59,6 @@ fn lower(case: &Path, version: Version) -> Lowered {
     });
     Lowered {
         folder: case.to_owned(),
-        version,
         model: model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics())),
         operations,
     }

@@ -3,17 +3,17 @@
 #[path = "../../generator/lower/tests/it/surface.rs"]
 pub mod surface;
 
-use crate::cases::{self, Version, versions};
+use crate::cases;
 use generator::model;
 use generator::source::to_yaml;
 use generator::view::Sdk;
 use std::path::Path;
 
 /// The model of a case, after generating its crate.
-fn generated(case: &Path, version: Version) -> model::Provider {
-    let model = cases::model(case, version);
+fn generated(case: &Path) -> model::Provider {
+    let model = cases::model(case);
     if let Err(bug) = generator::generate(&model, &Sdk::Version("1".to_owned())) {
-        panic!("{}, version {version:?}: {bug}", case.display());
+        panic!("{}: {bug}", case.display());
     }
     model
 }
@@ -23,7 +23,7 @@ fn generated(case: &Path, version: Version) -> model::Provider {
 fn every_case_generates_a_crate() {
     for case in cases::lowered() {
         if let Err(bug) = generator::generate(&case.model, &Sdk::Version("1".to_owned())) {
-            panic!("{:?}, version {:?}: {bug}", case.folder, case.version);
+            panic!("{:?}: {bug}", case.folder);
         }
     }
 }
@@ -52,18 +52,16 @@ fn circles(count: usize, order: impl Fn(usize) -> usize) -> String {
 #[test]
 #[ignore = "slow: lowers the largest attribute trees"]
 fn schemas_that_all_contain_each_other_stay_small() {
-    for version in versions() {
-        let printed = |text: String| {
-            let folder = tempfile::tempdir().expect("a folder");
-            std::fs::write(folder.path().join("openapi.yaml"), text).expect("written");
-            to_yaml(&generated(folder.path(), version)).expect("YAML")
-        };
-        let model = printed(circles(10, |index| index));
-        assert!(model.len() < 2_000_000, "{} bytes", model.len());
-        assert!(model.contains("the schema would have too many attributes"));
-        let reversed = printed(circles(10, |index| 9 - index));
-        assert!(model == reversed, "the order of keys decides what is cut");
-        let small = printed(circles(4, |index| index));
-        assert!(!small.contains("too many attributes"));
-    }
+    let printed = |text: String| {
+        let folder = tempfile::tempdir().expect("a folder");
+        std::fs::write(folder.path().join("openapi.yaml"), text).expect("written");
+        to_yaml(&generated(folder.path())).expect("YAML")
+    };
+    let model = printed(circles(10, |index| index));
+    assert!(model.len() < 2_000_000, "{} bytes", model.len());
+    assert!(model.contains("the schema would have too many attributes"));
+    let reversed = printed(circles(10, |index| 9 - index));
+    assert!(model == reversed, "the order of keys decides what is cut");
+    let small = printed(circles(4, |index| index));
+    assert!(!small.contains("too many attributes"));
 }

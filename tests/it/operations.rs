@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 fn no_case_loses_an_operation() {
     for case in cases::lowered() {
         let lost = lost(&case.model, case.operations.clone());
-        assert_eq!(lost, [""; 0], "{:?}, {:?}", case.folder, case.version);
+        assert_eq!(lost, [""; 0], "{:?}", case.folder);
     }
 }
 

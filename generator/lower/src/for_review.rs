@@ -24,10 +24,6 @@ pub mod lexicon {
     };
 }
 
-pub mod suspicion {
-    pub use crate::lower::suspicion::{Place, as_key_material, by_place, by_wording, is_open};
-}
-
 pub mod tasks {
     pub use crate::infer::long_running::tasks::{Task, find};
 }

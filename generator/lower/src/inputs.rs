@@ -1,7 +1,6 @@
 //! Loads a run's inputs: the OpenAPI documents, overlays, the mapping and the lock (the previous `model.yaml`).
 
 use crate::diagnostic::Sink;
-use crate::mapping::version::Version;
 use crate::source::Sources;
 use crate::{evolve, infer, lower, mapping, openapi};
 
@@ -53,25 +52,10 @@ pub fn load(
     };
     infer::pin_versions(&mut api, mapping.provider.parameters.keys());
     api.envelope = lower::default_envelope(&api, &mapping, sink);
-    let name_in = |version| {
-        let fallback = &inputs.fallback_name;
-        lower::name_in(version, &api, &mapping, fallback, &mut Sink::default())
-    };
-    // An existing crate may be in a folder that has the name of an earlier version.
-    let newest = mapping.version.unwrap_or_default();
-    let versions = [
-        Version::One,
-        Version::Two,
-        newest.min(Version::Five),
-        newest,
-    ];
-    let mut names = Vec::from(versions.map(name_in));
-    names.dedup();
-    let version = mapping.version.or_else(|| inputs.lock.find_version(&names));
-    let name = names
-        .into_iter()
-        .find(|name| inputs.lock.mapping_version(name).is_some())
-        .unwrap_or_else(|| name_in(version.unwrap_or_default()));
+    let fallback = &inputs.fallback_name;
+    let name = lower::former_names(&api, &mapping, fallback)
+        .find(|name| inputs.lock.exists(name))
+        .unwrap_or_else(|| lower::name(&api, &mapping, fallback, &mut Sink::default()));
     let previous = inputs.lock.open(&name, &api.sources, sink);
     if let Some(previous) = previous {
         mapping
@@ -80,28 +64,13 @@ pub fn load(
             .get_or_insert_with(|| previous.name.clone());
         lower::restore_path_parameters(&mut api, &mapping, previous);
     }
-    // The open lock is more exact than a look at its file.
-    mapping.version = mapping
-        .version
-        .or_else(|| inputs.lock.mapping_version(&name))
-        .or(version);
-    if mapping.follows(mapping::version::Rule::ConventionalOperations) {
-        infer::keep_slashes(&mut api);
-    }
-    if mapping.follows(mapping::version::Rule::CredentialParameters) {
-        infer::credentials::make_schemes(&mut api);
-    }
-    if mapping.follows(mapping::version::Rule::SessionHeaders) {
-        infer::credentials::make_session_schemes(&mut api);
-    }
+    infer::keep_slashes(&mut api);
+    infer::credentials::make_schemes(&mut api);
+    infer::credentials::make_session_schemes(&mut api);
     lower::credential_parameters::withdraw(&mut api, &mapping, previous);
-    if mapping.follows(mapping::version::Rule::OptionalScopes) {
-        let version = mapping.version.unwrap_or_default().recorded();
-        let updates_all = inputs.lock.updates.iter().any(String::is_empty);
-        let locked = previous.filter(|model| model.mapping_version == version && !updates_all);
-        lower::optional_scopes::infer(&api, &mut mapping, locked);
-    }
-    api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
+    let updates_all = inputs.lock.updates.iter().any(String::is_empty);
+    let locked = previous.filter(|_| !updates_all);
+    lower::optional_scopes::infer(&api, &mut mapping, locked);
     lower::restate(&mut api, &mut mapping, &name, sink);
     match sink.has_errors() {
         true => Err(Box::new(api.into_sources())),

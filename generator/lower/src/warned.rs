@@ -22,7 +22,6 @@ pub enum Fault {
     NoRead,
     NoId,
     Envelope { property: String },
-    Secret { address: String },
 }
 
 impl Fault {
@@ -32,7 +31,6 @@ impl Fault {
             Self::NoRead => NO_READ.to_owned(),
             Self::NoId => Kind::KeyMissing.as_str().to_owned(),
             Self::Envelope { .. } => format!("{}/read", Kind::BodyEnvelope.as_str()),
-            Self::Secret { address } => format!("{}/{address}", Kind::SecretShown.as_str()),
         }
     }
 
@@ -42,7 +40,6 @@ impl Fault {
             Self::NoDelete | Self::NoRead => None,
             Self::NoId => Some(Kind::KeyMissing),
             Self::Envelope { .. } => Some(Kind::BodyEnvelope),
-            Self::Secret { .. } => Some(Kind::SecretShown),
         }
     }
 
@@ -78,7 +75,6 @@ pub fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
         let (name, part) = subject.split_once('.').unwrap_or((subject, ""));
         let part = part.to_owned();
         let fault = match diagnostic.code {
-            Code::LikelySecret => Fault::Secret { address: part },
             _ if diagnostic.severity == Severity::Error => return None,
             Code::NoDelete => Fault::NoDelete,
             Code::NoRead => Fault::NoRead,
@@ -86,12 +82,7 @@ pub fn of_diagnostic(diagnostic: &Diagnostic) -> Vec<Warned> {
             Code::Envelope => Fault::Envelope { property: part },
             _ => return None,
         };
-        let message = match &fault {
-            Fault::Secret { address } => {
-                format!("Plans and outputs show `{address}`, which may be a secret. Should it be hidden?")
-            }
-            _ => diagnostic.message.clone(),
-        };
+        let message = diagnostic.message.clone();
         // Only the first few subjects have a label.
         let position = match diagnostic.labels.get(index).map(|label| &label.target) {
             Some(Target::Node(position, _)) => Some(position.clone()),

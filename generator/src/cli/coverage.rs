@@ -43,8 +43,8 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     };
     let Some(Described {
         analysis,
-        sink,
         passes_strict,
+        ..
     }) = analysed
     else {
         return WRONG;
@@ -60,7 +60,7 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     let questions = found.entries();
     let provider_questions = of_provider(&analysis);
     let all_questions = [provider_questions.as_slice(), questions.as_slice()].concat();
-    let coverage = Coverage::new(&analysis, &sink);
+    let coverage = Coverage::new(&analysis);
     let model = &analysis.model;
     let mut own = match examples::all(model, &project::crate_folder(input, model)) {
         Ok(all) => all,
@@ -99,20 +99,11 @@ pub fn run(Arguments { input }: &Arguments) -> u8 {
     report::enforce_strict(input, passes_strict, DONE)
 }
 
-/// The page lists a resource's questions in place of its doubts. It has its own list of likely secrets.
+/// The page lists a resource's questions in place of its doubts.
 fn with_findings(mut coverage: Coverage, findings: &Findings) -> Coverage {
     let mut by_resource = findings.by_resource();
-    let (prefix, secrets) = (
-        format!("{}_", coverage.provider),
-        &coverage.unmarked_secrets,
-    );
     for one in &mut coverage.types {
         let own = by_resource.remove(&one.address).into_iter().flatten();
-        let name = one.address.strip_prefix(&prefix).unwrap_or_default();
-        let own = own.filter(|question| {
-            let secret = question.id.strip_prefix("secret.shown/");
-            secret.is_none_or(|address| !secrets.contains(&format!("{name}.{address}")))
-        });
         let doubts = own.map(|finding| Doubt {
             rule: finding.id,
             because: finding.message,

@@ -8,7 +8,6 @@ use super::{DONE, WRONG, input, project, report};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
 use crate::draft::{self, Draft, OVERLAY_FILE, Origin, SCHEMA_FILE, Stainless};
 use crate::files::Problem;
-use crate::mapping::version::Version;
 use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
 use crate::source::{SourceFile, Sources, stream_name};
@@ -135,9 +134,6 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         let added = sources.add_unwritten(&overlay_path, overlay.clone());
         added.map_err(|error| Problem::bug(&error.message))?;
     }
-    if let Some(version) = trial.existing_version() {
-        draft.keep_version(version);
-    }
     let Some((analysis, _)) = trial.analyse_until_valid(&mut draft)? else {
         return Ok(WRONG);
     };
@@ -167,7 +163,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     };
     let findings = Findings::new(&analysis);
     if input.verbose {
-        draft.add_advice(&analysis, &sink);
+        draft.add_advice(&analysis);
     }
     match (&predecessor, &input.beside) {
         (Some(old), Some(executable)) => {
@@ -279,15 +275,6 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// The mapping version of the project's provider. Its only crate counts under any name, which the draft may change.
-    fn existing_version(&self) -> Option<Version> {
-        let of_crate = (self.inputs.lock).mapping_version(&project::likely_name(self.input));
-        of_crate.or_else(|| {
-            let loaded = crate::load(self.sources.clone(), self.inputs, &mut Sink::default());
-            loaded.ok()?.1.version
-        })
-    }
-
     /// Analyses the draft, and comments out its faulty entries until none is left. Prints any other errors.
     fn analyse_until_valid(&self, draft: &mut Draft) -> Result<Option<(Analysis, Sink)>, Problem> {
         let progress = Progress::start("inferring resources");

@@ -298,14 +298,9 @@ fn attempt(input: &InputArguments, sources: Sources, inputs: &Inputs, analyse: A
     }
 }
 
-/// Completes a command's own `lock`. Where neither that nor the mapping has a version, the project's crate gives it, and
-/// then its install. Every command's inputs pass here, so that all describe the same provider.
+/// Completes a command's own `lock`.
 pub fn in_project(lock: Lock, input: &InputArguments) -> Lock {
-    let others = vec![
-        project::Crates::of(input).into_lock(),
-        super::install::installed(input),
-    ];
-    lock.updating(&input.update).or_version_of(others)
+    lock.updating(&input.update)
 }
 
 /// Parses the files that the arguments name, or prints why it cannot.

@@ -6,7 +6,6 @@ use super::overview::{self, Unused};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::diagnostic::{Severity, Sink, Style, digest, harmless, locate_all, to_json};
 use crate::files::Problem;
-use crate::mapping::version::{Rule, Version};
 use crate::model::Provider;
 use crate::source::{Sources, visible_json};
 use crate::view::plain;
@@ -122,18 +121,11 @@ pub fn shell_quoted(word: &str) -> String {
 
 /// Whether `--strict` would pass: there is no warning, and nothing is skipped unintentionally.
 pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
-    // In older mapping versions, a line without effect must not fail a CI pipeline that used to pass.
-    let is_lenient = !Version::of_recorded(model.mapping_version).follows(Rule::StrictLines);
-    let is_tolerated = |one: &Diagnostic| {
-        one.is_side_effect()
-            || crate::lower::is_mock_warning(one)
-            || is_lenient && (one.code, one.severity) == (Code::MappingKey, Severity::Warning)
-    };
     model.losses().is_empty()
         && sink
             .diagnostics()
             .iter()
-            .all(|diagnostic| diagnostic.severity == Severity::Note || is_tolerated(diagnostic))
+            .all(|diagnostic| diagnostic.severity == Severity::Note || diagnostic.is_side_effect())
 }
 
 /// `1 file`, `2 files`.

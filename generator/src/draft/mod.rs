@@ -44,16 +44,10 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// Sets the mapping version to that of an existing provider, which changes only when its owner decides so.
-    pub(crate) fn keep_version(&mut self, version: crate::mapping::version::Version) {
-        self.root.entry("version").raw(&(version as u8).to_string());
-    }
-
     /// The smallest mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();
-        let version = crate::mapping::version::Version::default();
-        root.entry("version").raw(&(version as u8).to_string());
+        root.entry("version").raw("7");
         root.entry("provider");
         match origin {
             Origin::Speakeasy => root.entry("extensions").list([speakeasy::FAMILY]),
@@ -107,10 +101,9 @@ impl Draft {
         self.not_carried.len() > before
     }
 
-    /// Adds the lines that the mapping could also have, commented out. `analysis` and `sink` are those of the draft with
-    /// its resources.
-    pub fn add_advice(&mut self, analysis: &Analysis, sink: &Sink) {
-        inferred::advise(&mut self.root, analysis, &Coverage::new(analysis, sink));
+    /// Adds the lines that the mapping could also have, commented out. `analysis` is that of the draft with its resources.
+    pub fn add_advice(&mut self, analysis: &Analysis) {
+        inferred::advise(&mut self.root, analysis, &Coverage::new(analysis));
     }
 
     pub fn text(&self) -> String {

@@ -2,16 +2,14 @@
 
 use super::request::Layout;
 use super::{elements, places, readiness, steps};
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Fact, Kind, LifeStep, Operation, Resource, Returned, Sign, Then, Told,
     Wait,
 };
-use openapi_mock::description::{Claim, Location, Need, State, is_target};
+use openapi_mock::description::{Claim, Location, Need, State};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use tfsdk_conventions::id;
 
 /// `None` if the mapping states nothing that the mock could follow.
 pub fn of(
@@ -40,12 +38,11 @@ pub fn of(
     {
         claims.extend(gone(resource));
     }
-    if entry.is_none_or(|entry| entry.waiting.waits.is_none()) {
-        let is_stated = !mapping.default_waits().is_empty();
+    if entry.is_none_or(|entry| entry.waiting.waits.is_none())
+        && !mapping.default_waits().is_empty()
+    {
         let waits = resource.waiting.waits.iter();
-        let tasks = waits
-            .filter(|one| steps::task(one).is_some())
-            .filter(|one| is_stated || has_guessed_result(mapping, one));
+        let tasks = waits.filter(|one| steps::task(one).is_some());
         claims.extend(tasks.filter_map(|one| wait(resource, one)));
     }
     if claims.is_empty() && named.next().is_none() {
@@ -58,16 +55,6 @@ pub fn of(
     };
     claims.insert(0, operations);
     Some(claims)
-}
-
-/// Mapping version 6 takes the id of any one object in a task, such as `item.id`, which the document does not support.
-fn has_guessed_result(mapping: &Mapping, wait: &Wait) -> bool {
-    let mut steps = wait.result.rsplit('.');
-    let is_id = steps
-        .next()
-        .is_some_and(|last| id::ASSIGNED.contains(&last));
-    let is_of_other = steps.next().is_some_and(|owner| !is_target(owner));
-    is_id && is_of_other && !mapping.follows(Rule::KnownOutcomes)
 }
 
 /// Why the mock can serve the resource only by the document.

@@ -8,8 +8,7 @@ garden_bed:
   - config: {name: a, watering: {how: hose}}
     refused: must be one of
   - config: {name: a, watering: {how: can, litres: 2.5}}
-    sent: {name: a, watering: {how: can, litres: 2.5, days: 2}}
-    since v2: {sent: {name: a, watering: {how: can, litres: 2.5}}}
+    sent: {name: a, watering: {how: can, litres: 2.5}}
 garden_plant:
   - config: {name: p, kind: tree, height: 3, shape: tall}
     sent: {name: p, kind: tree, height: 3, shape: tall}

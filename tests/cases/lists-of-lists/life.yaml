@@ -12,4 +12,4 @@ garden_bed:
   - config: {name: a, grid: [[y]], rows: {}, spots: []}
     sent: {name: a, grid: [[y]], rows: {}, spots: []}
     # Known fault: an empty collection is imported as null.
-    since v2: {import_updates: true}
+    import_updates: true

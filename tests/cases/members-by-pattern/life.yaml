@@ -5,4 +5,4 @@ garden_bed:
     refused: "The key of `labels[\"a\"]` must be a string that matches ^x-"
   - config: {name: a, labels: {}, limits: {}, texts: {}, odd: {}, open: "{}"}
     # Known fault: an empty collection is imported as null.
-    since v2: {import_updates: true}
+    import_updates: true

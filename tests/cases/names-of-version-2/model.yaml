@@ -360,7 +360,7 @@ resources:
     - rule: delete.item
       because: '`DELETE /robot_tasks/tasks/{id}` scores 10: DELETE on the item (10)'
     - rule: name.former
-      because: '`robot_task_task` is its name in version 2, which the mapping uses'
+      because: '`robot_task_task` is an earlier form of its name, which the mapping uses'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none

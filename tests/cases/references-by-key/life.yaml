@@ -1,5 +1,3 @@
 garden_bed:
-  - config: {name: north, tags: [{name: edge, slug: edge}], project: {project_id: p}, well: {id: w}}
-    since v5:
-      config: {name: north, tags: [edge], project_id: p, well_id: w}
-      sent: {name: north, tags: [{name: edge}], project: {projectId: p}, well: {id: w}}
+  - config: {name: north, tags: [edge], project_id: p, well_id: w}
+    sent: {name: north, tags: [{name: edge}], project: {projectId: p}, well: {id: w}}

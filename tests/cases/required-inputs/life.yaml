@@ -1,11 +1,6 @@
 garden_bell:
-  - config: {name: porch}
-    sent: {name: porch}
-    since v5:
-      config: {name: porch, type: hand_bell, tower_id: t1}
-      sent: {name: porch, type: hand_bell, tower: {id: t1, type: tower_reference}}
+  - config: {name: porch, type: hand_bell, tower_id: t1}
+    sent: {name: porch, type: hand_bell, tower: {id: t1, type: tower_reference}}
 garden_vane:
-  - config: {name: roof, type: wind_vane}
+  - config: {name: roof}
     sent: {name: roof, type: wind_vane}
-    since v5:
-      config: {name: roof}

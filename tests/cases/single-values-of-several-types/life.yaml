@@ -3,8 +3,7 @@ garden_bed:
     sent: {name: a, port: 80, shade: true, label: x, mixed: 1, rows: 4, state: open, season: "", kind: fern, limits: {a: 1.5, b: "1.50"}, depths: [1, deep]}
     state: {/port: "80", /shade: "true"}
   - config: {name: a, port: http, shade: "3", label: "true", mixed: auto}
-    sent: {name: a, port: http, shade: 3, label: true, mixed: auto, rows: 4, kind: fern, limits: {a: 1.5, b: "1.50"}, depths: [1, deep]}
-    since v2: {sent: {name: a, port: http, shade: 3, label: true, mixed: auto, kind: fern, limits: {}, season: null, state: null}}
+    sent: {name: a, port: http, shade: 3, label: true, mixed: auto, kind: fern, limits: {}, season: null, state: null}
     server: {port: 8080, told: 5}
     state: {/port: "8080", /told: "5"}
     planned: again

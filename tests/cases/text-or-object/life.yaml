@@ -14,4 +14,4 @@ garden_bed:
     planned: again
   - config: {name: a, size: {text: tiny}, soil: {list: []}, marks: [{number: 1}], paths: "[]"}
     # Known fault: a variant that is an empty list is imported as null.
-    since v2: {import_updates: true}
+    import_updates: true

@@ -8,4 +8,4 @@ garden_bed:
     planned: again
   - config: {name: a, extra: word, plan: "{}", meta: {}, tools: [], shed: {spec: {a: b}}}
     # Known fault: an empty collection is imported as null.
-    since v2: {import_updates: true}
+    import_updates: true

@@ -1,5 +1,3 @@
 garden_pump:
-  - config: {source: {bank: {type: canal, bank: left}}}
+  - config: {source: {canal: {bank: left}}}
     sent: {source: {type: canal, bank: left}}
-    since v5:
-      config: {source: {canal: {bank: left}}}

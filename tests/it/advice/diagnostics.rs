@@ -117,24 +117,6 @@ fn a_possible_envelope_is_confirmed_or_denied() {
 }
 
 #[test]
-fn a_likely_secret_is_marked() {
-    for (calls, part) in [
-        ("crud /widgets name,key id,name,key", "resources: "),
-        (
-            "crud /widgets name id,name\nget /gadgets/{id} - id,name,key",
-            "rules: ",
-        ),
-    ] {
-        let document = described(&calls.replace("key", "routing_key"));
-        let mapping = cured(&document, "version: 1", Code::LikelySecret, part);
-        assert_eq!(
-            complaints(&document, &mapping.replace("true", "false")),
-            [""; 0]
-        );
-    }
-}
-
-#[test]
 fn a_candidate_is_confirmed() {
     let document = described(&format!("crud /gadgets name id,name\n{UNDELETED}"));
     let mapping = "version: 4\ngenerate: {confidence: high}\nlint: {low_confidence: error}";
@@ -289,12 +271,12 @@ fn lines_for_a_variant_name_its_entry() {
     let variants = "Cat=name!,lives!,routing_key|Dog=name!,breed!";
     let calls = format!("post /pets {variants} {variants}\nget /pets/{{name}} - {variants}");
     let before = "version: 4\nresources: {pet: {variants: {split: {}}}}";
-    for (code, part) in [
-        (Code::NoDelete, "pet: {on_destroy"),
-        (Code::LikelySecret, "pet: {attributes"),
-    ] {
-        cured(&described(&calls), before, code, part);
-    }
+    cured(
+        &described(&calls),
+        before,
+        Code::NoDelete,
+        "pet: {on_destroy",
+    );
     let document = described(&format!("{calls}\ncrud /cats name id!,name"));
     let before = "version: 4\nresources: {pet: {variants: {split: {cat: cat}}}}";
     cured(&document, before, Code::NameCollision, "pet: {variants");

@@ -1,14 +1,14 @@
 //! Changes that have operations of their own, and associations that either of two keys finds.
 
-use crate::cases::{self, Version};
+use crate::cases;
 use fake_api::FakeApi;
 use generator::declared;
 use serde_json::{Value as Json, json};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
-async fn connect(case: &str, version: Version, url: &str) -> Result<Core, Failure> {
-    let model = cases::model(&cases::folder(case), version);
+async fn connect(case: &str, url: &str) -> Result<Core, Failure> {
+    let model = cases::model(&cases::folder(case));
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::direct(service).await?;
     core.configure(json!({"endpoint": url})).await?;
@@ -59,19 +59,17 @@ async fn properties_and_names_change_in_place() -> Result<(), Failure> {
             [widget("a"), widget("b")],
         ),
     ];
-    for version in [Version::Two, Version::Three] {
-        for (case, address, [first, second]) in &lives {
-            let server = one_object();
-            let mut core = connect(case, version, &server.url).await?;
-            core.allow_identity_changes();
-            core.apply(address, first.clone()).await?;
-            let plan = core.plan(address, second.clone()).await?;
-            assert_eq!(plan.action, Action::Update, "{address}");
-            core.apply_plan(&plan, second.clone()).await?;
-            assert_eq!(*server.state(), *second);
-            core.refresh(address).await?;
-            core.plan(address, second.clone()).await?.expect_empty();
-        }
+    for (case, address, [first, second]) in &lives {
+        let server = one_object();
+        let mut core = connect(case, &server.url).await?;
+        core.allow_identity_changes();
+        core.apply(address, first.clone()).await?;
+        let plan = core.plan(address, second.clone()).await?;
+        assert_eq!(plan.action, Action::Update, "{address}");
+        core.apply_plan(&plan, second.clone()).await?;
+        assert_eq!(*server.state(), *second);
+        core.refresh(address).await?;
+        core.plan(address, second.clone()).await?.expect_empty();
     }
     Ok(())
 }
@@ -82,7 +80,7 @@ async fn an_association_is_found_by_its_id_or_its_name() -> Result<(), Failure> 
         true => (200, json!([{"id": "7", "name": "clock"}])),
         false => (204, Json::Null),
     });
-    let mut core = connect("association-listed-above", Version::Two, &server.url).await?;
+    let mut core = connect("association-listed-above", &server.url).await?;
     for (key, exists) in [("7", true), ("clock", true), ("8", false)] {
         let address = "widgets_board_widget_association.a";
         let state = json!({"board_identifier": "b", "widget_identifier": key});

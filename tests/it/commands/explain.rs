@@ -90,14 +90,12 @@ fn the_offered_entry_works_for_every_kind_of_type() {
         ("names-that-terraform-keeps", "data.beds.for_each"),
         ("one-and-many", "data.addresses.id"),
     ];
-    for ((case, subject), version) in
-        cases::versions().flat_map(|version| subjects.map(|one| (one, version)))
-    {
+    for (case, subject) in subjects {
         let read = |file| std::fs::read_to_string(cases::folder(case).join(file));
         let project = Project::new(&read("openapi.yaml").expect("a document"));
         let yaml = |text: &str| serde_yaml::from_str::<serde_json::Value>(text).expect("YAML");
         let mut mapping = yaml(read("mapping.yaml").as_deref().unwrap_or("{}"));
-        mapping["version"] = (version as u8).into();
+        mapping["version"] = 7.into();
         project.write("mapping.yaml", &mapping.to_string());
         let explanation = project.json(&format!("explain {subject}"));
         let text = |pointer| {

@@ -1,6 +1,6 @@
 //! A model read back: the same bytes when it is ours, a located error when it is broken.
 
-use crate::cases::{self, Version};
+use crate::cases;
 use crate::golden::{root, sdk};
 use generator::diagnostic::Sink;
 use generator::evolve::{Lock, diff};
@@ -50,8 +50,7 @@ fn the_committed_models_give_the_committed_crates() {
 fn every_case_reads_back_and_is_unchanged_under_its_own_lock() {
     let mut faults = Vec::new();
     let examples = folders("specs", "openapi.yaml").into_iter();
-    let examples = examples.map(|folder| (folder, Version::default()));
-    for (case, version) in examples.chain(cases::all()) {
+    for case in examples.chain(cases::all()) {
         let model = |lock| {
             let sources = Sources::default();
             let inputs = Inputs {
@@ -63,7 +62,7 @@ fn every_case_reads_back_and_is_unchanged_under_its_own_lock() {
             };
             to_yaml(&understand(sources, &inputs, &mut Sink::default()).1.ok()?).ok()
         };
-        let Some(first) = model(Lock::of_version(version)) else {
+        let Some(first) = model(Lock::default()) else {
             continue;
         };
         let file = tempfile::NamedTempFile::new().expect("a file");
@@ -76,11 +75,7 @@ fn every_case_reads_back_and_is_unchanged_under_its_own_lock() {
                 if diff(&baseline, &read).is_empty()
                     && model(Lock::of(baseline)).as_ref() == Some(&first)
                     && model(Lock::of(read.clone())) == Some(first) => {}
-            other => faults.push(format!(
-                "{}, version {version:?}: {:?}",
-                case.display(),
-                other.err()
-            )),
+            other => faults.push(format!("{}: {:?}", case.display(), other.err())),
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

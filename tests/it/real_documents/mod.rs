@@ -11,7 +11,6 @@ use crate::examples::{self, Found};
 use generator::diagnostic::{Code, Severity, Sink, Style, render};
 use generator::evolve::{Lock, diff};
 use generator::files::FileSet;
-use generator::mapping::version::Version;
 use generator::model::Provider;
 use generator::openapi::Operation;
 use generator::source::Sources;
@@ -112,7 +111,6 @@ fn lower(path: &Path) -> (String, Option<Provider>) {
     let inputs = Inputs {
         document,
         name: Some("real".to_owned()),
-        lock: Lock::of_version(Version::Three),
         ..Inputs::default()
     };
     let (mut operations, mut schemas) = (Vec::new(), 0);

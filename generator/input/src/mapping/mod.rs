@@ -9,7 +9,6 @@
 //! | How does YAML become a `Mapping`? | `read` |
 //! | How is one section parsed? | `provider`, `resource`, `operation`, `attribute`, `expression` |
 //! | Which operations does a mapping describe? | `calls` |
-//! | Which rules depend on the mapping's version? | `version` |
 //! | How are the keys documented? | `help`, `schema` |
 
 mod attribute;
@@ -22,7 +21,6 @@ mod provider;
 mod read;
 mod resource;
 mod schema;
-pub mod version;
 
 pub use attribute::rule::{Rule, combine};
 #[doc(hidden)]
@@ -70,8 +68,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub struct Mapping {
-    /// Where the file states none, loading takes that of the existing crate.
-    pub version: Option<version::Version>,
     pub provider: ProviderMapping,
     /// By type name without the provider's prefix.
     pub resources: BTreeMap<String, ResourceMapping>,

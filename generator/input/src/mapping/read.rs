@@ -9,7 +9,6 @@ pub(super) mod syntax;
 
 use super::attribute::equality::{EQUALITIES, SIMILAR, equality};
 use super::keys::{Block, FAMILIES};
-use super::version::Version;
 use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
 };
@@ -47,9 +46,7 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-                    Tree::Number(digits) if let Ok(number @ 1..=7) = digits.parse() => {
-                        mapping.version = Some(Version::of_recorded(Some(number)))
-                    }
+                    Tree::Number(digits) if matches!(digits.parse(), Ok(1..=7)) => {}
                     _ => self.reject(&place, value, "`1`, `2`, `3`, `4`, `5`, `6` or `7`"),
                 },
                 "$schema" => drop(self.text(value, &place)),

@@ -73,8 +73,6 @@ pub struct Api {
     pub bodiless: Vec<String>,
     /// The envelope that the mapping specifies for all responses.
     pub envelope: Option<Envelope>,
-    /// Whether an envelope may have abbreviated status fields, such as `msg`, beside the object.
-    pub has_short_reports: bool,
     /// Vendor extensions that are understood.
     pub(super) families: Families,
     schemas: RefCell<Recent>,
@@ -133,7 +131,6 @@ impl Api {
             operations: Vec::new(),
             bodiless: Vec::new(),
             envelope: None,
-            has_short_reports: false,
             families: Families::new(),
             schemas: RefCell::default(),
             joined: RefCell::default(),

@@ -35,7 +35,6 @@ pub enum Kind {
     StateUnawaited,
     StateGone,
     UpdateRefused,
-    UpdateInexact,
     UpdateUnused,
     ArgumentOption,
     DefaultSample,
@@ -48,21 +47,6 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Whether it questions the effect of a mapping line. Such a finding fails `--strict` from mapping version 7 on.
-    pub fn is_of_line(self) -> bool {
-        matches!(
-            self,
-            Self::ObjectMissed
-                | Self::ChangeLost
-                | Self::ValueReset
-                | Self::ValueUnread
-                | Self::ChangeReplaces
-                | Self::ErrorIgnored
-                | Self::RequestIncomplete
-                | Self::RequestSkipped
-        )
-    }
-
     /// Mappings name it under `declined`, so it never changes.
     pub fn as_str(self) -> &'static str {
         match self {
@@ -92,7 +76,6 @@ impl Kind {
             Self::StateUnawaited => "state.unawaited",
             Self::StateGone => "state.gone",
             Self::UpdateRefused => "update.refused",
-            Self::UpdateInexact => "update.inexact",
             Self::UpdateUnused => "update.unused",
             Self::ArgumentOption => "argument.option",
             Self::DefaultSample => "default.sample",
@@ -118,7 +101,7 @@ pub struct Finding {
     pub repairs: Vec<Repair>,
     /// Whether the resource cannot work on any server that follows the document.
     pub is_certain: bool,
-    /// Whether only structure suggests the fault. Such a finding fails `--strict` from mapping version 6 on.
+    /// Whether only structure suggests the fault.
     pub is_suspected: bool,
     pub outcomes: Option<Outcomes>,
 }

@@ -4,7 +4,6 @@
 
 use crate::diagnostic::{Sink, Stopped};
 use crate::lower::ModelFile;
-use crate::mapping::version::Version;
 use crate::model::Provider;
 use crate::source::Sources;
 use crate::{naming, replay};
@@ -20,11 +19,8 @@ pub const AFRESH: &str =
 #[derive(Clone, Debug, Default)]
 pub struct Lock {
     place: Option<Place>,
-    /// Set by `--no-lock`: only the crate's mapping version is read.
+    /// Set by `--no-lock`.
     is_ignored: bool,
-    version: Option<Version>,
-    /// Other records of the provider, which give only their mapping version.
-    others: Vec<Lock>,
     model: Arc<OnceLock<Option<Provider>>>,
     /// The file's path, and the complete model. `model` lacks the documentation, which is read only on demand.
     whole: Arc<(OnceLock<PathBuf>, OnceLock<Option<Provider>>)>,
@@ -145,9 +141,6 @@ impl Lock {
         if let (Some(Place::ByAddress(finder)), Some(address)) = (&self.place, address) {
             finder.address.get_or_init(|| address.to_owned());
         }
-        for other in &self.others {
-            other.note_address(address);
-        }
     }
 
     /// Reads and caches the previous model of the provider `name`. `None` if there is none, or after errors in `sink`.
@@ -192,7 +185,7 @@ impl Lock {
         (ahead.path == path).then(|| ahead.join())?
     }
 
-    /// Ignores the previous model, as `--no-lock` does, but keeps its mapping version.
+    /// Ignores the previous model, as `--no-lock` does.
     #[must_use]
     pub fn ignored(self) -> Self {
         Self {
@@ -219,37 +212,9 @@ impl Lock {
         }
     }
 
-    /// A lock without a model, which supplies `version` to a mapping that has none.
-    pub fn of_version(version: Version) -> Self {
-        Self {
-            version: Some(version),
-            ..Self::default()
-        }
-    }
-
-    /// Without a model of its own, takes the mapping version from the first of `others` that has one.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn or_version_of(self, others: Vec<Self>) -> Self {
-        Self { others, ..self }
-    }
-
-    /// The mapping version of the first record that has one of the provider's possible `names`.
-    pub(crate) fn find_version(&self, names: &[String]) -> Option<Version> {
-        let mut locks = [self].into_iter().chain(&self.others);
-        locks.find_map(|lock| names.iter().find_map(|name| lock.mapping_version(name)))
-    }
-
-    /// The mapping version of the existing crate.
-    pub fn mapping_version(&self, name: &str) -> Option<Version> {
-        let recorded = match self.previous() {
-            Some(model) => model.mapping_version,
-            None if self.version.is_some() => return self.version,
-            // An ignored lock may be damaged, so it is not parsed.
-            None => crate::source::top_level_value(&self.file(name)?, "mapping_version")
-                .and_then(|text| text.parse().ok()),
-        };
-        Some(Version::of_recorded(recorded))
+    /// Whether there is a model of the provider `name`, even an ignored one.
+    pub(crate) fn exists(&self, name: &str) -> bool {
+        self.previous().is_some() || self.file(name).is_some()
     }
 
     /// Shows the previous model to `inspect`, also if it is ignored: `--no-lock` leaves the hand-written code in place.

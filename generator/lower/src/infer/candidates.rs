@@ -26,17 +26,12 @@ struct Document<'a> {
     creatable: BTreeMap<String, &'a Proposal>,
     /// Whether at least [`MANY_DELETES`] resources have a delete.
     has_many_deletes: bool,
-    /// The folded names of the fields that the writes of other resources take; empty before mapping version 3.
+    /// The folded names of the fields that the writes of other resources take.
     references: LazyCell<HashSet<String>, Box<dyn FnOnce() -> HashSet<String> + 'a>>,
 }
 
 /// Adds a doubt to each proposal that should be only a candidate.
-pub fn hold_back(
-    api: &Api,
-    paths: &Paths<'_>,
-    proposals: &mut [Proposal],
-    follows_references: bool,
-) {
+pub fn hold_back(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal]) {
     let creatable = proposals.iter().filter(|one| one.create.is_some());
     let is_current = |index: usize| !api.operations[index].deprecated;
     let complete = creatable
@@ -45,10 +40,7 @@ pub fn hold_back(
     let document = Document {
         api,
         paths,
-        references: LazyCell::new(Box::new(|| match follows_references {
-            true => references(api, proposals),
-            false => HashSet::new(),
-        })),
+        references: LazyCell::new(Box::new(|| references(api, proposals))),
         has_many_deletes: complete.count() >= MANY_DELETES,
         creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
     };

@@ -28,16 +28,16 @@ pub fn as_list(api: &Api, proposal: &mut Proposal) {
     }
 }
 
-/// For each proposal, whether it is a catalogue. With `sees_combined`, its elements may be combined by an `allOf` of a
+/// For each proposal, whether it is a catalogue. Its elements may be combined by an `allOf` of a
 /// generic page and the objects' schema.
-pub fn find(api: &Api, proposals: &[Proposal], sees_combined: bool) -> Vec<bool> {
+pub fn find(api: &Api, proposals: &[Proposal]) -> Vec<bool> {
     let resources = proposals.iter().filter(|one| is_resource(one));
     let creates = resources.filter_map(|one| one.create);
     let creates = Vec::from_iter(creates.map(|index| key(&api.operations[index].path)));
     let listed = Vec::from_iter(proposals.iter().map(|one| {
         let list = &api.operations[one.list?];
         let depth = list.path.trim_end_matches('/').split('/').count();
-        let combined = combined_element(api, list).filter(|_| sees_combined);
+        let combined = combined_element(api, list);
         Some((list, combined.or_else(|| element(api, list))?, depth))
     }));
     // Of several lists of one schema, only the one with the shortest path counts: the others are filtered views.

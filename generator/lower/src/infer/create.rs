@@ -94,7 +94,7 @@ impl Search<'_> {
         let both = post.into_iter().chain(self.on_item(Method::Put));
         both.filter(|index| {
             let operation = &self.api.operations[*index];
-            self.around.uses_v2_rules && wording::creates(operation)
+            wording::creates(operation)
         })
     }
 
@@ -176,8 +176,7 @@ impl Search<'_> {
         let (api, around) = (self.api, self.around);
         let others = around.elsewhere.iter().copied().filter(|index| {
             let other = &api.operations[*index];
-            let has_usable_path =
-                can_bind(other, read) || around.uses_v2_rules && is_below_parent(other, read);
+            let has_usable_path = can_bind(other, read) || is_below_parent(other, read);
             around.post.is_none()
                 && has_usable_path
                 && takes_object(api, *index)
@@ -193,9 +192,6 @@ impl Search<'_> {
                 5,
                 "a path with the same noun",
             );
-            if !around.uses_v2_rules {
-                return scored;
-            }
             scored
                 .with(
                     names_owner(create, read),
@@ -216,7 +212,7 @@ impl Search<'_> {
     fn takes_object_fields(&self, index: usize) -> bool {
         let create = &self.api.operations[index];
         let is_import = self.read.is_some_and(|read| imports_into(create, read));
-        if !self.around.uses_v2_rules || !wording::creates(create) && !is_import {
+        if !wording::creates(create) && !is_import {
             return false;
         }
         let taken = RequestFields::of(self.api, index);

@@ -129,8 +129,8 @@ fn wrapper_property(
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
-    let is_short = |name: &str| api.has_short_reports && is_short_report(name);
-    let reports = |name: &str| rule == Siblings::Reports && (is_report(name) || is_short(name));
+    let reports =
+        |name: &str| rule == Siblings::Reports && (is_report(name) || is_short_report(name));
     let is_the_object = |one: &Property| {
         fold(&one.name) == fold(noun) && object.schemas.contains(&api.schema(&one.schema).position)
     };
@@ -181,10 +181,8 @@ pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
             .iter()
             .any(|id| api.schema(&property.schema).property(id).is_some())
     };
-    api.has_short_reports
-        && noun
-            .rsplit_once('_')
-            .is_some_and(|(_, last)| last == property.name)
+    noun.rsplit_once('_')
+        .is_some_and(|(_, last)| last == property.name)
         && has_id()
 }
 

@@ -5,9 +5,7 @@
 //! | Which part of a response is a task, and which operation reads it? | `tasks` |
 //! | Which of its states mean success and failure? | `outcomes` |
 //! | Where does it have the object that it works on? | `target` |
-//! | What else did the mapping versions before 7 take for a task? | `by_name` |
 
-pub mod by_name;
 mod outcomes;
 mod target;
 pub mod tasks;

@@ -3,11 +3,11 @@
 //! The result is a list of [`Proposal`]s. Nothing here reads the mapping, builds an attribute or reports a diagnostic:
 //! [`crate::lower`] weighs the proposals against the mapping, vendor extensions and the previous model.
 //!
-//! Operations are grouped in up to three passes, and released mapping versions depend on each:
+//! Operations are grouped in up to three passes:
 //!
 //! 1. `paths`, `operations` and `create` go by the shape of REST paths.
-//! 2. `evidence` joins the remaining operations to a create that yields their inputs (version 3).
-//! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources (version 4).
+//! 2. `evidence` joins the remaining operations to a create that yields their inputs .
+//! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources .
 //!
 //! Then `candidates` holds back unlikely resources, `names` names the types, and `safety` removes harmful operations.
 //!
@@ -141,80 +141,36 @@ pub enum Form {
     Singleton,
 }
 
-/// The rules that later mapping versions enable. They change which types a provider has.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Conventions {
-    /// Version 2: more path conventions for finding operations.
-    pub operations: bool,
-    /// Version 2: shorter type names.
-    pub names: bool,
-    /// Version 2: hold back events, jobs and duplicate views.
-    pub candidates: bool,
-    /// Version 3: run the `evidence` pass.
-    pub evidence: bool,
-    /// Version 6: find fuller updates and deletes at other paths, and hold back links.
-    pub distant: bool,
-}
-
 /// The operations that inference may use: all but those that the mapping withholds.
 pub(crate) fn proposable(api: &Api) -> &[crate::openapi::Operation] {
     &api.operations[..api.operations.len() - api.withheld]
 }
 
-/// All proposals by the rules of mapping version 1, sorted by name. One that lacks create or read is only
-/// good for data sources.
-pub fn propose(api: &Api) -> Vec<Proposal> {
-    propose_by(api, Conventions::default())
-}
-
-/// All proposals under `conventions`, sorted by name.
-pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
-    let paths = paths::Paths::of(api, conventions.operations);
+/// All proposals with their draft names, sorted by name. One that lacks create or read is only good for data sources.
+pub(crate) fn propose(api: &Api) -> Vec<Proposal> {
+    let paths = paths::Paths::of(api);
     let mut proposals = group(api, &paths);
-    if conventions.operations {
-        split_items::complete(api, &paths, &mut proposals);
-    }
-    if conventions.distant {
-        top_level::complete(api, &mut proposals);
-    }
-    if conventions.evidence {
-        evidence::complete(api, &mut proposals);
-    }
-    if conventions.distant {
-        evidence::prefer_complete_updates(api, &mut proposals);
-        collection_lists::add(api, &paths, &mut proposals);
-        links::hold_back(api, &mut proposals);
-    }
+
+    split_items::complete(api, &paths, &mut proposals);
+
+    top_level::complete(api, &mut proposals);
+
+    evidence::complete(api, &mut proposals);
+
+    evidence::prefer_complete_updates(api, &mut proposals);
+    collection_lists::add(api, &paths, &mut proposals);
+    links::hold_back(api, &mut proposals);
+
     for proposal in &mut proposals {
         proposal.at = selector(api, proposal);
     }
     whole_set::separate(api, &mut proposals);
     mark_lists_across_parents(api, &mut proposals);
-    if conventions.candidates {
-        candidates::hold_back(api, &paths, &mut proposals, conventions.evidence);
-    }
-    names::assign(api, &mut proposals, conventions.names);
+
+    candidates::hold_back(api, &paths, &mut proposals);
+    names::assign(api, &mut proposals);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
     proposals
-}
-
-/// Returns the `proposals` of mapping version 2 after the `evidence` pass. Existing proposals keep their names.
-pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
-    let mut all = proposals.to_vec();
-    evidence::complete(api, &mut all);
-    if all.iter().any(|one| one.is(Fact::Assembled)) {
-        for proposal in all.iter_mut().filter(|one| one.is(Fact::Assembled)) {
-            proposal.at = selector(api, proposal);
-        }
-        let mut named = all.clone();
-        candidates::hold_back(api, &paths::Paths::of(api, true), &mut named, false);
-        names::assign(api, &mut named, true);
-        let pairs = all.iter_mut().zip(named);
-        for (proposal, named) in pairs.filter(|(one, _)| one.is(Fact::Assembled)) {
-            *proposal = named;
-        }
-    }
-    all
 }
 
 /// Whether `proposal` has a create, a way to address its object, and no low-confidence doubt.
@@ -245,8 +201,8 @@ pub(crate) fn admit(api: &Api, proposals: &mut Vec<Proposal>, added: &[usize], p
         .iter_mut()
         .filter(|one| is_added(one))
         .for_each(|one| one.at = selector(api, one));
-    candidates::hold_back(api, &paths::Paths::of(api, true), &mut named, true);
-    names::assign(api, &mut named, true);
+    candidates::hold_back(api, &paths::Paths::of(api), &mut named);
+    names::assign(api, &mut named);
     polish(api, &mut named, provider);
     proposals.retain(|one| !is_added(one));
     for mut proposal in named.into_iter().filter(is_added) {
@@ -289,7 +245,7 @@ fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
     for (key, group) in &paths.by_key {
         let uses_any = |known: &HashSet<usize>| group.values().any(|index| known.contains(index));
         let is_written = |method| group.get(&method).is_some_and(|one| used.contains(one));
-        let may_be_set = paths.uses_v2_rules && !key.ends_with("/{}") && !is_written(Method::Put);
+        let may_be_set = !key.ends_with("/{}") && !is_written(Method::Put);
         if let Some(set) = may_be_set.then(|| whole_set::propose(api, group)).flatten() {
             proposals.push(set);
             if !collections.contains(key.as_str()) && !uses_any(&listed) {

@@ -194,10 +194,8 @@ fn update(
         );
         // An upsert replaces the object, so it clears removed fields, which a PATCH of unknown semantics may keep.
         let operation = &api.operations[index];
-        let upserts = around.uses_v2_rules
-            && index == create
-            && operation.method == Method::Post
-            && wording::upserts(operation);
+        let upserts =
+            index == create && operation.method == Method::Post && wording::upserts(operation);
         let scored = Scored::new(index, "update.covers_create", points, &because);
         // The key is in the path, so an update whose body omits it counts as accepting it.
         let keys = super::parameters(&operation.path);

@@ -17,8 +17,6 @@ pub type Group = BTreeMap<Method, usize>;
 /// The operations near an item's path, as indexes.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
-    /// Whether [`super::Conventions::operations`] applies.
-    pub uses_v2_rules: bool,
     /// The POST of the collection.
     pub post: Option<usize>,
     /// The GET of the collection.
@@ -40,7 +38,6 @@ pub struct Paths<'a> {
     pub by_key: BTreeMap<String, Group>,
     /// Possible creates other than a POST on a collection with items, by noun.
     strays: BTreeMap<String, Vec<usize>>,
-    pub uses_v2_rules: bool,
     /// Maps a key with a format suffix, such as `/pets.json`, to the key without it.
     stems: BTreeMap<String, String>,
     /// The operations whose paths have a fragment, by key.
@@ -48,18 +45,14 @@ pub struct Paths<'a> {
 }
 
 impl<'a> Paths<'a> {
-    pub fn of(api: &'a Api, uses_v2_rules: bool) -> Self {
+    pub fn of(api: &'a Api) -> Self {
         let mut paths = Self {
             api,
             by_key: BTreeMap::new(),
             strays: BTreeMap::new(),
-            uses_v2_rules,
-            stems: BTreeMap::new(),
+            stems: stems(api),
             fragments: BTreeMap::new(),
         };
-        if uses_v2_rules {
-            paths.stems = stems(api);
-        }
         paths.group();
         paths.find_strays();
         paths
@@ -75,7 +68,7 @@ impl<'a> Paths<'a> {
         let api = self.api;
         for (index, operation) in super::proposable(api).iter().enumerate() {
             let key = self.key(&operation.path);
-            if self.uses_v2_rules && fragment(&operation.path).is_some() {
+            if fragment(&operation.path).is_some() {
                 self.fragments.entry(key.clone()).or_default().push(index);
             }
             let group = self.by_key.entry(key).or_default();
@@ -109,7 +102,7 @@ impl<'a> Paths<'a> {
             if let Some(index) = group.get(&method) {
                 let mut noun = names::noun_of(collection);
                 // `POST /servers/{id}/actions/create_image`
-                if let Some(object) = noun.strip_prefix("create_").filter(|_| self.uses_v2_rules) {
+                if let Some(object) = noun.strip_prefix("create_") {
                     noun = object.to_owned();
                 }
                 strays.entry(noun).or_default().push(*index);
@@ -166,7 +159,7 @@ impl<'a> Paths<'a> {
                 .filter(|_| group.contains_key(&Method::Get))?;
             path_template::above_key_segment(&self.api.operations[*delete].path)
         };
-        let collection = collection_of(self.by_key.get(key).filter(|_| self.uses_v2_rules)?)?;
+        let collection = collection_of(self.by_key.get(key)?)?;
         let prefix = format!("{collection}/");
         let siblings = self.by_key.range(prefix.clone()..);
         let siblings = siblings.take_while(|(other, _)| other.starts_with(&prefix));
@@ -201,7 +194,6 @@ impl<'a> Paths<'a> {
         let outer = outer.or(keyed.as_deref());
         let of_collection = |method| self.at(above, method).or_else(|| self.at(outer?, method));
         Around {
-            uses_v2_rules: self.uses_v2_rules,
             post: of_collection(Method::Post),
             list: of_collection(Method::Get),
             below: self.below(key),

@@ -1,7 +1,6 @@
 //! Replaces a "create" that only edits an object by the `POST` that makes it, wherever that is.
 
 use super::request_fields::RequestFields;
-use super::safety::edits_by_id;
 use super::wording::has_status;
 use super::{Form, Proposal, is_resource, key, line, parameters};
 use crate::lexicon::writes;
@@ -10,19 +9,14 @@ use crate::naming::{fold, singular};
 use crate::openapi::{Api, Method, Operation};
 use crate::source::Position;
 
-/// With `only_harmful`, it changes only the resources that would be generated, and would delete what they did not make.
-pub fn choose(api: &Api, proposals: &mut [Proposal], only_harmful: bool) {
+pub fn choose(api: &Api, proposals: &mut [Proposal]) {
     for at in 0..proposals.len() {
         let proposal = &proposals[at];
         let Some((edit, read)) = proposal.create.zip(proposal.read) else {
             continue;
         };
         let (write, read) = (&api.operations[edit], &api.operations[read]);
-        if proposal.form != Form::Item
-            || write.path != read.path
-            || !gives_way(write)
-            || only_harmful && !does_harm(proposal, write)
-        {
+        if proposal.form != Form::Item || write.path != read.path || !gives_way(write) {
             continue;
         }
         let posts = posts(api, edit, read);
@@ -50,12 +44,6 @@ fn gives_way(write: &Operation) -> bool {
     writes::is_titled_as_edit(write)
         || writes::only_edits(write)
         || takes_id && !has_status(write, "201") && !writes::only_adds(write)
-}
-
-fn does_harm(proposal: &Proposal, write: &Operation) -> bool {
-    let is_candidate =
-        edits_by_id(write) || Confidence::despite(&proposal.doubts) == Confidence::Low;
-    proposal.delete.is_some() && writes::is_titled_as_edit(write) && !is_candidate
 }
 
 fn replace(api: &Api, proposal: &mut Proposal, edit: usize, post: usize) {

@@ -2,8 +2,7 @@
 //! (groups of operations that may form a resource). Each applied rule is recorded as a *reason*, which `gen explain`
 //! prints; a decision that later code reads is a `Fact`. No later stage decides by OpenAPI.
 //!
-//! Rules that change a schema depend on the mapping's version (see `mapping::version`). `cargo test --workspace --test
-//! lowering` checks a changed rule against all cases.
+//! `cargo test --workspace --test lowering` checks a changed rule against all cases.
 //!
 //! Each folder uses only those listed before it, which `tests/it/layers.rs` checks. `resource::phases` has the
 //! order in which they run, and `generator/lower/rules.md` leads from a line of `gen review` to its rule.
@@ -21,7 +20,6 @@
 //! | Which media type, envelope or list does a body have? | `body` |
 //! | What is in the provider block? | `provider` |
 //! | Which inputs do all passes share, and how is a lowering tried? | `context` |
-//! | Which names and schemas do earlier mapping versions keep? | `released` |
 //! | Which proposals are generated? | `selection` |
 //! | Which parameters and pagination does a request have? | `operation` |
 //! | Which attributes are the id and the parents? | `identity` |
@@ -53,11 +51,10 @@ pub(crate) mod pages;
 mod previous;
 mod provider;
 mod reference;
-mod released;
 mod resource;
 mod schema;
 mod selection;
-pub(crate) mod suspicion;
+mod suspicion;
 mod union;
 
 use self::assembly::custom;
@@ -73,7 +70,6 @@ use self::reference::operation_index::Calls;
 use self::selection::extent;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::Mapping;
-use crate::mapping::version::{Rule, Version};
 use crate::model::{Known, Provider};
 use crate::naming;
 use crate::openapi::Api;
@@ -88,9 +84,9 @@ pub(crate) use self::locked::spelling::paths::restore as restore_path_parameters
 pub(crate) use self::locked::{Inferred, ModelFile, Previous};
 #[doc(hidden)]
 pub use self::provider::authentication::fallback::is_undocumented as lacks_documented_credential;
-pub(crate) use self::provider::{credential_parameters, optional_scopes};
 #[doc(hidden)]
-pub use self::provider::{name_origin::NameOrigin, server_choice::is_mock_warning};
+pub use self::provider::name_origin::NameOrigin;
+pub(crate) use self::provider::{credential_parameters, optional_scopes};
 pub(crate) use self::reference::lookup::means;
 pub use self::reference::operation_index::{method, spelled};
 pub use self::schema::pattern::is_safe_pattern;
@@ -142,9 +138,8 @@ pub(crate) fn lower_part(
     let access = authentication::lower(api, mapping, &name, schemes, sink);
     let connection = connection::lower(api, mapping, &name);
     block::report_variables(api, &mapping.provider, sink);
-    provider::server_choice::report(api, mapping, sink);
     let servers = Servers::new(api, mapping, &name, &access);
-    let servers = servers.with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
+    let servers = servers.with_described_prefix(api);
     let servers = servers.beside(connection.iter().flat_map(|known| known.attributes()));
     let parameters = path_defaults::lower(api, &mapping.provider, &name, sink);
     let servers = servers.beside(parameters.keys().map(String::as_str));
@@ -153,7 +148,7 @@ pub(crate) fn lower_part(
     let calls = Calls::new(api);
     let rules = rules::Rules::new(api, mapping);
     let pinned = previous.map(|previous| previous::Pinned::new(api, previous.model));
-    let locked = locked::Lock::new(api, mapping, previous);
+    let locked = locked::Lock::new(api, previous);
     let objects = Rc::new(Objects::new(pinned.unwrap_or_default()));
     let context = Context {
         api,
@@ -178,7 +173,7 @@ pub(crate) fn lower_part(
     };
     assembly::add_types(context, &locked, &mut provider, only, sink);
     let locked_model = previous.map(|previous| previous.model);
-    provider::safeguards::decide((api, &calls), mapping, &mut provider, locked_model);
+    provider::safeguards::decide((api, &calls), mapping, &mut provider);
     if only.is_some() {
         return (provider, objects.known.take(), locked.inferred.take());
     }
@@ -268,37 +263,7 @@ fn with_nearest_miss(api: &Api, diagnostic: Diagnostic) -> Diagnostic {
 
 /// The provider's name: the mapping's, else of the title and the host, else of the document's file or folder.
 pub fn name(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> String {
-    name_in(
-        mapping.version.unwrap_or_default(),
-        api,
-        mapping,
-        fallback,
-        sink,
-    )
-}
-
-/// The name by the rules of `version`.
-pub(crate) fn name_in(
-    version: Version,
-    api: &Api,
-    mapping: &Mapping,
-    fallback: &str,
-    sink: &mut Sink,
-) -> String {
-    let of_document = || match version.follows(Rule::ConventionalNames) {
-        true if version.follows(Rule::ProductNames) => provider::name::of_product(api),
-        true if version.follows(Rule::PublishableNames) => provider::name::publishable(api),
-        true => provider::name::conventional(api),
-        false => naming::provider(&api.title),
-    };
-    let found = [
-        mapping.provider.name.clone().unwrap_or_else(of_document),
-        naming::provider(fallback),
-        naming::provider(&naming::transliterated(&api.title)),
-    ]
-    .into_iter()
-    .find(|name| !name.is_empty());
-    found.unwrap_or_else(|| {
+    chosen_name(api, mapping, provider::name::of_product(api), fallback).unwrap_or_else(|| {
         let title = Position::root(api.file).child("info").child("title");
         sink.push(
             Diagnostic::error(
@@ -310,4 +275,34 @@ pub(crate) fn name_in(
         );
         "provider".to_owned()
     })
+}
+
+/// The names that earlier releases gave this provider, the oldest first. Its lock may be in a folder of such a name.
+pub(crate) fn former_names(
+    api: &Api,
+    mapping: &Mapping,
+    fallback: &str,
+) -> impl Iterator<Item = String> {
+    let of_document = [
+        naming::provider(&api.title),
+        provider::name::conventional(api),
+        provider::name::publishable(api),
+    ];
+    of_document
+        .into_iter()
+        .filter_map(move |name| chosen_name(api, mapping, name, fallback))
+}
+
+fn chosen_name(
+    api: &Api,
+    mapping: &Mapping,
+    of_document: String,
+    fallback: &str,
+) -> Option<String> {
+    let names = [
+        mapping.provider.name.clone().unwrap_or(of_document),
+        naming::provider(fallback),
+        naming::provider(&naming::transliterated(&api.title)),
+    ];
+    names.into_iter().find(|name| !name.is_empty())
 }

@@ -4,7 +4,6 @@
 use crate::infer::searches::Search;
 use crate::infer::{self, Proposal};
 use crate::lower::decided::{self, Aspect, OperationKey};
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{
     Argument, Attribute, AttributeMap, Attributes, Fact, Lookup, Operation, Provider,
@@ -234,8 +233,7 @@ impl Pinned {
                 self.was_resource(proposal) || !of_resources.contains(name) && !is_list
             };
             // The name of a search is that of its plural data source.
-            let is_search = mapping.follows(Rule::NounNames)
-                && Search::of(api, proposal).is_some()
+            let is_search = Search::of(api, proposal).is_some()
                 && self.name(proposal.list, Role::Many) == Some(&proposal.name);
             let former = match is_search {
                 true => Some(proposal.name.clone()),

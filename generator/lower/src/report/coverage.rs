@@ -5,7 +5,6 @@ mod types;
 
 use super::Analysis;
 use super::entity::Entity;
-use crate::diagnostic::{Code, Sink};
 use crate::lower::why_held_back;
 use crate::model::Candidate;
 use serde::Serialize;
@@ -21,8 +20,6 @@ pub struct Coverage {
     pub types: Vec<Type>,
     /// Resources below the threshold of confidence.
     pub candidates: BTreeMap<String, Candidate>,
-    /// `name.attribute`, with the names that the mapping uses.
-    pub unmarked_secrets: Vec<String>,
     /// The attributes of types and nested objects, which refer to them by index.
     pub schemas: Vec<Vec<Attribute>>,
     /// The report of `gen test --live`.
@@ -66,8 +63,7 @@ pub struct Use {
 }
 
 impl Coverage {
-    /// `sink` holds the messages of the run that made `analysis`.
-    pub fn new(analysis: &Analysis, sink: &Sink) -> Self {
+    pub fn new(analysis: &Analysis) -> Self {
         let entities = Entity::all(&analysis.model);
         let operations = operations(analysis, &entities);
         let (mut total, mut tags) = (Counts::default(), BTreeMap::<String, Counts>::new());
@@ -77,13 +73,6 @@ impl Coverage {
                 .or_default()
                 .add(operation.status);
         }
-        let secrets = sink
-            .diagnostics()
-            .iter()
-            .filter(|note| note.code == Code::LikelySecret);
-        let mut unmarked_secrets: Vec<_> = secrets.flat_map(|note| note.subjects.clone()).collect();
-        unmarked_secrets.sort();
-        unmarked_secrets.dedup();
         let (types, schemas) = types::describe(&entities);
         Self {
             provider: analysis.model.name.clone(),
@@ -92,7 +81,6 @@ impl Coverage {
             operations,
             types,
             candidates: analysis.model.candidates.clone(),
-            unmarked_secrets,
             schemas,
             live: None,
         }

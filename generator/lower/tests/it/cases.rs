@@ -1,11 +1,9 @@
-//! The folders of `tests/cases` under every mapping version, compared with their expected outputs and `wanted.txt`.
+//! The folders of `tests/cases` , compared with their expected outputs and `wanted.txt`.
 
-use crate::versions::VERSIONS;
-use crate::{Version, surface};
+use crate::surface;
 use gen_lower::{Inputs, understand};
 use gen_model::diagnostic::{Sink, Style, render};
 use gen_model::source::{Sources, to_yaml};
-use similar::TextDiff;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -25,7 +23,7 @@ pub fn cases() -> Vec<PathBuf> {
 }
 
 /// What `gen model` prints, messages first; and the facts that `wanted.txt` speaks of.
-fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), String> {
+fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
     let sources = Sources::default();
     let read = |name: &str| match std::fs::read_to_string(case.join(name)) {
         Ok(text) => sources
@@ -40,7 +38,6 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
         mapping: read("mapping.yaml")?,
         fallback_name: "sample".to_owned(),
         name: None,
-        lock: gen_lower::evolve::Lock::of_version(version),
         ..Inputs::default()
     };
     let mut sink = Sink::default();
@@ -53,10 +50,8 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
     let Ok(mut model) = model else {
         return Err(messages);
     };
-    // Left out of the output, where it would make the versions differ in every case.
-    if model.mapping_version.take() != version.recorded() {
-        return Err("remove `version` from mapping.yaml: a case runs under every version".into());
-    }
+    // Left out of the output, since every case has them.
+    model.mapping_version = None;
     model.extensions.safeguards.remove("*");
     if std::mem::take(&mut model.extensions.fallback_credentials) && model.authentication.len() == 1
     {
@@ -69,54 +64,6 @@ fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), Strin
     // After the format and the release.
     let text = text.splitn(3, '\n').nth(2).ok_or("an empty model")?;
     Ok((messages + text, facts))
-}
-
-/// The lines of `wanted.txt` that apply to a version. A line may start with `until v1: ` or `since v2: `.
-fn wanted_in(text: &str, version: Version) -> String {
-    let number = version as u8;
-    let lines = text.lines().filter_map(|line| {
-        let bound = |prefix| {
-            let (bound, fact) = line.strip_prefix(prefix)?.split_once(": ")?;
-            Some((bound.parse::<u8>().ok()?, fact))
-        };
-        match (bound("until v"), bound("since v")) {
-            (Some((last, fact)), _) => (number <= last).then_some(fact),
-            (_, Some((first, fact))) => (number >= first).then_some(fact),
-            _ => Some(line),
-        }
-    });
-    Vec::from_iter(lines).join("\n")
-}
-
-/// A unified diff without context. Each hunk names the YAML keys that enclose it.
-fn diff(newer: &str, older: &str) -> String {
-    let (diff, lines) = (
-        TextDiff::from_lines(newer, older),
-        Vec::from_iter(newer.lines()),
-    );
-    let mut text = String::new();
-    for hunk in diff.unified_diff().context_radius(0).iter_hunks() {
-        let printed = hunk.to_string();
-        let (header, changes) = printed.split_once('\n').expect("a header");
-        let above = &lines[..hunk.ops()[0].old_range().start];
-        let keys = enclosing_keys(above, &changes[1..]);
-        text += format!("{header} {keys}").trim_end();
-        text += &format!("\n{changes}");
-    }
-    text
-}
-
-fn enclosing_keys(above: &[&str], line: &str) -> String {
-    let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
-    let (mut depth, mut keys) = (indent(line), Vec::new());
-    for line in above.iter().rev() {
-        if indent(line) < depth {
-            depth = indent(line);
-            keys.extend(line[depth..].strip_suffix(':'));
-        }
-    }
-    keys.reverse();
-    keys.join(".")
 }
 
 /// Compares a file with `found`, or writes it under `UPDATE`. An empty text means no file.
@@ -144,32 +91,20 @@ fn compare(case: &Path, file: &str, found: &str) -> Option<String> {
 
 fn faults(case: &Path) -> Vec<String> {
     let wanted = std::fs::read_to_string(case.join("wanted.txt")).unwrap_or_default();
-    let (mut faults, mut newer) = (Vec::new(), None::<String>);
-    for version in VERSIONS {
-        let number = version as u8;
-        let (found, facts) = match printed(case, version) {
-            Ok(found) => found,
-            Err(messages) => {
-                faults.push(format!("openapi.yaml, version {number}: {messages}"));
-                break;
-            }
-        };
-        for line in surface::missing(&wanted_in(&wanted, version), &facts) {
-            let about: Vec<&str> = facts
-                .iter()
-                .filter(|fact| fact.split(':').next() == line.split(':').next())
-                .map(String::as_str)
-                .collect();
-            faults.push(format!(
-                "wanted.txt, version {number}: wanted `{line}`, found {about:?}"
-            ));
-        }
-        faults.extend(match &newer {
-            None => compare(case, "model.yaml", &found),
-            Some(newer) => compare(case, &format!("v{number}.diff"), &diff(newer, &found)),
-        });
-        newer = Some(found);
+    let (found, facts) = match printed(case) {
+        Ok(found) => found,
+        Err(messages) => return vec![format!("openapi.yaml: {messages}")],
+    };
+    let mut faults = Vec::new();
+    for line in surface::missing(&wanted, &facts) {
+        let about: Vec<&str> = facts
+            .iter()
+            .filter(|fact| fact.split(':').next() == line.split(':').next())
+            .map(String::as_str)
+            .collect();
+        faults.push(format!("wanted.txt: wanted `{line}`, found {about:?}"));
     }
+    faults.extend(compare(case, "model.yaml", &found));
     faults
 }
 
@@ -187,13 +122,6 @@ pub static FAULTS: LazyLock<Vec<String>> = LazyLock::new(|| {
 #[test]
 fn small_documents_become_the_expected_models() {
     assert!(FAULTS.is_empty(), "{}\n{FIX}", FAULTS.join("\n"));
-}
-
-#[test]
-fn a_wanted_line_can_be_limited_to_versions() {
-    let text = "a: x\nuntil v1: b: x\nsince v2: b: y";
-    assert_eq!(wanted_in(text, Version::One), "a: x\nb: x");
-    assert_eq!(wanted_in(text, Version::Two), "a: x\nb: y");
 }
 
 /// The index leads to folders that are there.

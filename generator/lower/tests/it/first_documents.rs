@@ -89,23 +89,17 @@ fn a_name_has_an_origin() {
 }
 
 #[test]
-fn a_crate_under_the_name_of_version_5_keeps_it() {
+fn a_crate_under_a_name_of_an_earlier_release_keeps_it() {
     let document = document("Ferry Travel API", "https://try.microcks.test");
-    let released = lowered(&document, &json!({"version": 5}), Lock::default()).expect("a model");
-    assert_eq!(released.name, "microcks");
+    let named = json!({"provider": {"name": "microcks"}});
+    let released = lowered(&document, &named, Lock::default()).expect("a model");
     let generated = std::env::temp_dir().join(format!("former-name-{}", std::process::id()));
     let folder = generated.join("terraform-provider-microcks");
     std::fs::create_dir_all(&folder).expect("a folder");
     std::fs::write(folder.join("model.yaml"), to_yaml(&released).expect("YAML")).expect("a lock");
-    let again = [json!({"ignore": []}), json!({"version": 6})].map(|mapping| {
-        let model = lowered(&document, &mapping, Lock::below(&generated));
-        model.map(|model| (model.name, model.mapping_version))
-    });
+    let again = lowered(&document, &json!({"ignore": []}), Lock::below(&generated));
     std::fs::remove_dir_all(&generated).expect("removed");
-    assert_eq!(
-        again,
-        [5, 6].map(|version| Ok((released.name.clone(), Some(version))))
-    );
+    assert_eq!(again.map(|model| model.name), Ok(released.name));
 }
 
 #[test]

@@ -9,7 +9,5 @@ mod layers;
 mod local_lines;
 mod rules;
 mod surface;
-mod versions;
 
-use gen_input::mapping::version::Version;
 use gen_model::model;

@@ -60,8 +60,6 @@ codes! {
     TooLarge = "G305",
     /// An object that stays when Terraform destroys it.
     NoDelete = "G306",
-    /// A value that may be a secret, which Terraform shows.
-    LikelySecret = "G307",
     /// An example, default or listed value that does not have the format beside it.
     FormatContradicted = "G308",
     /// A response that may wrap the object in a property.

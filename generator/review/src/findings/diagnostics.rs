@@ -1,7 +1,7 @@
 //! Turns the diagnostics about single types into questions.
 
 use super::question::{Question, Topic, Weight};
-use crate::audit::{Kind, Repair};
+use crate::audit::Repair;
 use crate::model::Provider;
 use gen_lower::for_review::warned::{Fault, Warned};
 use tfsdk_conventions::suggestion::Value;
@@ -31,7 +31,6 @@ fn question(model: &Provider, warned: &Warned) -> Question {
             let unwrap = Value::object([("unwrap", property.as_str().into())]);
             Some(Repair::entry("read", unwrap))
         }
-        Fault::Secret { address } => Some(Repair::rule(&[address], "sensitive", true)),
     };
     let (type_name, message) = (type_name(model, warned), warned.message.clone());
     let topic = kind.map_or(Topic::Guess, Topic::Fault);
@@ -40,11 +39,9 @@ fn question(model: &Provider, warned: &Warned) -> Question {
     if kind.is_none() {
         question.weight = Weight::Evident;
     }
-    // A trial lowers only resources. Hiding a value of another type cannot fail.
+    // A trial lowers only resources.
     if model.resources.contains_key(&type_name) {
         question.attempts.extend(repair);
-    } else if kind == Some(Kind::SecretShown) {
-        question.repair = repair;
     }
     question
 }

@@ -8,7 +8,7 @@
 //! | Which come from the document, beside those of `crate::audit`? | `checks` |
 //! | Which come from the model's doubts and candidates, or from diagnostics? | `doubts`, `diagnostics` |
 //! | Does each request of the mapping do what its line promises? | `stated_requests` |
-//! | Which values may be secrets? | `secrets` |
+//! | Which dismissals show a suspected secret? | `secrets` |
 //! | Which tasks does nothing poll? | `tasks` |
 //! | What may be wrong with the provider's credentials? | `provider`, `prefix` |
 //! | Which repairs work, and how are they spelled? | `repairs`, `lines` |
@@ -36,10 +36,8 @@ pub use provider::entries as of_provider;
 
 use crate::audit::subject::Subject;
 use crate::audit::{ALL, Audit};
-use crate::decisions::{Definition, Unmanaged};
 use crate::diagnostic::{Code, Diagnostic, line_and_column};
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::Provider;
 use crate::openapi::Api;
 use crate::report::{Analysis, one_line};
@@ -75,11 +73,8 @@ pub fn tally(api: &Api, mapping: &Mapping, model: &Provider) -> Tally {
     }
 }
 
-/// The warnings by which the open questions of the audit fail `--strict`, if the mapping's version has that rule.
+/// The warnings by which the open questions of the audit fail `--strict`.
 pub fn warnings(api: &Api, mapping: &Mapping, model: &Provider) -> Vec<Diagnostic> {
-    if !mapping.follows(Rule::StrictFindings) {
-        return Vec::new();
-    }
     let all = of_types((api, mapping), model, &[], &|_| true);
     let open = all
         .iter()
@@ -134,8 +129,6 @@ fn of_types(
             let of_mapping = entry.map(|entry| stated_requests::check(one, entry));
             checks::findings(one, of_mapping.unwrap_or_default())
         });
-        let findings = findings.chain(subject.iter().flat_map(secrets::findings));
-        let findings = findings.filter(|one| question::is_asked(model, one));
         let mut own =
             Vec::from_iter(findings.map(|one| Question::of_finding(model, type_name, one)));
         doubts::add(model, type_name, resource, &mut own);
@@ -153,31 +146,6 @@ fn of_types(
             subject,
             by_type.entry(subject.type_name.to_owned()).or_default(),
         );
-    }
-    for (type_name, resource) in &model.resources {
-        if let Some(own) = by_type.get_mut(type_name) {
-            secrets::add(
-                model,
-                type_name,
-                &resource.attributes,
-                &resource.import,
-                own,
-            );
-        }
-    }
-    for Unmanaged {
-        type_name,
-        definition,
-        ..
-    } in Unmanaged::all(model)
-    {
-        if let Definition::DataSource(source) = definition
-            && is_wanted(type_name)
-        {
-            let keys = Vec::from_iter(source.arguments.keys().cloned());
-            let own = by_type.entry(type_name.to_owned()).or_default();
-            secrets::add(model, type_name, &source.attributes, &keys, own);
-        }
     }
     by_type.into_values().flatten().collect()
 }

@@ -2,7 +2,6 @@
 
 use crate::audit::finding::Outcomes;
 use crate::audit::{Finding, Kind, Repair};
-use crate::mapping::version::{Rule, Version};
 use crate::mapping::{Mapping, Step};
 use crate::model::Provider;
 use crate::source::Position;
@@ -54,12 +53,6 @@ pub struct Question {
     pub provider_line: Option<String>,
 }
 
-/// Where `exact_writes` is the default, a resource lacks it only because the mapping has decided so.
-pub fn is_asked(model: &Provider, finding: &Finding) -> bool {
-    let version = Version::of_recorded(model.mapping_version);
-    finding.kind != Kind::UpdateInexact || !version.follows(Rule::ConfirmedWrites)
-}
-
 impl Question {
     pub fn new(model: &Provider, type_name: &str, id: String, topic: Topic, text: String) -> Self {
         let name = type_name.strip_prefix(&format!("{}_", model.name));
@@ -85,14 +78,9 @@ impl Question {
 
     pub fn of_finding(model: &Provider, type_name: &str, finding: Finding) -> Self {
         let (id, topic) = (finding.id(), Topic::Fault(finding.kind));
-        let version = Version::of_recorded(model.mapping_version);
-        let is_finding = match finding.kind.is_of_line() {
-            true => version.follows(Rule::QuestionedLines),
-            false => !finding.is_suspected || version.follows(Rule::WiderQuestions),
-        };
         Self {
             weight: weight(finding.kind),
-            is_finding,
+            is_finding: true,
             is_suspected: finding.is_suspected,
             outcomes: finding.outcomes,
             position: Some(finding.position),

@@ -57,22 +57,6 @@ fn a_doubt_and_its_finding_are_one_question_that_each_dismissal_ends() {
 }
 
 #[test]
-fn a_likely_secret_is_a_question_whose_lines_end_its_note() {
-    let document = with_properties(&table().document, &line("{gatePin: {type: string}}"));
-    let (findings, codes) = ask(&document, "{}");
-    let entries = findings.entries();
-    assert_eq!(ids(&entries), ["secret.shown/gate_pin"]);
-    assert_eq!(codes, [Code::LikelySecret]);
-    assert_settled(&document, &entries[0].repair[0]);
-    assert_settled(&document, &entries[0].dismissal);
-    let linted = format!(
-        "lint: {{unmarked_secrets: error}}\n{}",
-        entries[0].dismissal
-    );
-    assert_settled(&document, &linted);
-}
-
-#[test]
 fn a_missing_key_is_one_question_whose_dismissal_ends_its_warning() {
     let document = kilns("{paths: {/kilns: {post: {responses: {'201': {content: null}}}}}}");
     let (findings, codes) = ask(&document, "{}");
@@ -176,30 +160,4 @@ fn a_candidate_is_a_question_and_is_not_offered_if_it_would_lose_its_objects() {
     assert_eq!(entries[0].repair, ["resources: {kiln: {at: /kilns}}"]);
     let listed = ask(&document, &format!("{threshold}\n{}", entries[0].repair[0])).0;
     assert_eq!(ids(&listed.entries()), [""; 0]);
-}
-
-#[test]
-fn exact_writes_are_offered_before_version_6_and_fail_no_command() {
-    let document = kilns(
-        "{paths: {'/kilns/{id}/backup': {parameters: [{name: id, in: path, required: true, schema: {type: string}}], \
-         post: {responses: {'204': {description: Done}}}}}}",
-    );
-    let mapping = |version: u8, more: &str| {
-        let then = "then: [{when: before_delete, call: 'POST /kilns/{id}/backup'}]";
-        format!("{{version: {version}, resources: {{kiln: {{{then}{more}}}}}}}")
-    };
-    let (findings, codes) = ask(&document, &mapping(5, ""));
-    let entries = findings.entries();
-    assert_eq!(ids(&entries), ["update.inexact"]);
-    assert_eq!(
-        entries[0].repair,
-        ["resources: {kiln: {exact_writes: true}}"]
-    );
-    assert_eq!(codes, []);
-    for answer in [&entries[0].repair[0], &entries[0].dismissal] {
-        let answered = patched(&line(&mapping(5, "")), &line(answer));
-        assert_settled(&document, &answered.to_string());
-    }
-    assert_settled(&document, &mapping(6, ""));
-    assert_settled(&document, &mapping(6, ", exact_writes: false"));
 }

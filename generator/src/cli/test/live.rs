@@ -439,12 +439,12 @@ fn publish(
     if let Some(path) = &live_arguments.junit {
         save(path, &result.junit())?;
     }
-    if let Some((path, (analysis, sink))) = live_arguments
+    if let Some((path, (analysis, _))) = live_arguments
         .html
         .as_ref()
         .and_then(|path| Some((path, input::analyse(input)?)))
     {
-        let mut coverage = crate::report::Coverage::new(&analysis, &sink);
+        let mut coverage = crate::report::Coverage::new(&analysis);
         coverage.live = serde_json::to_value(result).ok();
         save(path, &crate::render::coverage_page(&coverage)?)?;
     }

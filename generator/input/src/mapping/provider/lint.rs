@@ -6,21 +6,10 @@ use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
 
 /// The severity of each finding; `None` is `allow`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Lint {
     pub unused_operations: Option<Severity>,
-    pub unmarked_secrets: Option<Severity>,
     pub low_confidence: Option<Severity>,
-}
-
-impl Default for Lint {
-    fn default() -> Self {
-        Self {
-            unused_operations: None,
-            unmarked_secrets: Some(Severity::Note),
-            low_confidence: None,
-        }
-    }
 }
 
 impl Reader<'_> {
@@ -29,8 +18,9 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::LINT) {
             let slot = match key {
                 "unused_operations" => &mut lint.unused_operations,
-                "unmarked_secrets" => &mut lint.unmarked_secrets,
-                _ => &mut lint.low_confidence,
+                "low_confidence" => &mut lint.low_confidence,
+                // `unmarked_secrets` has nothing to report, since such values are sensitive.
+                _ => &mut None,
             };
             let all = [None, Some(Severity::Warning), Some(Severity::Error)];
             let level = self.keyword(value, &place, ["allow", "warn", "error"], all);

@@ -16,7 +16,7 @@ use crate::model::{Gone, KeyLocation, LoginOutput};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
-/// The keys of a request that mapping version 6 lacks.
+/// The keys of one request, beside its `call` and `body`.
 const REQUEST_KEYS: [&str; 6] = ["headers", "query", "cookies", "basic", "form", "outputs"];
 /// Those of a whole login.
 const SESSION_KEYS: [&str; 5] = ["steps", "send", "expires", "expired", "logout"];
@@ -36,7 +36,7 @@ pub struct LoginMapping {
     pub logout: Option<LoginStep>,
     /// Whether the entry says where its token is sent.
     pub has_to: bool,
-    /// Whether it has a key or a value that mapping version 6 lacks.
+    /// Whether it says more than where the credentials and the token are.
     pub is_extended: bool,
 }
 

@@ -13,7 +13,7 @@ pub(super) fn named(api: &Api, task: &Schema, noun: &str) -> Option<String> {
     let nested = || {
         let mut properties = task.properties().iter();
         properties.find_map(|property| {
-            let inner = candidates(api, &flat(api, &property.schema), &names).0;
+            let inner = candidates(api, &flat(api, &property.schema), &names);
             let place = inner
                 .first()
                 .filter(|_| !is_listed(&fold(&property.name), BYSTANDERS))?;
@@ -21,25 +21,14 @@ pub(super) fn named(api: &Api, task: &Schema, noun: &str) -> Option<String> {
         })
     };
     candidates(api, task, &names)
-        .0
         .into_iter()
         .next()
         .or_else(nested)
 }
 
-/// Mapping version 6 also takes the only other object with an id, which may be a task's assignee.
-pub(super) fn guessed(api: &Api, task: &Schema) -> Option<String> {
-    let (named, others) = candidates(api, task, TARGETS);
-    match (named.first(), &others[..]) {
-        (Some(place), _) | (None, [place]) => Some(place.clone()),
-        _ => None,
-    }
-}
-
-/// The places that have one of `names`, the likeliest first, and the ids of other objects.
-fn candidates(api: &Api, task: &Schema, names: &str) -> (Vec<String>, Vec<String>) {
+/// The places that have one of `names`, the likeliest first.
+fn candidates(api: &Api, task: &Schema, names: &str) -> Vec<String> {
     let mut named = Vec::new();
-    let mut others = Vec::new();
     for property in task.properties() {
         let (name, schema) = (fold(&property.name), flat(api, &property.schema));
         let mut suffixes = id::ASSIGNED.iter().chain(&LINKS);
@@ -49,18 +38,15 @@ fn candidates(api: &Api, task: &Schema, names: &str) -> (Vec<String>, Vec<String
         };
         if keywords::is_single(&schema.shape) && suffixes.any(is_target) {
             named.push(property.name.clone());
-        } else if let Some(id) = id::ASSIGNED.iter().find(|id| schema.property(id).is_some()) {
-            let place = format!("{}.{id}", property.name);
-            if is_listed(&name, names) {
-                named.push(place);
-            } else if !is_listed(&name, BYSTANDERS) {
-                others.push(place);
-            }
+        } else if is_listed(&name, names)
+            && let Some(id) = id::ASSIGNED.iter().find(|id| schema.property(id).is_some())
+        {
+            named.push(format!("{}.{id}", property.name));
         }
     }
     // An id needs no parsing, unlike a link.
     named.sort_by_key(|place| !fold(place).ends_with("id"));
-    (named, others)
+    named
 }
 
 /// The place of a poll's `result` in the response to the write, which may have another envelope.

@@ -36,7 +36,7 @@ struct Section {
     /// Its property path; empty for the whole response.
     path: Vec<String>,
     schema: Rc<Schema>,
-    /// Whether the write evidently starts it, so that it is a task even if users can start others. Never in version 6.
+    /// Whether the write evidently starts it, so that it is a task even if users can start others.
     is_started: bool,
 }
 
@@ -74,25 +74,6 @@ pub fn find(api: &Api, call: &Operation, object: &Schema) -> Vec<Task> {
         let is_whole = section.path.is_empty() && !has_object;
         task(api, call, object, (&section, is_whole), &poll, result)
     });
-    tasks.collect()
-}
-
-/// The frozen `find` of mapping version 6.
-pub fn find_in_version_6(api: &Api, call: &Operation, object: &Schema) -> Vec<Task> {
-    let tasks = sections(api, call, object)
-        .into_iter()
-        .filter_map(|section| {
-            let poll = poll_of(api, call, &section)?;
-            let result = target::guessed(api, &poll.task);
-            task(
-                api,
-                call,
-                object,
-                (&section, section.path.is_empty()),
-                &poll,
-                result,
-            )
-        });
     tasks.collect()
 }
 

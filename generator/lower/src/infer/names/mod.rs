@@ -1,7 +1,7 @@
 //! Names the proposed types. A name is the singular of the path's last fixed segment (`/pets/{id}` gives `pet`), with
 //! earlier segments added where that noun is too generic or two names collide.
 //!
-//! From mapping version 2, `conventional` refines the choice. `publishable`, `modules`, `standalone` and
+//! `conventional` refines the choice. `publishable`, `modules`, `standalone` and
 //! `api_nouns` correct finished names.
 
 mod api_nouns;
@@ -50,12 +50,9 @@ struct Draft {
 
 /// Sets every proposal's noun and unique name, and records the reason. Each name starts as one word, is qualified where
 /// it is unclear, and then grows until it no longer collides.
-pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
-    let vocabulary = uses_v2_rules.then(|| Vocabulary::of(api, proposals));
-    let draft = |one: &Proposal| match &vocabulary {
-        Some(vocabulary) => conventional::draft(api, one, vocabulary),
-        None => Draft::of(path(api, one), one),
-    };
+pub fn assign(api: &Api, proposals: &mut [Proposal]) {
+    let vocabulary = Vocabulary::of(api, proposals);
+    let draft = |one: &Proposal| conventional::draft(api, one, &vocabulary);
     let mut drafts: Vec<Draft> = proposals.iter().map(draft).collect();
     let mut below: BTreeMap<String, usize> = BTreeMap::new();
     for word in drafts.iter().flat_map(|draft| &draft.words) {
@@ -72,24 +69,19 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
         let Some(create) = proposal.create else {
             continue;
         };
-        let namesakes = match uses_v2_rules {
-            true => rivals,
-            false => by_noun[&draft.name()].len() - 1,
+        draft.qualify(proposal, &provider, rivals, is_base);
+
+        let context = conventional::Context {
+            evidence: Evidence::of(api, proposal, create),
+            provider: &provider,
+            has_rivals: rivals > 0,
+            is_base: &is_base,
+            keys: &keys,
+            is_large,
         };
-        draft.qualify(proposal, &provider, namesakes, is_base);
-        if uses_v2_rules {
-            let context = conventional::Context {
-                evidence: Evidence::of(api, proposal, create),
-                provider: &provider,
-                has_rivals: rivals > 0,
-                is_base: &is_base,
-                keys: &keys,
-                is_large,
-            };
-            conventional::refine(draft, proposal, &context);
-        }
+        conventional::refine(draft, proposal, &context);
     }
-    while widen(&mut drafts, uses_v2_rules) {}
+    while widen(&mut drafts) {}
     let groups = by_name(&drafts);
     let mut taken: BTreeSet<String> = groups.keys().cloned().collect();
     for (name, same) in groups {
@@ -108,10 +100,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], uses_v2_rules: bool) {
                 name: &name,
                 why: because,
             }));
-            proposal.noun = match uses_v2_rules {
-                true => noun_of(&conventional::simplified_path(&rest_path(api, proposal))),
-                false => noun(api, proposal),
-            };
+            proposal.noun = noun_of(&conventional::simplified_path(&rest_path(api, proposal)));
             proposal.name = name;
         }
     }
@@ -232,7 +221,7 @@ fn by_name(drafts: &[Draft]) -> BTreeMap<String, Vec<usize>> {
 }
 
 /// Adds one word to each colliding name. Returns whether any name grew.
-fn widen(drafts: &mut [Draft], uses_v2_rules: bool) -> bool {
+fn widen(drafts: &mut [Draft]) -> bool {
     let mut growing = Vec::new();
     for same in by_name(drafts).into_values() {
         let first = &drafts[same[0]];
@@ -241,9 +230,8 @@ fn widen(drafts: &mut [Draft], uses_v2_rules: bool) -> bool {
             .iter()
             .partition(|index| drafts[**index].singulars().eq(first.singulars()));
         // A resource keeps its name even against a data source whose name cannot grow.
-        let gives_way = |index: &usize| {
-            can_grow(index) || uses_v2_rules && first.rank == 0 && drafts[*index].rank > 0
-        };
+        let gives_way =
+            |index: &usize| can_grow(index) || first.rank == 0 && drafts[*index].rank > 0;
         if !others
             .iter()
             .all(|index| gives_way(index) && first.precedes(&drafts[*index]))

@@ -9,7 +9,6 @@ mod upsert;
 
 pub use collection::changes_existing;
 pub(crate) use intent::{is_search, links};
-pub(crate) use undo::edits_by_id;
 pub(crate) use upsert::{only_creates, refuses_key};
 
 use super::{Form, Proposal, line};

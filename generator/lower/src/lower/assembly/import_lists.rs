@@ -7,7 +7,6 @@ use crate::lower::provider::server::Servers;
 use crate::lower::reference::lookup;
 use crate::lower::resource::list_resource::{self, Binder};
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{self, Provider, Resource};
 use crate::openapi::{Api, Location, Method, Operation};
 use std::collections::BTreeMap;
@@ -26,8 +25,7 @@ pub(crate) fn add<'a>(
         &provider.authentication,
         &mut Sink::default(),
     );
-    let servers = Servers::new(api, mapping, &provider.name, &access)
-        .with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
+    let servers = Servers::new(api, mapping, &provider.name, &access).with_described_prefix(api);
     let lists = Lists::among(api, |operation| {
         let mut ignored = mapping.ignore.iter();
         !ignored.any(|entry| lookup::means(&entry.value, operation))
@@ -41,7 +39,6 @@ pub(crate) fn add<'a>(
             let binder = Binder {
                 api,
                 servers: &servers,
-                version: mapping.version.unwrap_or_default(),
                 entry: own,
                 keys: &parents_in_query(list, read, resource),
             };

@@ -11,9 +11,11 @@
 //! | Is a resource certain not to work? | `unworkable` |
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
 //! | What is added to the finished types? | `expressions`, `import_lists`, `custom` |
+//! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `other_values` |
 //! | Does a mapping line change more than it names? | `side_effects` |
 
+mod braces;
 pub mod custom;
 mod expressions;
 pub mod import_lists;
@@ -41,10 +43,8 @@ use crate::lower::operation::needed_parameters;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::{authentication, path_defaults};
 use crate::lower::reference::operation_index;
-use crate::lower::released::{additions, constants_in_braces, former_names};
-use crate::lower::selection::{entities, extent, opt_in};
+use crate::lower::selection::{self, draft_names, entities, extent, opt_in};
 use crate::lower::suspicion;
-use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
@@ -79,18 +79,17 @@ pub(super) fn add_types(
     let named = named_sources::claim(context, &mut proposals, sink);
     let relatives = Relatives::new(proposals.clone());
     let empty = provider.clone();
-    let is_audited = mapping.follows(Rule::WorkingResources);
-    let audit = is_audited.then(|| Audit::new(api, &empty));
+    let audit = Audit::new(api, &empty);
     let context = Context {
         relatives: &relatives,
-        audit: audit.as_ref(),
+        audit: Some(&audit),
         ..context
     };
     let mut used = vec![false; api.operations.len()];
     proposals.retain(|proposal| only.is_none_or(|part| part.names.contains(&*proposal.name)));
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
     if only.is_some() {
-        return constants_in_braces::restore(provider, mapping);
+        return braces::respell(provider, mapping);
     }
     if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
         overruled::lower(context, locked, inferred, &overruled, &empty, provider);
@@ -104,8 +103,8 @@ pub(super) fn add_types(
     ephemeral::add(context, provider, &mut used, sink);
     sessions::add(context, provider, &mut used, is_open, sink);
     action::add(context, provider, &mut used, is_open, sink);
-    constants_in_braces::restore(provider, mapping);
-    constants_in_braces::report(mapping, provider, sink);
+    braces::respell(provider, mapping);
+    braces::report(mapping, provider, sink);
     path_defaults::others(provider, &mapping.provider);
     suspicion::hide_in_invocations(context, provider);
     locked::data_source::keep(
@@ -156,23 +155,19 @@ fn add_named_sources(
 
 fn propose(context: Context<'_>, provider: &str) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
-    let mut proposals = former_names::propose(api, mapping, provider);
-    real_create::choose(api, &mut proposals, !mapping.follows(Rule::RealCreates));
-    if mapping.follows(Rule::PairedBodies) {
-        pairing::complete(context, provider, &mut proposals);
-    }
-    if mapping.follows(Rule::SecondPaths) {
-        second_paths::hold_back(api, &mut proposals);
-    }
+    let mut proposals = draft_names::propose(api, mapping, provider);
+    real_create::choose(api, &mut proposals);
+    pairing::complete(context, provider, &mut proposals);
+    second_paths::hold_back(api, &mut proposals);
     proposals
 }
 
 /// Adds the mapping's own resources, and drops the unsafe ones.
 fn screened(context: Context<'_>, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Proposal> {
     let Context { api, mapping, .. } = context;
-    additions::apply(api, mapping, &mut proposals);
+    selection::yield_to_entries(api, mapping, &mut proposals);
     safety::screen(api, &mut proposals);
-    let mut proposals = entities::apply(api, mapping, proposals, sink);
+    let mut proposals = entities::apply(api, proposals, sink);
     opt_in::find_lists(api, mapping, &context.objects.pinned, &mut proposals);
     proposals
 }

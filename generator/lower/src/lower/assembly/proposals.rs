@@ -13,7 +13,6 @@ use crate::lower::lifecycle::then;
 use crate::lower::lint::confidence;
 use crate::lower::locked::{self, Lock};
 use crate::lower::overrides::renaming;
-use crate::lower::released::same_schema::{self, Update};
 use crate::lower::resource::{self, list_resource, missing_create, refresh, unoffered};
 use crate::lower::selection::{self, extent};
 use crate::mapping::{Extent, Lookups, ResourceMapping};
@@ -47,8 +46,7 @@ pub fn add(
     let entry = paired.as_ref().or(entry);
     let respelled = entry.and_then(|entry| with_former_names(context, proposal, entry));
     let entry = respelled.as_ref().or(entry);
-    let entry =
-        entry.map(|entry| restated::resource(context.api, context.mapping, proposal, entry, sink));
+    let entry = entry.map(|entry| restated::resource(context.api, proposal, entry, sink));
     let entry = entry.as_ref();
     let stated_list = context
         .mapping
@@ -74,14 +72,6 @@ pub fn add(
         proposal,
         entry,
     };
-    let update = same_schema::check(subject, |subject| {
-        resource::try_lower(subject, None).valid()
-    });
-    let proposal = match &update {
-        Some(Update::Dropped(released)) => released,
-        _ => proposal,
-    };
-    let subject = subject.with_proposal(proposal);
     for index in proposal.operations().chain(then::used(context.api, entry)) {
         used[index] = true;
     }
@@ -95,12 +85,7 @@ pub fn add(
     let earlier = stated.and_then(|entry| expressions::Earlier::of(provider, entry));
     let split_names = split::lower(subject, locked, provider, sink).unwrap_or_else(|| {
         match lower_if_confident(subject, locked, provider, sink) {
-            Ok(mut resource) => {
-                if let Some(Update::Fits(released)) = &update {
-                    same_schema::conform(&mut resource.attributes, released);
-                }
-                add_resource(subject, resource, provider, sink);
-            }
+            Ok(resource) => add_resource(subject, resource, provider, sink),
             Err(because) => add_read_only(subject, &because, provider, sink),
         }
         Vec::new()

@@ -36,7 +36,7 @@ pub fn lower(
         .as_ref()
         .map_or(&entry.position, |placed| &placed.position);
     let naming = Naming {
-        version: Some(context.mapping.version.unwrap_or_default()),
+        is_speakeasy: false,
         mentioned: names.keys().map(String::as_str).collect(),
     };
     let variants = variant_names(context.api, proposal, entry, &naming);

@@ -100,7 +100,6 @@ pub fn lower(
             collisions: Rc::default(),
             contradictions: Rc::default(),
             notes: Rc::default(),
-            likely_secrets: Rc::default(),
             ..scope.clone()
         };
         let attributes = object::lower(api, shapes, &inside);

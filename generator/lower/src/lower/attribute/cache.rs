@@ -64,8 +64,6 @@ struct Lowered {
     attributes: Attributes,
     /// The number of attributes, for the budget.
     count: usize,
-    /// Likely secrets, by their addresses below it.
-    likely: Vec<(String, Position)>,
 }
 
 impl Objects {
@@ -102,7 +100,7 @@ impl Objects {
             return known;
         }
         let before = (self.cuts.get(), inside.findings());
-        let (count_before, likely) = (inside.budget.count(), inside.likely_secrets.borrow().len());
+        let count_before = inside.budget.count();
         let cuts = inside.budget.cuts();
         self.visited.borrow_mut().push(BTreeSet::new());
         let mut attributes = object::lower(api, shapes, inside).into();
@@ -112,9 +110,6 @@ impl Objects {
             return attributes;
         }
         self.known.borrow_mut().unite_nested(&mut attributes);
-        let below = |(address, place): &(String, Position)| {
-            (address[inside.address.len()..].to_owned(), place.clone())
-        };
         let mut all = self.lowered.borrow_mut();
         if all.len() >= MAX_SCHEMAS {
             all.clear();
@@ -134,10 +129,6 @@ impl Objects {
                 visited,
                 attributes: attributes.clone(),
                 count: inside.budget.count() - count_before,
-                likely: inside.likely_secrets.borrow()[likely..]
-                    .iter()
-                    .map(below)
-                    .collect(),
             },
         );
         attributes
@@ -156,13 +147,6 @@ impl Objects {
         self.visit_all(&known.visited);
         inside.budget.take(known.count);
         inside.budget.cut(known.room.1);
-        let here = |(address, place): &(String, Position)| {
-            (format!("{}{address}", inside.address), place.clone())
-        };
-        inside
-            .likely_secrets
-            .borrow_mut()
-            .extend(known.likely.iter().map(here));
         Some(known.attributes.clone())
     }
 

@@ -2,12 +2,9 @@
 //! and the mapping overrides them.
 
 use super::presence;
-use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::data::VendorExtension;
 use crate::model::{
     Attribute, AttributeMap, Equality, Kind, PlanRule, Presence, Reason, Returned, Validator,
@@ -31,8 +28,8 @@ const SECRET: [&str; 4] = [
 ];
 
 /// Whether unions and constants get the attributes that Speakeasy generates for them.
-pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
-    scope.follows(Rule::SpeakeasyShapes) && api.reads_family("x-speakeasy")
+pub fn has_speakeasy_shapes(api: &Api) -> bool {
+    api.reads_family("x-speakeasy")
 }
 
 /// The reason of an attribute that exists only to match Speakeasy's providers.
@@ -41,11 +38,9 @@ pub fn speakeasy_reason() -> Reason {
 }
 
 /// Whether `operation` belongs to an entity whose resource keeps Speakeasy's shape.
-pub fn is_speakeasy_entity(api: &Api, mapping: &Mapping, operation: &Operation) -> bool {
-    mapping.follows(Rule::SpeakeasyShapes)
-        && api
-            .stated(&operation.position, "x-speakeasy-entity-operation")
-            .is_some()
+pub fn is_speakeasy_entity(api: &Api, operation: &Operation) -> bool {
+    api.stated(&operation.position, "x-speakeasy-entity-operation")
+        .is_some()
 }
 
 fn text<'a>(schemas: &'a [Rc<Schema>], name: &str) -> Option<&'a str> {

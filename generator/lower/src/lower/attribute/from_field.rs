@@ -13,7 +13,6 @@ use crate::lower::field::usage::Usage;
 use crate::lower::field::{Field, compatibility, conventions};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Fact, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
@@ -34,20 +33,17 @@ pub fn lower(
     let mapped_type = retyped::of(scope, name);
     let corrected = match mapped_type {
         Some(mapped_type) => Some(mapped_type.apply(api, field)),
-        None if scope.follows(Rule::LenientTypes) => spelled_boolean::corrected(api, field),
-        None => None,
+        None => spelled_boolean::corrected(api, field),
     };
     let (documented, field) = (field, corrected.as_ref().unwrap_or(field));
     let mut usage = Usage::of(api, field);
-    if scope.follows(Rule::DescribedReadOnly) {
-        usage.drop_described_read_only(name);
-    }
+    usage.drop_described_read_only(name);
     // The document's examples have the document's type.
     let no_examples = mapped_type.map(|_| parent.by_direction(|_| Some(Rc::default()), |_| None));
     let (owner, parent) = (parent, no_examples.as_ref().unwrap_or(parent));
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
-    let unordered_reason = unordered::because(api, field, name, &usage.shapes)
-        .filter(|_| scope.follows(Rule::UnorderedByName) && scope.may_reorder(name));
+    let unordered_reason =
+        unordered::because(api, field, name, &usage.shapes).filter(|_| scope.may_reorder(name));
     if unordered_reason.is_some() {
         usage.shapes = unordered::as_unique(&usage.shapes);
     }
@@ -84,18 +80,12 @@ pub fn lower(
     let mut attribute = typed
         .constant(&decided)
         .unwrap_or_else(|| typed.attribute(decided));
-    if scope.follows(Rule::LabelledEnumsReset)
-        && scope.server_defaults != ServerDefaults::AllOptional
-    {
+    if scope.server_defaults != ServerDefaults::AllOptional {
         labelled_enum::reset(api, field, parent, name, &mut attribute);
     }
-    if scope.follows(Rule::DelimitedPatterns) {
-        delimited_patterns::correct(&mut attribute);
-    }
+    delimited_patterns::correct(&mut attribute);
     extensions::apply(api, documented, &mut attribute);
-    if scope.follows(Rule::DescribedSecrets) {
-        super::listed_secrets::hide(api, documented, owner, &mut attribute);
-    }
+    super::listed_secrets::hide(api, documented, owner, &mut attribute);
     attribute.sensitive |= mapped_type.is_some_and(|mapped_type| mapped_type.has_secret);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
     if let Some(because) = unordered_reason {
@@ -154,7 +144,6 @@ impl TypedField<'_> {
             .default
             .as_ref()
             .filter(|_| self.default_fault.is_none());
-        let is_corrected = self.scope.follows(Rule::CorrectedFields);
         Facts {
             name: self.name,
             required: self.usage.required,
@@ -164,10 +153,9 @@ impl TypedField<'_> {
                 && self.parent.all().any(|one| one.property("kty").is_some()),
             masked: self.usage.is_masked(),
             is_always_read: self.scope.is_always_read(self.name),
-            is_derived: is_corrected && !self.is_moved && self.usage.is_derived(),
-            is_empty_unless_set: is_corrected && self.usage.is_empty_unless_set(),
-            describes_target: is_corrected
-                && !self.scope.address.is_empty()
+            is_derived: !self.is_moved && self.usage.is_derived(),
+            is_empty_unless_set: self.usage.is_empty_unless_set(),
+            describes_target: !self.scope.address.is_empty()
                 && conventions::describes_target(self.parent, self.wire),
             default: default.and_then(|default| values::literal(default, &self.kind)),
             ..Facts::of(
@@ -214,11 +202,10 @@ impl TypedField<'_> {
             decided: &decided,
         };
         schema_warnings::collect(self.scope, &inspected);
-        let why_suspected = likely_secrets::notice(self.scope, &inspected);
+        let why_suspected = likely_secrets::notice(&inspected);
         let (format, validators) = match configured {
             true => (
                 formats::by_convention(&inner, single)
-                    .filter(|_| self.scope.follows(Rule::ConventionalFormats))
                     .unwrap_or_else(|| formats::meaning(&inner, single)),
                 validators::lower(api, schema, kind),
             ),

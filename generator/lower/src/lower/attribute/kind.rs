@@ -9,7 +9,6 @@ use crate::infer::keywords;
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::union::{layout, narrowing, speakeasy};
-use crate::mapping::version::Rule;
 use crate::model::{Fact, Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Object, Scalars, Schema, Shape};
 use std::rc::Rc;
@@ -50,12 +49,11 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
     if let Some(why) = forced_json(shapes, schema, scope, name) {
         return (Kind::Json, Some(why));
     }
-    let scalars =
-        speakeasy::of_scalars(shapes).filter(|_| extensions::has_speakeasy_shapes(api, scope));
+    let scalars = speakeasy::of_scalars(shapes).filter(|_| extensions::has_speakeasy_shapes(api));
     if let Some(objects) = union_as_objects(api, scalars.as_ref().unwrap_or(shapes), scope, name) {
         return (object(api, &objects, scope, name, schema).0, None);
     }
-    let shapes = &narrowed(api, shapes, scope);
+    let shapes = &narrowed(api, shapes);
     match &schema.shape {
         Shape::Object(_)
             if undocumented::is_inside(scope, name) && !is_map_of_objects(api, schema) =>
@@ -65,11 +63,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
         Shape::Boolean => (Kind::Boolean, None),
         Shape::Integer => (Kind::Integer, None),
         Shape::Number => (Kind::Number, None),
-        Shape::String
-            if schema.format == "int-or-string"
-                && shapes.request().is_some()
-                && scope.follows(Rule::ConventionalFormats) =>
-        {
+        Shape::String if schema.format == "int-or-string" && shapes.request().is_some() => {
             (Kind::Scalar(Scalar::TextOrNumber), None)
         }
         Shape::String => (Kind::String, None),
@@ -115,11 +109,8 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
 }
 
 /// The shapes of a value that is no union in the first body.
-fn narrowed(api: &Api, shapes: &Shapes, scope: &Scope) -> Shapes {
-    match scope.follows(Rule::AlignedVariants) {
-        true => narrowing::of(api, &compatibility::with_sent_variant(api, shapes), true),
-        false => narrowing::of(api, shapes, false),
-    }
+fn narrowed(api: &Api, shapes: &Shapes) -> Shapes {
+    narrowing::of(api, &compatibility::with_sent_variant(api, shapes))
 }
 
 /// Whether it is a map whose values are objects, or collections of them. Its members are then those of each value.
@@ -236,11 +227,7 @@ fn object(
     if scope.budget.ends_at(scope.open.len()) {
         return untyped("the schema would have too many attributes");
     }
-    let pairs = scope
-        .version
-        .is_some_and(|one| one.follows(Rule::PairedBodies));
-    let paired = pairs.then(|| compatibility::with_sent_variant(api, shapes));
-    let shapes = paired.as_ref().unwrap_or(shapes);
+    let shapes = &compatibility::with_sent_variant(api, shapes);
     let attributes = scope
         .objects
         .lower(api, schema, shapes, &scope.inside(schema, name));

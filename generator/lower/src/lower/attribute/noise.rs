@@ -1,7 +1,6 @@
 //! Removes noise from a resource: computed attributes of no use in Terraform, such as links within the API.
 //! `field::conventions::noise` and this module mark them with `Fact::Noise`.
 
-use super::address::is_within;
 use super::scope::Scope;
 
 use crate::lexicon::references;
@@ -12,17 +11,9 @@ use crate::openapi::{Api, Property, Schema};
 use tfsdk_conventions::id;
 
 /// Removes the marked attributes, except those whose address `is_named` in the mapping. Returns a reason for each.
-pub fn leave_out(
-    attributes: &mut AttributeMap,
-    scope: &Scope,
-    is_named: &dyn Fn(&str) -> bool,
-) -> Vec<Reason> {
+pub fn leave_out(attributes: &mut AttributeMap, is_named: &dyn Fn(&str) -> bool) -> Vec<Reason> {
     let mut removed = Vec::new();
     remove(attributes, "", is_named, &mut removed);
-    scope
-        .likely_secrets
-        .borrow_mut()
-        .retain(|(secret, _)| !removed.iter().any(|(outer, _)| is_within(secret, outer)));
     let reasons = removed.iter().map(|(address, because)| {
         let fix = format!("`{address}: {{ignore: false}}` keeps it");
         Fact::Omitted.because(format!("`{address}` is left out: {because}; {fix}"))

@@ -13,7 +13,6 @@ use crate::lower::field::{Field, compatibility};
 use crate::lower::schema::relations;
 use crate::lower::union::layout::{self, Layout};
 use crate::lower::union::speakeasy;
-use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Api;
@@ -22,7 +21,7 @@ use std::collections::BTreeMap;
 /// The attributes of an object by name. Properties that get none are recorded in `scope.dropped`.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let bodies = compatibility::of_object(api, shapes);
-    let is_speakeasy = extensions::has_speakeasy_shapes(api, scope);
+    let is_speakeasy = extensions::has_speakeasy_shapes(api);
     let parts = (is_speakeasy && scope.layout() == Layout::Nested)
         .then(|| speakeasy::split(api, &bodies, scope.address.is_empty()))
         .flatten()
@@ -56,7 +55,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     if let (Some(variants_by_body), Some(schema)) = (parts.variants, shapes.first()) {
         variants::add(api, &variants_by_body, schema, scope, &mut attributes);
-        if let Some(create) = unsplit.filter(|_| scope.follows(Rule::AlignedVariants)) {
+        if let Some(create) = unsplit {
             required_in_tests::mark_shared(api, create, &mut attributes);
         }
     }
@@ -74,7 +73,6 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     if let (None, Some(update)) = (&shapes.create, &shapes.update)
         && !scope.address.is_empty()
-        && scope.follows(Rule::RequiredInputs)
     {
         required_in_tests::mark_updated(update, &mut attributes);
     }
@@ -121,14 +119,10 @@ fn field_attributes(api: &Api, unplaced: Unplaced, scope: &Scope) -> AttributeMa
             }
         }
         attributes.insert(name.clone(), attribute);
-        if scope.follows(Rule::CorrectedFields) {
-            update_constant::add(api, kept, &name, &mut attributes);
-        }
+        update_constant::add(api, kept, &name, &mut attributes);
     }
     scope.dropped.borrow_mut().extend(dropped);
-    if scope.follows(Rule::PublishableAttributes) {
-        super::noise::mark_links(api, shapes.read.as_deref(), scope, &mut attributes);
-    }
+    super::noise::mark_links(api, shapes.read.as_deref(), scope, &mut attributes);
     attributes
 }
 

@@ -5,7 +5,6 @@ use super::scope::Scope;
 use crate::infer;
 use crate::lexicon::values;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Reason};
 use crate::naming::{self, fold};
 use crate::openapi::{Api, Property, Schema, Shape};
@@ -24,9 +23,7 @@ impl Corrected {
             shapes: shapes.clone(),
             reasons: Vec::new(),
         };
-        if let Some(request) = shapes.request()
-            && scope.follows(Rule::RequiredInputs)
-        {
+        if let Some(request) = shapes.request() {
             for property in request.properties() {
                 corrected.correct(api, request, property, scope);
             }

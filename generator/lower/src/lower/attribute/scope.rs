@@ -8,7 +8,6 @@ use crate::diagnostic::Diagnostic;
 use crate::lower::field::conventions::{PathParameters, Site, noise};
 use crate::lower::union::layout::{self, Layout};
 use crate::lower::union::naming::Naming;
-use crate::mapping::version::{Rule, Version};
 use crate::mapping::{Collections, ServerDefaults, Variants};
 use crate::openapi::{Api, Contradiction, Schema};
 use crate::source::Position;
@@ -29,8 +28,8 @@ pub struct Scope {
     pub updatable: Updatable,
     /// The mapping's setting for values that the server fills in.
     pub server_defaults: ServerDefaults,
-    /// The mapping version. Parameters have none, because no rule about them depends on it.
-    pub version: Option<Version>,
+    /// Whether the attributes are the members of a parameter, to which no field convention applies.
+    pub is_parameter: bool,
     /// The mapping's default order of arrays.
     pub collections: Collections,
     /// Properties without an attribute, at any depth, and why.
@@ -49,8 +48,6 @@ pub struct Scope {
     pub union_depth: usize,
     /// Other diagnostics about attributes.
     pub notes: Rc<RefCell<Vec<Diagnostic>>>,
-    /// Attributes that may hold secrets: their addresses and schemas.
-    pub likely_secrets: Rc<RefCell<Vec<(String, Position)>>>,
     /// Nested objects that were lowered before.
     pub objects: Rc<Objects>,
     /// How much the tree may still grow.
@@ -91,10 +88,6 @@ impl Scope {
         self.open.len() > 1 && self.overrides.leaves_alone(&self.address)
     }
 
-    pub fn follows(&self, rule: Rule) -> bool {
-        self.version.is_some_and(|version| version.follows(rule))
-    }
-
     pub fn variant_naming(&self) -> Naming<'_> {
         let named = self
             .overrides
@@ -103,7 +96,7 @@ impl Scope {
             .filter_map(|one| self.member(one));
         let mentioned = named.filter_map(|rest| rest.split('.').next());
         Naming {
-            version: self.version,
+            is_speakeasy: false,
             mentioned: mentioned.chain(self.only.as_deref()).collect(),
         }
     }
@@ -117,7 +110,7 @@ impl Scope {
     /// and `to` of the attributes in `disregarded`.
     pub fn site(&self, api: &Api, disregarded: &[&str]) -> Option<Site<'_>> {
         let overrides = &self.overrides;
-        if !self.follows(Rule::FieldConventions)
+        if self.is_parameter
             || overrides.is_element
             || overrides.corrections.has_type(&self.address, "")
         {
@@ -132,23 +125,18 @@ impl Scope {
         let mentioned = overrides.mentioned.iter().chain(&overrides.named);
         let mentioned = mentioned.filter_map(|address| self.member(address));
         let structured = mentioned.clone().filter_map(|rest| rest.split_once('.'));
-        let is_speakeasy = super::extensions::has_speakeasy_shapes(api, self);
+        let is_speakeasy = super::extensions::has_speakeasy_shapes(api);
         Some(Site {
-            notes_required_inputs: self.follows(Rule::RequiredInputs),
-            withholds_server_values: self.follows(Rule::ServerValues) && !is_speakeasy,
-            reduces_references: self.follows(Rule::KeyReferences)
-                && !is_speakeasy
-                && !overrides.states_references,
-            shows_server_values: self.follows(Rule::ReadableValues) && !is_speakeasy,
+            withholds_server_values: !is_speakeasy,
+            reduces_references: !is_speakeasy && !overrides.states_references,
+            shows_server_values: !is_speakeasy,
             targets: &self.objects.targets,
             mentioned: mentioned
                 .filter_map(|rest| rest.split('.').next())
                 .collect(),
             structured: structured.map(|(name, _)| name).collect(),
             is_root: self.address.is_empty(),
-            flattens_wrapper: self.follows(Rule::PublishableNames) && !is_speakeasy,
-            may_reshape: self.follows(Rule::FieldsByEvidence),
-            is_publishable: self.follows(Rule::PublishableAttributes),
+            flattens_wrapper: !is_speakeasy,
             noun: &self.noun,
             parameters: &self.parameters,
             collections: self.collections_of_api(api),

@@ -8,8 +8,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::reference::response_property::{self, Found};
 use crate::lower::reference::{lookup, stated_path};
-use crate::mapping::version::Rule;
-use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
+use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::naming;
 use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
@@ -233,12 +232,7 @@ fn key_shape(api: &Api, entry: &ResourceMapping, key: &str) -> Shape {
 
 /// Marks each `unwrap` of the entry that the document lacks as undocumented. Registers an assumed response schema in
 /// `api` for each undescribed read and list, which [`response`] then returns.
-pub fn complete(
-    api: &Api,
-    mapping: &Mapping,
-    (proposal, object): (&Proposal, &Object),
-    entry: &mut ResourceMapping,
-) {
+pub fn complete(api: &Api, (proposal, object): (&Proposal, &Object), entry: &mut ResourceMapping) {
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     for (call, index) in [
         (&mut entry.create, proposal.create),
@@ -258,26 +252,18 @@ pub fn complete(
     let schema = LazyCell::new(|| object.schema(api, proposal, entry));
     let mut assumed = Vec::new();
     if let Some((call, read)) = entry.read.as_ref().zip(at(proposal.read)) {
-        // Earlier mapping versions already use the create's bodies for a response without a schema, and must not
-        // change.
-        let is_released = !mapping.follows(Rule::StatedPlaces)
-            && call.placeholders().next().is_none()
-            && responses::assumed(api, create, read).is_some();
         // The create's response also has the computed values, which an inferred read gets too.
-        let is_as_inferred = mapping.follows(Rule::NamedOperations)
-            && call.placeholders().next().is_none()
+        let takes_create = call.placeholders().next().is_none()
             && call.unwrap.is_none()
             && responses::assumed(api, create, read)
                 .is_some_and(|own| Some(own) == create.success());
-        let takes_create = is_released || is_as_inferred;
         let is_undescribed = |response: &Position| {
             let found = infer::flat(
                 api,
                 &envelope::response(api, response, &infer::inside(api, proposal), Some(call)).1,
             );
             let is_open = api.takes_any_object(&found)
-                && (call.undocumented || call.placeholders().next().is_some())
-                && mapping.follows(Rule::StatedPlaces);
+                && (call.undocumented || call.placeholders().next().is_some());
             is_open || matches!(found.shape, Shape::Any | Shape::Union(_))
         };
         let is_json = read.whole_answer().is_none() && read.unsupported().is_none();

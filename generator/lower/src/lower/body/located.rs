@@ -25,10 +25,6 @@ pub struct Search<'a> {
     pub collections: &'a OnceCell<BTreeSet<String>>,
     /// Whether the read's path names one object, so that an array has one element.
     pub is_item: bool,
-    /// Whether the object may be unwrapped even from a section (a grouping object such as `settings`).
-    pub may_reshape: bool,
-    /// Whether the previous model has an attribute for a property of the response.
-    pub was_attribute: &'a dyn Fn(&str) -> bool,
 }
 
 /// The result of a search.
@@ -94,7 +90,7 @@ impl Search<'_> {
                 .get_or_init(|| noise::collections(self.api));
             noise::names_other_object(collections, &noun)
         };
-        let may_unwrap_section = self.may_reshape && inner.has_id && (is_named || !root.has_id);
+        let may_unwrap_section = inner.has_id && (is_named || !root.has_id);
         // The object may be the only element of a list, but what is nested in an element mostly belongs to other
         // objects.
         let may_be_element = self.is_item
@@ -110,7 +106,6 @@ impl Search<'_> {
                 Some("it is a section of the object")
             }
             () if self.is_mapped(inner) => Some("the mapping names it as an attribute"),
-            () if self.is_released(inner) => Some("the previous model has it as an attribute"),
             () => None,
         }
     }
@@ -128,18 +123,6 @@ impl Search<'_> {
             && is_reached
             && !inner.is_element()
             && (conventions::is_section_name(name) || !inner.has_id && inner.fields.len() > 1)
-    }
-
-    /// Whether the previous model has the envelope as an attribute, which configurations may refer to. If `inner` has a
-    /// member of the same name, the attribute stands for that member instead.
-    fn is_released(&self, inner: &Place) -> bool {
-        let outermost = inner.steps.first().filter(|_| !self.may_reshape);
-        outermost.is_some_and(|name| {
-            (self.was_attribute)(name)
-                && crate::infer::flat(self.api, &inner.schema)
-                    .property(name)
-                    .is_none()
-        })
     }
 
     fn is_mapped(&self, inner: &Place) -> bool {

@@ -9,114 +9,62 @@ use crate::lower::attribute::relocated::is_called;
 use crate::lower::decided::{self, OperationKey};
 use crate::lower::reference::lookup;
 use crate::lower::reference::response_property::{self, Found};
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Body;
 use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::{Position, property_path};
 use tfsdk_conventions::placeholder;
-use tfsdk_conventions::suggestion::Suggestion;
 
-/// Resolves the dotted property paths of one mapping.
-#[derive(Clone, Copy)]
-pub struct Paths<'a> {
-    api: &'a Api,
-    always_splits: bool,
+/// Turns `text` into a JSON pointer, unless one of the `bodies` has a property of that name.
+pub fn resolve<'b>(api: &Api, text: &mut String, bodies: impl IntoIterator<Item = &'b Position>) {
+    let is_property = |body| json_pointer::member(api, body, text).is_some();
+    if property_path::is_ambiguous(text) && !bodies.into_iter().any(is_property) {
+        *text = property_path::pointer(text);
+    }
 }
 
-impl<'a> Paths<'a> {
-    pub fn new(api: &'a Api, mapping: &Mapping) -> Self {
-        Self {
-            api,
-            always_splits: mapping.follows(Rule::StatedPlaces),
+fn restate_call(api: &Api, operation: &Operation, entry: &mut OperationMapping, sink: &mut Sink) {
+    let request = operation.body().and_then(|body| body.schema.as_ref());
+    for (path, body) in [
+        (&mut entry.wrap, request),
+        (&mut entry.unwrap, operation.success()),
+    ] {
+        if let Some(text) = path {
+            resolve(api, text, body);
         }
     }
-
-    /// Turns `text` into a JSON pointer, unless one of the `bodies` has a property of that name. Before version 4, an
-    /// `undocumented` dotted name also counts as one property.
-    pub fn resolve<'b>(
-        self,
-        text: &mut String,
-        bodies: impl IntoIterator<Item = &'b Position>,
-        (undocumented, position): (bool, &Position),
-        sink: &mut Sink,
-    ) {
-        let is_property = |body| json_pointer::member(self.api, body, text).is_some();
-        if !property_path::is_ambiguous(text) || bodies.into_iter().any(is_property) {
-            return;
-        }
-        let pointer = property_path::pointer(text);
-        if !undocumented || self.always_splits || text.contains(['{', '*']) {
-            *text = pointer;
-            return;
-        }
-        let line = Suggestion::at(position.pointer.parent().segments())
-            .set(&position.pointer.last(), pointer);
-        let message = format!(
-            "`{text}` is taken as the name of one property, as it always was beside `undocumented`"
-        );
-        let help = format!("for a path, write {line}; for one property, put a `/` before its name");
-        sink.push(
-            Diagnostic::warning(Code::MappingValue, message)
-                .at(position, "")
-                .help(help),
-        );
-    }
-
-    fn call(self, operation: &Operation, entry: &mut OperationMapping, sink: &mut Sink) {
-        let api = self.api;
-        let request = operation.body().and_then(|body| body.schema.as_ref());
-        for (key, path, body) in [
-            ("wrap", &mut entry.wrap, request),
-            ("unwrap", &mut entry.unwrap, operation.success()),
-        ] {
-            if let Some(text) = path {
-                self.resolve(
-                    text,
-                    body,
-                    (entry.undocumented, &entry.position.child(key)),
-                    sink,
-                );
+    list_steps::complete_unwrap(api, operation, entry);
+    list_steps::complete_wrap(api, request, entry, sink);
+    let element = super::list_response::elements(api, operation, Some(entry))
+        .filter(|_| !entry.same.is_empty());
+    entry.same = std::mem::take(&mut entry.same)
+        .into_iter()
+        .map(|(mut property, name)| {
+            let position = entry.position.child("where").child(&property);
+            resolve(api, &mut property, element.iter().map(|(_, one)| one));
+            if let Some((_, element)) = element.as_ref().filter(|_| !entry.undocumented) {
+                list_steps::check_where(api, element, (&property, &position), sink);
             }
-        }
-        list_steps::complete_unwrap(api, operation, entry);
-        list_steps::complete_wrap(api, request, entry, sink);
-        let element = super::list_response::elements(api, operation, Some(entry))
-            .filter(|_| !entry.same.is_empty());
-        entry.same = std::mem::take(&mut entry.same)
-            .into_iter()
-            .map(|(mut property, name)| {
-                let position = entry.position.child("where").child(&property);
-                self.resolve(
-                    &mut property,
-                    element.iter().map(|(_, one)| one),
-                    (false, &entry.position),
-                    sink,
-                );
-                if let Some((_, element)) = element.as_ref().filter(|_| !entry.undocumented) {
-                    list_steps::check_where(api, element, (&property, &position), sink);
-                }
-                (property, name)
-            })
-            .collect();
-        wrap_others(entry, sink);
-        let find = |body: Option<&Position>, path: &Option<String>| {
-            let pointer = json_pointer::normalize(path.as_ref().filter(|path| !path.is_empty())?);
-            Some(body.map_or(Found::Open, |body| {
-                response_property::find(api, body, &pointer)
-            }))
-        };
-        let found = [
-            find(request, &entry.wrap),
-            find(operation.success(), &entry.unwrap),
-        ];
-        if found.contains(&Some(Found::Open))
-            && !found.contains(&Some(Found::Missing))
-            && !matches!(found[1], Some(Found::At(_)))
-        {
-            assumed::mark_undocumented(entry);
-        }
+            (property, name)
+        })
+        .collect();
+    wrap_others(entry, sink);
+    let find = |body: Option<&Position>, path: &Option<String>| {
+        let pointer = json_pointer::normalize(path.as_ref().filter(|path| !path.is_empty())?);
+        Some(body.map_or(Found::Open, |body| {
+            response_property::find(api, body, &pointer)
+        }))
+    };
+    let found = [
+        find(request, &entry.wrap),
+        find(operation.success(), &entry.unwrap),
+    ];
+    if found.contains(&Some(Found::Open))
+        && !found.contains(&Some(Found::Missing))
+        && !matches!(found[1], Some(Found::At(_)))
+    {
+        assumed::mark_undocumented(entry);
     }
 }
 
@@ -166,7 +114,6 @@ fn named_operation<'a>(api: &'a Api, entry: &OperationMapping) -> Option<&'a Ope
 
 /// Restates the operations of data sources, actions and ephemeral resources.
 pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
-    let paths = Paths::new(api, mapping);
     refuse_others(
         mapping
             .data_sources
@@ -183,7 +130,7 @@ pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
     );
     for entry in mapping.other_calls_mut() {
         if let Some(operation) = named_operation(api, entry) {
-            paths.call(operation, entry, sink);
+            restate_call(api, operation, entry, sink);
         }
     }
 }
@@ -192,12 +139,11 @@ pub fn other_types(api: &Api, mapping: &mut Mapping, sink: &mut Sink) {
 /// schemas in `api` (see `assumed`).
 pub fn resource(
     api: &Api,
-    mapping: &Mapping,
     proposal: &Proposal,
     entry: &ResourceMapping,
     sink: &mut Sink,
 ) -> ResourceMapping {
-    let (paths, mut entry) = (Paths::new(api, mapping), entry.clone());
+    let mut entry = entry.clone();
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let non_writing_calls = [
         &entry.read,
@@ -237,21 +183,16 @@ pub fn resource(
                 .1
         };
         if let Some(operation) = named_operation(api, call).or_else(inferred) {
-            paths.call(operation, call, sink);
+            restate_call(api, operation, call, sink);
         }
     }
     if let Some(element) = &mut entry.element {
         let parent = at(proposal.read).and_then(Operation::success);
-        paths.resolve(
-            &mut element.at.value,
-            parent,
-            (false, &element.at.position),
-            sink,
-        );
+        resolve(api, &mut element.at.value, parent);
     }
     let object = assumed::Object::of(api, proposal, &entry);
-    shared_envelope::spread(paths, api, (proposal, &object), &mut entry, sink);
-    assumed::complete(api, mapping, (proposal, &object), &mut entry);
+    shared_envelope::spread(api, (proposal, &object), &mut entry, sink);
+    assumed::complete(api, (proposal, &object), &mut entry);
     respell_update(api, proposal, &mut entry);
     list_as_read(api, proposal, &mut entry);
     entry

@@ -1,7 +1,7 @@
 //! Applies an `unwrap` that the mapping sets once for a whole resource, or under `defaults` for the whole API.
 
 use super::assumed::Object;
-use super::restated::Paths;
+use super::restated::resolve;
 use crate::diagnostic::Sink;
 use crate::infer::{Proposal, json_pointer};
 use crate::lower::reference::lookup::unmatched;
@@ -13,12 +13,7 @@ use tfsdk_conventions::suggestion::Suggestion;
 pub fn default_envelope(api: &Api, mapping: &Mapping, sink: &mut Sink) -> Option<Envelope> {
     let envelope = &mut mapping.defaults.envelope.clone()?;
     let responses = api.operations.iter().filter_map(Operation::success);
-    Paths::new(api, mapping).resolve(
-        &mut envelope.unwrap,
-        responses,
-        (envelope.undocumented, &envelope.position),
-        sink,
-    );
+    resolve(api, &mut envelope.unwrap, responses);
     report_unmatched(api, api.operations.iter(), envelope, sink);
     let pointer = json_pointer::normalize(&envelope.unwrap);
     Some(match envelope.undocumented {
@@ -40,7 +35,6 @@ pub fn of_call(entry: &ResourceMapping) -> Option<OperationMapping> {
 /// Copies the entry's `unwrap` to each operation whose response has that envelope and that sets no other. If the
 /// document shows it nowhere, it goes to the operations whose response may have it.
 pub fn spread(
-    paths: Paths<'_>,
     api: &Api,
     (proposal, object): (&Proposal, &Object),
     entry: &mut ResourceMapping,
@@ -57,12 +51,7 @@ pub fn spread(
         return;
     };
     let responses = steps.iter().flatten().filter_map(|call| call.success());
-    paths.resolve(
-        &mut envelope.unwrap,
-        responses,
-        (envelope.undocumented, &envelope.position),
-        sink,
-    );
+    resolve(api, &mut envelope.unwrap, responses);
     if entry.element.is_some() {
         return;
     }

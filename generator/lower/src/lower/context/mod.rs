@@ -17,13 +17,11 @@ use crate::lower::overrides::entry;
 use crate::lower::overrides::rules::Rules;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::operation_index::Calls;
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::{Attributes, Provider};
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::rc::Rc;
-use tfsdk_conventions::placeholder;
 
 /// The inputs and collectors that every type of the provider is lowered with.
 #[derive(Clone, Copy)]
@@ -59,7 +57,6 @@ impl<'a> Context<'a> {
             collections: self.mapping.defaults.collections,
             overrides: entry::tree_overrides(entry),
             objects: self.objects.clone(),
-            version: Some(self.mapping.version.unwrap_or_default()),
             ..Scope::default()
         }
     }
@@ -103,14 +100,6 @@ impl<'a> Subject<'a> {
         pick: fn(&ResourceMapping) -> &Option<OperationMapping>,
     ) -> Option<&'a OperationMapping> {
         pick(self.entry?).as_ref()
-    }
-
-    /// Returns the mapping's keys for an operation if their body template decides which arguments the request has.
-    pub fn template(self, entry: Option<&'a OperationMapping>) -> Option<&'a OperationMapping> {
-        let decides = |text| {
-            self.context.mapping.follows(Rule::StatedRequests) || placeholder::has_others(text)
-        };
-        entry.filter(|entry| entry.template().is_some_and(decides))
     }
 
     /// The scope of a resource whose object has the schema at `root`.

@@ -5,7 +5,6 @@
 //! | --- | --- | --- |
 //! | `assembly::proposals` | Is the resource only a candidate? Do its placeholders use the names before `rename`? | `Diagnostics` |
 //! | `assembly::split` | Which attributes does a variant have? | `Diagnostics` |
-//! | `released::same_schema` | Does an added update change the schema? | `Diagnostics` |
 //! | `locked::resource` | How much of the lock still fits? | `Diagnostics` |
 //! | `resource::unread` | Can a list serve as the read? | `Diagnostics` |
 //! | `resource::element` | What does the parent hide? | `Diagnostics` |

@@ -7,7 +7,6 @@ use crate::infer::{catalogues, reason};
 use crate::lower::attribute::construct;
 use crate::lower::context::Subject;
 use crate::lower::resource::list_resource;
-use crate::mapping::version::Rule;
 use crate::mapping::{Lookups, Placed};
 use crate::model::{
     AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource, Search,
@@ -23,9 +22,7 @@ pub fn add(subject: Subject<'_>, provider: &mut Provider, resource: Option<&Reso
         || proposal.is(Fact::Association)
         || plural::is_search(subject)
         || (subject.entry).is_some_and(|entry| matches!(entry.data_sources.one, Lookups::None));
-    let is_offered =
-        mapping.follows(Rule::ChosenDataSources) || !mapping.default_lookups().is_empty();
-    if !is_offered || is_unwanted {
+    if is_unwanted {
         return;
     }
     let Some((mut found, by)) = from_list(subject, provider) else {
@@ -77,8 +74,7 @@ fn from_list(subject: Subject<'_>, provider: &Provider) -> Option<(DataSource, V
     }
     let attributes = at_root(&all.attributes, noun)?;
     let is_plain = |name: &str| attributes.get(name).is_some_and(list_resource::is_plain);
-    let inferred = catalogues::unique_name(noun, is_plain)
-        .filter(|_| subject.context.mapping.follows(Rule::ChosenDataSources));
+    let inferred = catalogues::unique_name(noun, is_plain);
     let required = all.arguments.iter();
     let required = required.filter(|(_, one)| one.presence == Presence::Required);
     let mut arguments: AttributeMap = required

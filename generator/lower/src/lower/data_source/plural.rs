@@ -6,7 +6,7 @@ use crate::infer::searches::Search;
 use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
-use crate::lower::attribute::{construct, kind, likely_secrets, noise};
+use crate::lower::attribute::{construct, kind, noise};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
@@ -20,7 +20,6 @@ use crate::lower::resource::list_resource;
 use crate::lower::schema::description;
 use crate::lower::suspicion;
 use crate::mapping::Lookups;
-use crate::mapping::version::Rule;
 use crate::model::{
     self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider, Reason,
     Resource, Returned, Sent,
@@ -103,16 +102,12 @@ pub fn plural_name(subject: Subject<'_>) -> Result<String, String> {
 
 /// The plural of the subject's name or noun.
 fn plural_of(subject: Subject<'_>, name: &str) -> String {
-    match subject.context.mapping.follows(Rule::NounNames) {
-        true => infer::plural(subject.context.api, subject.proposal, name),
-        false => naming::plural(name),
-    }
+    infer::plural(subject.context.api, subject.proposal, name)
 }
 
 /// Whether the list searches another collection, as `/pets/findByTags` does, and so has no singular.
 pub fn is_search(subject: Subject<'_>) -> bool {
-    subject.context.mapping.follows(Rule::NounNames)
-        && Search::of(subject.context.api, subject.proposal).is_some()
+    Search::of(subject.context.api, subject.proposal).is_some()
 }
 
 /// Adds the data source of a collection whose response has no array.
@@ -194,16 +189,10 @@ fn elements(
         rename(&mut attributes, name, alias);
     }
     let named = settings.named(&attributes);
-    let omitted = noise::leave_out(&mut attributes, &scope, &|address| named.contains(address));
-    settings.settle_secrets(&attributes, &scope);
+    let omitted = noise::leave_out(&mut attributes, &|address| named.contains(address));
     settings.apply(&mut attributes, sink);
-    match resource {
-        Some(resource) => keep_secret(&mut attributes, &resource.attributes),
-        None if proposal.read.is_none() => {
-            let name = proposal.name.as_str();
-            likely_secrets::report_under("rules", &scope, (name, name), entry, sink)
-        }
-        None => {}
+    if let Some(resource) = resource {
+        keep_secret(&mut attributes, &resource.attributes);
     }
     for (name, alias) in &aliases {
         rename(&mut attributes, alias, name);
@@ -242,10 +231,7 @@ fn list_request(
     call.unwraps = pointer;
     list_resource::set_search_body(list, own_list, &mut call);
     let mut reasons = vec![reason("data_source.list", "the collection can be listed")];
-    let version = context.mapping.version.unwrap_or_default();
-    reasons.extend(pagination::decide(
-        api, version, list, own_list, &mut call, sink,
-    ));
+    reasons.extend(pagination::decide(api, list, own_list, &mut call, sink));
     filters::add(
         context,
         list,

@@ -14,7 +14,6 @@ use crate::lower::field::secrets;
 use crate::lower::operation::filters;
 use crate::lower::schema::description;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::Rule;
 use crate::model::{self, Attribute, AttributeMap, Body, Kind};
 use crate::naming;
 use crate::openapi::{Api, Operation, Property, Shape};
@@ -35,10 +34,6 @@ pub fn send(
     let required = required_properties(subject.context.api, documented, call);
     if required.is_empty() {
         return;
-    }
-    if !subject.context.mapping.follows(Rule::NamedOperations) {
-        let warning = Diagnostic::side_effect(&subject.proposal.name, unsent(call, &required));
-        return sink.push(with_template(warning, stated, &required));
     }
     let mut template = Map::new();
     for property in &required {

@@ -7,7 +7,6 @@ use crate::lower::context::Subject;
 use crate::lower::provider::path_defaults;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::list_resource::{self, Listing};
-use crate::mapping::version::Rule;
 use crate::mapping::{Lookups, Mapping, Placed};
 use crate::model::{
     Argument, Attribute, AttributeMap, DataSource, Kind, Operation, Presence, Provider, Reason,
@@ -116,10 +115,9 @@ fn chosen(
     let has = |name: &str| {
         listed.iter().any(|one| *one == name) && list_resource::is_plain(&resource.attributes[name])
     };
-    let inferred = match context.mapping.follows(Rule::ChosenDataSources) {
-        _ if own_lookups(subject).is_some() => None,
-        true => catalogues::unique_name(&proposal.noun, has),
-        false => has("name").then(|| "name".to_owned()),
+    let inferred = match own_lookups(subject) {
+        Some(_) => None,
+        None => catalogues::unique_name(&proposal.noun, has),
     };
     let all = stated(subject)
         .chain(&inferred)

@@ -6,7 +6,7 @@ use crate::infer::{self, keywords};
 use crate::lower::attribute::construct::{path_argument, unnamed};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
-use crate::lower::attribute::{kind, likely_secrets, noise};
+use crate::lower::attribute::{kind, noise};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
@@ -54,18 +54,14 @@ pub fn add(
     let scope = settings.correct(&shapes, settings.reshape(&shapes, scope), None);
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     let named = settings.named(&tree.attributes);
-    let omitted = noise::leave_out(&mut tree.attributes, &tree.scope, &|address| {
-        named.contains(address)
-    });
+    let omitted = noise::leave_out(&mut tree.attributes, &|address| named.contains(address));
     tree::record_dropped(provider, &type_name, &omitted);
-    settings.settle_secrets(&tree.attributes, &tree.scope);
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(sink)?;
     let variants = unsupported::non_object_variants(api, read, "returns", Some(&response));
     tree::record_dropped(provider, &type_name, &variants);
     let (mut attributes, scope) = (tree.attributes, tree.scope);
-    likely_secrets::report_under("rules", &scope, (name, name), entry, sink);
     let entries = attributes
         .is_empty()
         .then(|| entries(api, &schema, &scope))

@@ -16,7 +16,6 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::relations;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Resource, Sent};
 use crate::naming;
 use crate::openapi::{Method, Schema};
@@ -38,9 +37,6 @@ pub fn withhold(
     settings: &Settings<'_>,
     resource: &mut Resource,
 ) {
-    if !subject.context.mapping.follows(Rule::ServerValues) {
-        return;
-    }
     let is_mapped = decided::in_entry(subject.user_entry(), &[EntryKey::Id, EntryKey::OnConflict]);
     let create = Create {
         subject,

@@ -12,7 +12,6 @@ use crate::infer::{self, Form};
 use crate::lower::attribute::address;
 use crate::lower::reference::stated_path;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::naming;
 use std::collections::BTreeMap;
@@ -108,9 +107,7 @@ impl Paths<'_> {
 
     /// Whether the create's parent is the item's owner, so that one attribute fills both parameters.
     pub(super) fn shares_owner(&self) -> bool {
-        self.follows(Rule::ConventionalOperations)
-            && self.create_entry().is_none()
-            && infer::names_owner(self.create, self.item)
+        self.create_entry().is_none() && infer::names_owner(self.create, self.item)
     }
 
     /// Whether the new object gets an id that the create's path cannot have.
@@ -121,11 +118,7 @@ impl Paths<'_> {
             return false;
         }
         let mut above = infer::fixed_segments(create);
-        let last = above.pop().unwrap_or_default();
-        // Version 1 lets an only child, as at `/users/{id}/profile`, have the id of its parent.
-        if !self.follows(Rule::ConventionalOperations) && naming::singular(last) == last {
-            return false;
-        }
+        above.pop();
         // `POST /users/{id}/activation` beside `/users/{id}` does have the object's id.
         let collection = infer::fixed_segments(&self.item.path).pop();
         collection.is_none_or(|collection| !above.contains(&collection))

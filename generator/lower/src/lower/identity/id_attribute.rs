@@ -11,7 +11,6 @@ use super::path_parameters::{self, Paths};
 use super::{id_evidence, own_id};
 use crate::infer::{id_names, reason};
 use crate::lexicon::ids;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
@@ -26,31 +25,26 @@ pub fn pick(
     parents: &BTreeMap<String, String>,
     attributes: &AttributeMap,
 ) -> Option<String> {
-    let is_strict = paths.follows(Rule::ProvedIdentity);
     let is_free = |name: &String| parents.values().all(|parent| parent != name);
-    if is_strict && let Some(name) = preferred(paths, parameter, attributes).filter(is_free) {
+    if let Some(name) = preferred(paths, parameter, attributes).filter(is_free) {
         return Some(name);
     }
-    let is_mapped = is_strict && id_evidence::mapped_location(paths).is_some();
+    let is_mapped = id_evidence::mapped_location(paths).is_some();
     if !is_mapped && is_by_name(paths, parameter, attributes) {
         return Some("name".to_owned());
     }
     let api = paths.subject.context.api;
     let mut candidates = id_names::candidates(parameter, &paths.subject.proposal.noun);
-    if paths.follows(Rule::ConventionalOperations) {
-        // After the names that the parameter itself suggests, and before a mere `id`.
-        let generic = candidates.iter().position(|name| name == "id");
-        let at = generic.unwrap_or(candidates.len());
-        candidates.splice(at..at, by_convention(paths, parameter, attributes));
-    }
+    // After the names that the parameter itself suggests, and before a mere `id`.
+    let generic = candidates.iter().position(|name| name == "id");
+    let at = generic.unwrap_or(candidates.len());
+    candidates.splice(at..at, by_convention(paths, parameter, attributes));
     own_id::correct(paths, parameter, attributes, &mut candidates);
     candidates
         .into_iter()
         .filter(is_free)
         .filter(|name| path_parameters::scalar(attributes, name) && !is_reference(attributes, name))
-        .filter(|name| {
-            !is_strict || id_evidence::fits(paths, parameter, name, &attributes[name.as_str()])
-        })
+        .filter(|name| id_evidence::fits(paths, parameter, name, &attributes[name.as_str()]))
         .find(|name| !is_upload(api, paths.create, &attributes[name.as_str()]))
 }
 

@@ -14,7 +14,6 @@ use crate::infer::{self, prose};
 use crate::lexicon::{ids, values};
 use crate::lower::attribute::presence;
 use crate::mapping::Id;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::Shape;
@@ -51,8 +50,7 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
         return attribute.presence != Presence::Required && !is_free_text;
     }
     // An undescribed response may have the id. If not, the provider tries the name.
-    let is_undescribed = paths.follows(Rule::FieldsByEvidence)
-        && !infer::wording::has_status(paths.create, "204")
+    let is_undescribed = !infer::wording::has_status(paths.create, "204")
         && paths
             .create
             .success()

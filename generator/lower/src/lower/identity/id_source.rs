@@ -19,7 +19,6 @@ use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::tasks;
-use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
 use crate::openapi::{self, Api, Schema, Shape};
@@ -60,8 +59,7 @@ pub fn decide(
     let mut is_missing = resource.operations.create.told.is_none()
         && !is_undocumented
         && id.as_ref().is_some_and(is_absent);
-    let is_tracked =
-        id.is_some() && !context.is_pairing && context.mapping.follows(Rule::TrackedCreates);
+    let is_tracked = id.is_some() && !context.is_pairing;
     let mut parent = None;
     if is_tracked && !is_mapped && task.is_none() {
         parent = untracked::returned_parent(subject, create, shapes);
@@ -84,8 +82,7 @@ pub fn decide(
         bound: &identity.bound,
         attributes: &resource.attributes,
     };
-    let may_upsert =
-        id.is_some() && context.mapping.follows(Rule::ProvedIdentity) && returns_existing(create);
+    let may_upsert = id.is_some() && returns_existing(create);
     let need = match parent {
         Some(_) => Some("the create returns the parent"),
         None if is_missing => Some("the create response may lack the id"),
@@ -143,11 +140,8 @@ fn may_yet_be_returned(
     create: &openapi::Operation,
     id: Option<&Attribute>,
 ) -> bool {
-    let is_assigned = subject
-        .context
-        .mapping
-        .follows(Rule::ConventionalOperations)
-        && id.is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
+    let is_assigned = id
+        .is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
         && create.success().is_none()
         && !infer::wording::has_status(create, "204");
     is_assigned || missing_id::may_be_discovered(subject.context.api, create, subject.entry)

@@ -14,7 +14,6 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form, roles};
 use crate::lower::attribute::{address, extensions};
 use crate::lower::reference::stated_path;
-use crate::mapping::version::Rule;
 use crate::model::data::VendorExtension;
 use crate::model::{AttributeMap, Reason, Sent};
 use crate::naming;
@@ -66,7 +65,7 @@ impl Paths<'_> {
         Identity {
             parameters,
             bound,
-            is_id_picked: is_id_picked && self.follows(Rule::ProvedIdentity),
+            is_id_picked: is_id_picked,
             candidates: None,
         }
     }

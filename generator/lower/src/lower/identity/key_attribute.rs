@@ -13,7 +13,6 @@ use super::path_parameters::Paths;
 use super::{id_evidence, path_example, standalone_name};
 use crate::infer;
 use crate::lower::attribute::construct;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Clear, Fact, PlanRule, Presence, Sent, Topic};
 use crate::openapi::{Method, Operation};
 
@@ -37,7 +36,7 @@ pub fn constrain(
     attribute: &mut Attribute,
 ) {
     attribute.keep_when_removed();
-    let is_examined = paths.follows(Rule::ProvedIdentity) && parameter.is_new_id();
+    let is_examined = parameter.is_new_id();
     if is_examined && id_evidence::is_server_assigned(paths, name, attribute) {
         leave_to_server(attribute);
     } else if is_examined && id_evidence::is_renamable(paths, name, attribute) {
@@ -68,8 +67,7 @@ pub fn constrain(
 /// Whether only a `PATCH` has the attribute, as an optional property. There it would mean a rename.
 fn would_rename(paths: &Paths<'_>, attribute: &Attribute) -> bool {
     let in_update = paths.declared(&attribute.wire).bodies.update;
-    paths.follows(Rule::ConventionalOperations)
-        && paths.others[0].is_some_and(|update| update.method == Method::Patch)
+    paths.others[0].is_some_and(|update| update.method == Method::Patch)
         && attribute.sent == Sent::OnUpdate
         && !in_update.is_some_and(|property| property.required)
 }

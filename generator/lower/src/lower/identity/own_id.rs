@@ -8,7 +8,6 @@
 
 use super::path_parameters::Paths;
 use crate::lexicon::{first_sentence, has_phrase, ids, split, writes};
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::naming;
 use crate::openapi::Shape;
@@ -22,9 +21,6 @@ pub fn correct(
     attributes: &AttributeMap,
     candidates: &mut Vec<String>,
 ) {
-    if !paths.follows(Rule::OwnIds) {
-        return;
-    }
     let declared = paths.item.parameter(parameter);
     let mut words = split(first_sentence(declared.map_or("", |one| &one.description)));
     words.extend(split(parameter));

@@ -3,7 +3,6 @@
 use super::path_parameters::Paths;
 use crate::infer::{self, json_pointer};
 use crate::lexicon::ids;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Returned, Sent};
 use crate::naming;
 
@@ -11,10 +10,7 @@ use crate::naming;
 /// description has to say which key it is, because a wrong one would replace the object.
 pub fn read_back(paths: &Paths<'_>, parameter: &str, attribute: &mut Attribute) {
     let is_unread = (attribute.sent, attribute.returned) == (Sent::Never, Returned::Never);
-    if is_unread
-        && paths.follows(Rule::ConventionalOperations)
-        && let Some(pointer) = find(paths, parameter)
-    {
+    if is_unread && let Some(pointer) = find(paths, parameter) {
         let because = format!("responses have the parent at `{pointer}`");
         attribute
             .reasons

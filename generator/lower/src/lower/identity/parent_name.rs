@@ -4,7 +4,6 @@ use super::path_parameters::Paths;
 use super::{same_value, standalone_name};
 use crate::lower::context::Subject;
 use crate::lower::decided;
-use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::openapi::Operation;
 use crate::{infer, naming};
@@ -12,9 +11,8 @@ use tfsdk_conventions::id;
 
 /// The parent's noun, unless the mapping refers to the parameter by its full name.
 pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
-    let mapping = subject.context.mapping;
     let full = naming::attribute(parameter).ok()?;
-    if is_mentioned(subject, parameter) || !mapping.follows(Rule::PublishableNames) {
+    if is_mentioned(subject, parameter) {
         return None;
     }
     if let Some(name) = standalone_name::of_parent(subject, path, parameter) {

@@ -13,7 +13,6 @@ use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::stated_path;
-use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Operation;
@@ -55,10 +54,6 @@ impl Paths<'_> {
     /// The schema of a parameter of the operation that addresses the object.
     pub fn parameter(&self, name: &str) -> Option<&Position> {
         self.item.parameter(name)?.schema.as_ref()
-    }
-
-    pub(super) fn follows(&self, rule: Rule) -> bool {
-        self.subject.context.mapping.follows(rule)
     }
 
     pub(super) fn other_operations(&self) -> impl Iterator<Item = &Operation> {

@@ -7,7 +7,6 @@ use crate::infer;
 use crate::lower::decided;
 use crate::lower::operation::shared_parameters::request_steps;
 use crate::mapping::ParameterPlace;
-use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Sent, Told};
 use crate::naming::{self, fold};
 use tfsdk_conventions::Template;
@@ -17,11 +16,10 @@ use tfsdk_conventions::suggestion::Suggestion;
 /// Whether the mapping leaves the attribute `name` to inference.
 fn is_open(paths: &Paths<'_>, name: &str) -> bool {
     let mapping = paths.subject.context.mapping;
-    mapping.follows(Rule::SingleAttributes)
-        && mapping
-            .provider
-            .default_for(name, ParameterPlace::Path)
-            .is_none()
+    mapping
+        .provider
+        .default_for(name, ParameterPlace::Path)
+        .is_none()
         && !decided::refers_to(paths.subject.user_entry(), name)
 }
 

@@ -3,7 +3,6 @@
 
 use super::parent_name;
 use crate::lower::context::Subject;
-use crate::mapping::version::Rule;
 use crate::model::Reason;
 use crate::{infer, naming};
 use tfsdk_conventions::id;
@@ -29,9 +28,6 @@ pub fn of_own_key(subject: Subject<'_>, path: &str, parameter: &str) -> Option<S
 
 /// `id` for `id1` or `resource_id`.
 fn bare_key(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
-    if !subject.context.mapping.follows(Rule::StandaloneNames) {
-        return None;
-    }
     let full = naming::attribute(parameter).ok()?;
     let key = match full.strip_prefix("resource_") {
         Some(_) if parent_name::collection(path, parameter)?.contains("resource") => return None,

@@ -13,7 +13,6 @@ use crate::lower::decided::{self, Aspect};
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::response_property::{self, Found};
-use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence, Resource, Sent, Told};
 use crate::source::property_path;
@@ -93,14 +92,9 @@ pub fn add(
     attributes: &mut AttributeMap,
 ) {
     let Some(entry) = subject.entry else { return };
-    let allows_list_keys = subject.context.mapping.follows(Rule::StatedRequests);
-    let (is_listed, is_in_path) = (crud.reading.listed.is_some(), is_in_path(crud));
+    let is_in_path = is_in_path(crud);
     let mut keys = Vec::new();
-    if let Some(read) = entry
-        .read
-        .as_ref()
-        .filter(|_| allows_list_keys || !is_listed)
-    {
+    if let Some(read) = &entry.read {
         keys.extend(read.placeholders());
         keys.extend(
             read.same
@@ -228,8 +222,7 @@ pub fn settle_envelopes(resource: &mut Resource) {
     }
 }
 
-/// Whether the attributes under `id` are additional keys, instead of filling the last path parameters. Before mapping
-/// version 4 they filled a parent's parameter if there was one.
+/// Whether the attributes under `id` are additional keys, instead of filling the last path parameters.
 pub fn are_keys(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
     let Some(Id::Attributes(names)) = subject
         .entry
@@ -239,7 +232,6 @@ pub fn are_keys(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
         return false;
     };
     let is_too_many = names.len() > infer::parameters(&crud.reading.named.path).len();
-    let is_item = subject.proposal.form == infer::Form::Item
-        && subject.context.mapping.follows(Rule::StatedRequests);
+    let is_item = subject.proposal.form == infer::Form::Item;
     !is_in_path(crud) && (is_too_many || is_item)
 }

@@ -8,9 +8,9 @@ pub mod sessions;
 
 use crate::diagnostic::Sink;
 use crate::lower::attribute::cache::Objects;
+use crate::lower::attribute::construct;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{construct, likely_secrets};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::Context;
 use crate::lower::field::per_body::Shapes;
@@ -91,7 +91,7 @@ pub fn lower(
     let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     tree.prune(sink)?;
     dropped.extend(tree.take_dropped());
-    let (mut attributes, scope) = (tree.attributes, tree.scope);
+    let mut attributes = tree.attributes;
     let mut bound = bind_path(context, call, name, &mut attributes)?;
     let mut lowered = request::lower(api, servers, call, &bound, Some(request_keys));
     request::wrap(&mut lowered, wrap);
@@ -111,16 +111,11 @@ pub fn lower(
         sink,
     );
     drop_lifecycle(&mut attributes);
-    settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
     if let Some(entry) = entry {
         inapplicable::of_invocation(entry, name, sink);
         renaming::follow_call(&mut lowered, entry);
         bound.clone_from(&lowered.path_parameters);
-    }
-    // Terraform never shows the values of an ephemeral resource.
-    if response == Response::Printed {
-        likely_secrets::report_under("actions", &scope, (name, name), entry, sink);
     }
     Ok(Invocation {
         attributes,

@@ -1,13 +1,12 @@
 //! Finds the arguments that stay out of updates although the mapping has `replace: false`.
 //!
-//! These are all that no update can send, and in version 5 the *options* of the create: no read shows them, and they are
-//! no secrets. 0.1.4 sent those under version 5 too, so a lock that sends one keeps doing so, and a note says what applies.
+//! These are all that no update can send, and the *options* of the create: no read shows them, and they are
+//! no secrets. A lock that sends one keeps doing so, and a note says what applies.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
 use crate::lower::overrides::renaming;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Body, Presence, Resource, Returned, Sent, When};
 use tfsdk_conventions::secret;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -35,7 +34,7 @@ pub fn find(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec<S
             }
             Some(_) if attribute.sent != Sent::OnCreate => false,
             Some(update) if !update.sends_object() => true,
-            Some(_) if is_option && subject.context.mapping.follows(Rule::CreateOptions) => {
+            Some(_) if is_option => {
                 let note = match was_updated {
                     true => sent_note(subject, resource, key, &address),
                     false => unsent_note(subject, key, &address),

@@ -39,7 +39,6 @@ use crate::lower::operation::crud::Crud;
 use crate::lower::operation::{conditional_headers, further_reads, import_id};
 use crate::lower::overrides::{layout, ownership, write_only_version};
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::model::Resource;
 use crate::openapi::{Operation, Schema};
 
@@ -105,8 +104,6 @@ pub fn add_waits(
     let facts = wait::Facts {
         context: subject.context,
         name: &subject.proposal.name,
-        is_conventional: mapping.follows(Rule::ConventionalOperations),
-        reads_lifecycle: mapping.follows(Rule::LifecycleStates),
         has_soft_delete: resource.soft_delete.is_some(),
         create,
         update,

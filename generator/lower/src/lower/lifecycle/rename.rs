@@ -6,7 +6,6 @@ use super::then::FollowUps;
 use crate::infer::{self, Form, prose};
 use crate::lexicon::values;
 use crate::lower::decided;
-use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Kind, Operations, Presence, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Method, Operation, Property, Schema};
@@ -116,7 +115,6 @@ impl<'a> FollowUps<'a> {
         {
             return None;
         }
-        let hides_new_name = context.mapping.follows(Rule::PublishableNames);
         let is_in_create = |one: &Schema| one.property(&property.name).is_some();
         let in_create = self.shapes.create.as_deref().is_some_and(|one| {
             is_in_create(one)
@@ -127,7 +125,7 @@ impl<'a> FollowUps<'a> {
         let has_both = body
             .property(&attributes.get(name)?.request_property())
             .is_some();
-        if hides_new_name && !in_create && !has_both {
+        if !in_create && !has_both {
             let attribute = attributes.get_mut(name)?;
             attribute.sent = Sent::OnUpdate;
             attribute.sent_at = infer::json_pointer::of(&[&property.name]);
@@ -145,9 +143,9 @@ impl<'a> FollowUps<'a> {
         } else {
             return None;
         }
-        if hides_new_name {
-            attributes.remove(&new_name);
-        }
+
+        attributes.remove(&new_name);
+
         let because = format!("the update renames the object by `{}`", property.name);
         update_in_place(attributes.get_mut(name)?, because);
         Some(())

@@ -12,7 +12,6 @@ use crate::lower::operation::bodies::Bodies;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::Placed;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, SoftDelete};
 use crate::naming::fold;
 use crate::openapi::{Api, Schema};
@@ -36,9 +35,7 @@ pub fn decide(
             let is_open = *is_assumed || read.is_some_and(|one| one.undocumented);
             resource.soft_delete = mapped(api, mapping, attributes, (shapes, is_open), sink)
         }
-        None if subject.context.mapping.follows(Rule::InferredSoftDelete)
-            && resource.operations.delete.is_some() =>
-        {
+        None if resource.operations.delete.is_some() => {
             let Some(read) = &shapes.read else { return };
             let mut marks = attributes.iter().filter_map(|(name, one)| {
                 Some((
@@ -71,9 +68,6 @@ fn final_state(
     attributes: &AttributeMap,
 ) -> Option<(String, Vec<String>, String)> {
     let context = subject.context;
-    if !context.mapping.follows(Rule::LifecycleStates) {
-        return None;
-    }
     let delete = context.operation(subject.proposal.delete)?;
     let statuses = status::find(context.api, &subject.proposal.name, read, attributes);
     statuses.into_iter().find_map(|one| {

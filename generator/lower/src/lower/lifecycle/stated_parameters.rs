@@ -7,7 +7,6 @@ use crate::lower::context::Subject;
 use crate::lower::identity::{aliases, written};
 use crate::lower::overrides::renaming;
 use crate::lower::reference::{path_alignment, stated_path};
-use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping, ThenMapping};
 use crate::model::{self, AttributeMap, Operations, Resource, Then, mentioned};
 use crate::naming::fold;
@@ -76,8 +75,6 @@ impl FollowUps<'_> {
     ) {
         let of_read = path_alignment::slots(&self.read.path);
         let shared = infer::shared_parameters(&call.path, &self.read.path);
-        // Before version 6, `/instances/{instanceId}/reboot` gets the `id` beside a computed `instance_id`.
-        let counts_computed = (self.subject.context.mapping).follows(Rule::DistantOperations);
         for slot in path_alignment::slots(&call.path).into_iter().skip(shared) {
             let is_key = slot.is_specific() && self.bound.contains_key(&slot.name);
             if is_key || of_read.iter().any(|key| slot.mentions(key)) {
@@ -86,9 +83,8 @@ impl FollowUps<'_> {
             let Some(name) = aliases::attribute_of(&slot, attributes) else {
                 continue;
             };
-            let counts = counts_computed || attributes[&name].presence.is_argument();
             let is_open = bound.get(&slot.name).is_none_or(|by_position| {
-                counts && slot.is_specific() && self.bound.values().any(|key| key == by_position)
+                slot.is_specific() && self.bound.values().any(|key| key == by_position)
             });
             if is_open {
                 bound.insert(slot.name, name);

@@ -8,7 +8,6 @@ use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
 use crate::lower::operation::import_id;
 use crate::lower::overrides::renaming;
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Body, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Sent,
     Topic, mentioned,
@@ -26,13 +25,12 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
         }
     }
     left_out.extend(options);
-    let import = keys(subject, resource);
+    let import = keys(resource);
     let attributes = &mut resource.attributes;
     let Some((type_entry, update)) = subject.entry.zip(resource.operations.update.as_ref()) else {
         return;
     };
-    let is_omitted =
-        update.sends_full_object() && subject.context.mapping.follows(Rule::OmittedInFullBodies);
+    let is_omitted = update.sends_full_object();
     let stated = type_entry
         .update
         .iter()
@@ -81,11 +79,9 @@ pub fn settle(subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
 }
 
 /// The attributes that identify the object. An update that takes one addresses the object with it, and cannot change it.
-fn keys(subject: Subject<'_>, resource: &Resource) -> Vec<String> {
+fn keys(resource: &Resource) -> Vec<String> {
     let mut keys = resource.import.clone();
-    if subject.context.mapping.follows(Rule::NamedOperations) {
-        import_id::complete(&mut keys, &resource.operations, &resource.attributes);
-    }
+    import_id::complete(&mut keys, &resource.operations, &resource.attributes);
     keys
 }
 

@@ -8,7 +8,6 @@ use crate::lexicon::states;
 use crate::lower::decided::{self, EntryKey};
 use crate::lower::operation::request;
 use crate::lower::reference::lookup;
-use crate::mapping::version::Rule;
 use crate::model::{
     Argument, Attribute, AttributeMap, Body, Kind, Operations, PlanRule, Presence, Returned, Sent,
     Then, Topic, When,
@@ -25,9 +24,7 @@ impl<'a> FollowUps<'a> {
         operations: &mut Operations,
         attributes: &mut AttributeMap,
     ) {
-        let mapping = self.subject.context.mapping;
-        let is_skipped = decided::in_entry(self.subject.entry, &[EntryKey::SkippedUpdate]);
-        if is_skipped || !mapping.follows(Rule::UpdatesInPlace) {
+        if decided::in_entry(self.subject.entry, &[EntryKey::SkippedUpdate]) {
             return;
         }
         let lacks_update = |(name, one): &(&String, &Attribute)| {
@@ -43,17 +40,14 @@ impl<'a> FollowUps<'a> {
         );
         for name in open {
             match self.member_operations(&attributes[name.as_str()]) {
-                Some(edits) if mapping.follows(Rule::MembersAtSubpaths) => {
+                Some(edits) => {
                     let requests = self.inferred_members(&name, edits, attributes);
                     operations.then.extend(requests.unwrap_or_default());
                 }
-                Some(_) => {}
                 None => operations.then.extend(self.setter(&name, attributes)),
             }
         }
-        if mapping.follows(Rule::SubpathSetters) {
-            self.infer_late_setters(operations, attributes);
-        }
+        self.infer_late_setters(operations, attributes);
         // Last, because the other requests use the old name.
         self.infer_rename(operations, attributes);
     }
@@ -113,8 +107,7 @@ impl<'a> FollowUps<'a> {
         };
         let mut required = operation.parameters.iter().filter(|one| one.required);
         let mut ignored = context.mapping.ignore.iter();
-        let value =
-            query_value(operation).filter(|_| context.mapping.follows(Rule::SubpathSetters));
+        let value = query_value(operation);
         let is_value = |name: &str| value.is_some_and(|value| value.name == name);
         (required.all(|one| {
             one.location == Location::Path || is_known(&one.name) || is_value(&one.name)
@@ -187,9 +180,7 @@ impl<'a> FollowUps<'a> {
             None => (found.into_iter())
                 .find_map(|one| Some((one, self.in_query(one, name, attribute)?)))?,
         };
-        if self.subject.context.mapping.follows(Rule::NestedUpdates) {
-            stated_update::update_in_place(attributes, name);
-        }
+        stated_update::update_in_place(attributes, name);
         let attribute = attributes.get_mut(name)?;
         attribute.sent = Sent::OnCreate;
         update_in_place(attribute, format!("`{}` changes it", operation.call()));
@@ -200,7 +191,7 @@ impl<'a> FollowUps<'a> {
     fn in_query(&self, operation: &Operation, name: &str, attribute: &Attribute) -> Option<Then> {
         let context = self.subject.context;
         let parameter = query_value(operation)?;
-        if !attribute.kind.is_primitive() || !context.mapping.follows(Rule::SubpathSetters) {
+        if !attribute.kind.is_primitive() {
             return None;
         }
         let bound = self.shared_parameters(operation);

@@ -1,47 +1,17 @@
 //! Decides the waits for the tasks that a resource's writes start, and validates the mapping's `defaults.wait`.
 
 use super::polling::Polling;
-use super::wait::{Facts, gone};
+use super::wait::Facts;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
-use crate::infer::long_running::by_name::{receipt, section};
 use crate::infer::long_running::tasks;
 use crate::lower::operation::tasks::{names_parent, started_by};
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
-use crate::model::{self, AttributeMap, Fact, LifeStep, Reason, Sign, Then, Wait};
+use crate::model::{self, AttributeMap, LifeStep, Reason, Sign, Then, Wait};
 use crate::openapi::{Api, Method, Operation, Schema};
 
 /// The waits for the tasks of the create, the update, the delete and the follow-up requests.
 pub fn decide(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
-    let mut waits = Vec::new();
-    for (step, call) in writes(facts) {
-        let shared = of_api(facts, step, call);
-        if shared.is_empty()
-            && let Some((wait, reason)) = by_name(facts, step, call)
-            && !waits.contains(&wait)
-        {
-            waits.push(wait);
-            reasons.push(reason);
-        }
-        for wait in shared {
-            add(wait, (step, call), &mut waits, reasons);
-        }
-    }
-    for (step, call) in further_writes(facts) {
-        let mut found = of_api(facts, step, call);
-        if found.is_empty() && facts.context.mapping.follows(Rule::Tasks) {
-            found.extend(by_name(facts, step, call).map(|(wait, _)| wait));
-        }
-        for wait in found {
-            add(wait, (step, call), &mut waits, reasons);
-        }
-    }
-    waits
-}
-
-/// Like [`decide`], with only the tasks that stay beside the resource's own `wait` for a status.
-pub fn beside_status(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     let mut waits = Vec::new();
     for (step, call) in writes(facts).into_iter().chain(further_writes(facts)) {
         for wait in of_api(facts, step, call) {
@@ -51,12 +21,12 @@ pub fn beside_status(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     waits
 }
 
-/// From mapping version 7 on, no request inherits the wait of another step. So a wait that the mapping has not limited
+/// No request inherits the wait of another step. So a wait that the mapping has not limited
 /// also gets the steps in which follow-up requests need it.
 pub fn extend_to_follow_ups(facts: Facts<'_>, waits: &mut [Wait]) {
     let (mapping, operations) = (facts.context.mapping, facts.operations);
     let is_write = |then: &Then| then.supplied().is_empty() && !then.when.is_of_deletion();
-    if !mapping.follows(Rule::KnownOutcomes) || !operations.then.iter().any(is_write) {
+    if !operations.then.iter().any(is_write) {
         return;
     }
     for wait in waits {
@@ -196,23 +166,6 @@ fn add(
             });
         }
     }
-}
-
-/// The wait for a task that only its name shows, as the mapping versions before 7 infer it.
-fn by_name(facts: Facts<'_>, step: LifeStep, call: &Operation) -> Option<(Wait, Reason)> {
-    if facts.context.mapping.follows(Rule::KnownOutcomes) {
-        return None;
-    }
-    let (api, object) = (facts.context.api, facts.read_schema);
-    let blank = || Wait {
-        after: vec![step],
-        ..gone()
-    };
-    if let Some((wait, because)) = section::wait(api, call, object, blank()) {
-        return Some((wait, infer::reason("wait.operation", because)));
-    }
-    let (wait, because) = receipt::wait(api, call, object, blank())?;
-    Some((wait, Fact::WaitsForReceipt.because(because)))
 }
 
 /// Reports the parts of `defaults.wait` that the document does not have.

@@ -16,7 +16,6 @@ use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
-use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
     Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Reset, Sent, Then, When,
@@ -99,8 +98,9 @@ impl<'a> FollowUps<'a> {
             let calls = calls.filter(|then| !then.when.is_of_deletion());
             let calls = calls.filter(|then| then.when.is_after_update() == after_update);
             let names = calls.flat_map(|then| {
-                let is_set =
-                    |name: &&str| !after_update || !self.only_addresses(name, then, attributes);
+                let is_set = |name: &&str| {
+                    !after_update || !self.keys.only_addresses(name, then, attributes)
+                };
                 Vec::from_iter(then.carried().into_iter().filter(is_set))
             });
             names.map(str::to_owned).collect::<BTreeSet<String>>()
@@ -143,11 +143,6 @@ impl<'a> FollowUps<'a> {
         for address in self.switched_by(entry, attributes) {
             stated_update::update_in_place(attributes, &address);
         }
-    }
-
-    fn only_addresses(&self, name: &str, then: &Then, attributes: &AttributeMap) -> bool {
-        self.subject.context.mapping.follows(Rule::StatedRequests)
-            && self.keys.only_addresses(name, then, attributes)
     }
 
     /// Adds the requests for the mapping's `members`, and for further reads (the later entries of a list under `read`).
@@ -234,16 +229,18 @@ impl<'a> FollowUps<'a> {
         let step = &entry.operation;
         let (wrap, schema) = envelope::request(api, call, &self.parameters.noun.into(), Some(step));
         let object = schema.map(|schema| infer::flat(api, &schema));
-        let stated = self.subject.template(Some(step)).and_then(|step| {
-            template::Request {
-                api,
-                operation: call,
-                entry: step,
-                known: self.shapes,
-                echoes: false,
-            }
-            .schema(object.as_ref())
-        });
+        let stated = Some(step)
+            .filter(|step| step.template().is_some())
+            .and_then(|step| {
+                template::Request {
+                    api,
+                    operation: call,
+                    entry: step,
+                    known: self.shapes,
+                    echoes: false,
+                }
+                .schema(object.as_ref())
+            });
         let mut accepted = self.accepted(stated.or(object));
         // Without a body, the update's own operation repeats what the create may have ignored.
         let is_update = self
@@ -352,7 +349,7 @@ impl<'a> FollowUps<'a> {
             when: entry.when,
             call: lowered,
         };
-        keys.retain(|name| !self.only_addresses(name, &then, attributes));
+        keys.retain(|name| !self.keys.only_addresses(name, &then, attributes));
         for name in keys {
             attributes.get_mut(name).into_iter().for_each(set);
         }

@@ -11,7 +11,6 @@ use crate::lexicon::states;
 use crate::lower::attribute::{address, collision};
 use crate::lower::context::Context;
 use crate::lower::reference::lookup::unmatched;
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
     AttributeMap, Fact, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
@@ -25,10 +24,6 @@ use tfsdk_conventions::status::{self, State};
 pub struct Facts<'a> {
     pub context: Context<'a>,
     pub name: &'a str,
-    /// Whether a delete counts as asynchronous if 202 is any of its statuses, and not only its first success status.
-    pub is_conventional: bool,
-    /// Whether `status` classifies the states.
-    pub reads_lifecycle: bool,
     pub has_soft_delete: bool,
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
@@ -63,16 +58,7 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
-    let receipts = reasons
-        .iter()
-        .filter(|one| one.is(Fact::WaitsForReceipt))
-        .count();
-    let waits_without_timeout = if mapping.follows(Rule::ReceiptTimeouts) {
-        0
-    } else {
-        receipts
-    };
-    let default = (waits.len() > waits_without_timeout).then_some(DEFAULT_TIMEOUT);
+    let default = (!waits.is_empty()).then_some(DEFAULT_TIMEOUT);
     let timeouts = timeouts(facts, mapping, entry, default, reasons, sink);
     let named = (facts.name, facts.attributes);
     Waiting {
@@ -89,7 +75,7 @@ fn with_tasks(facts: Facts<'_>, stated: &[Placed<Wait>], reasons: &mut Vec<Reaso
         |wait: &Placed<Wait>| matches!(wait.value.sign, Sign::Attribute(_) | Sign::Gone);
     let mut waits = Vec::new();
     if !stated.is_empty() && stated.iter().all(is_for_object) {
-        waits = task_waits::beside_status(facts, reasons);
+        waits = task_waits::decide(facts, reasons);
         task_waits::extend_to_follow_ups(facts, &mut waits);
     }
     waits.extend(stated.iter().map(|wait| wait.value.clone()));
@@ -319,47 +305,6 @@ fn progress(facts: Facts<'_>) -> Progress {
     progress
 }
 
-/// Before mapping version 5, only the `enum` of a top-level `status` or `state` counts.
-fn released_progress(facts: Facts<'_>) -> Progress {
-    let status = ["status", "state"].into_iter().find_map(|name| {
-        let attribute = facts.attributes.get(name)?;
-        let is_text = attribute.kind == Kind::String;
-        (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
-    });
-    let Some((name, attribute)) = status else {
-        return Progress {
-            may_remain: facts.operations.read.is_none(),
-            ..Progress::default()
-        };
-    };
-    let states = states(facts, &attribute.wire);
-    let of = |kind: State| -> Vec<String> {
-        let some = states
-            .iter()
-            .filter(|state| status::of_object(state) == kind);
-        some.cloned().collect()
-    };
-    let mut busy = of(State::Creating);
-    let mut done = of(State::Settled);
-    match accepted(facts.create) {
-        true => busy.extend([of(State::Changing), of(State::Open)].concat()),
-        false => done.extend(of(State::Open)),
-    }
-    let fail = of(State::Failed);
-    Progress {
-        awaited: match busy.into_iter().next() {
-            Some(busy) if !done.is_empty() => {
-                Some((name.to_owned(), Outcomes { busy, done, fail }))
-            }
-            _ => None,
-        },
-        slow_delete: of(State::Deleting)
-            .pop()
-            .map(|value| takes_time(name, &value)),
-        may_remain: !of(State::Deleted).is_empty(),
-    }
-}
-
 /// The waits that are certain: for a computed status that has a "creating" value, and for an asynchronous deletion.
 fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     let mut waits = task_waits::decide(facts, reasons);
@@ -367,10 +312,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         awaited,
         mut slow_delete,
         may_remain,
-    } = match facts.reads_lifecycle {
-        true => progress(facts),
-        false => released_progress(facts),
-    };
+    } = progress(facts);
     if let Some((name, Outcomes { busy, done, fail })) = awaited {
         let because = format!("`{name}`, which only the API sets, may be `{busy}`");
         reasons.push(infer::reason("wait.status", because));
@@ -386,8 +328,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         });
     }
     task_waits::extend_to_follow_ups(facts, &mut waits);
-    let may_be_accepted =
-        |delete| facts.is_conventional && infer::wording::has_status(delete, "202");
+    let may_be_accepted = |delete| infer::wording::has_status(delete, "202");
     if facts.delete.is_some_and(may_be_accepted) {
         slow_delete = Some("the deletion may return 202, and is still in progress then".to_owned());
     }

@@ -9,7 +9,6 @@ use crate::lower::decided::{self, EntryKey};
 use crate::lower::identity::missing_id;
 use crate::lower::reference::lookup;
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, Confidence, Doubt, Fact, Kind, Presence, Resource, Returned, Sent, Topic,
 };
@@ -122,8 +121,7 @@ fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Op
     if is_blind {
         return Some(medium("read.unrelated", because, lines));
     }
-    let unread =
-        mostly_unread(resource).filter(|_| context.mapping.follows(Rule::FieldConventions))?;
+    let unread = mostly_unread(resource)?;
     let because = format!(
         "`{call}` does not return most arguments, so drift in `{}` goes unnoticed",
         unread.join("`, `")

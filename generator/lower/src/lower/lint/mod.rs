@@ -30,13 +30,11 @@ pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     {
         context.without_delete.suggest(&proposal.name, delete);
     }
-    let version = context.mapping.version.unwrap_or_default();
-    reasons::record(context.api, version, proposal, entry, resource);
+    reasons::record(context.api, proposal, entry, resource);
 }
 
 /// Reports the findings that the mapping's `lint` asks for.
 pub fn report(api: &Api, provider: &Provider, lint: Lint, sink: &mut Sink) {
-    sink.regrade(Code::LikelySecret, lint.unmarked_secrets);
     if let Some(severity) = lint.unused_operations {
         unused_operations(api, provider, severity, sink);
     }

@@ -8,13 +8,11 @@ use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::lower::operation::pagination;
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Version;
 use crate::model::{Reason, Resource, Topic};
 use crate::openapi::Api;
 
 pub fn record(
     api: &Api,
-    version: Version,
     proposal: &Proposal,
     entry: Option<&ResourceMapping>,
     resource: &mut Resource,
@@ -46,14 +44,7 @@ pub fn record(
             entry.and_then(|entry| entry.list.as_ref()),
         );
         // Only the reason is needed: pagination was already decided, and its errors reported.
-        let paged = pagination::decide(
-            api,
-            version,
-            list,
-            entry,
-            &mut read.clone(),
-            &mut Sink::default(),
-        );
+        let paged = pagination::decide(api, list, entry, &mut read.clone(), &mut Sink::default());
         let none = || reason("pagination.none", "the list has no recognized pagination");
         reasons.push(paged.unwrap_or_else(none));
     }

@@ -1,16 +1,13 @@
-//! Warnings about requests that the mapping describes: those that lose the key or an argument.
+//! Warnings about requests that the mapping describes: those that lose the key.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::evidence::fields::{self, Input};
 use crate::infer::{self, Form};
-use crate::lower::attribute::relocated::is_called;
 use crate::lower::context::Subject;
 use crate::lower::identity::stated_keys;
 use crate::lower::operation::crud::Crud;
-use crate::lower::overrides::renaming;
-use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{self, Attribute, Clear, Presence, Resource, Sent};
+use crate::model::{self, Attribute, Presence, Resource, Sent};
 use crate::openapi::Operation;
 use tfsdk_conventions::placeholder::{self, OTHERS, SPREAD};
 use tfsdk_conventions::suggestion::{Suggestion, Value};
@@ -22,7 +19,7 @@ struct Lint<'a> {
     resource: &'a Resource,
 }
 
-/// Runs all checks on a resource that has a mapping entry, unless there are errors already.
+/// Checks a resource that has a mapping entry, unless there are errors already.
 pub fn report(subject: Subject<'_>, crud: &Crud<'_>, resource: &Resource, sink: &mut Sink) {
     if let Some(entry) = subject.entry.filter(|_| !sink.has_errors()) {
         let lint = Lint {
@@ -32,9 +29,6 @@ pub fn report(subject: Subject<'_>, crud: &Crud<'_>, resource: &Resource, sink: 
             resource,
         };
         lint.keys(sink);
-        lint.unsent_arguments(sink);
-        lint.displaced_arguments(sink);
-        lint.silent_removals(sink);
     }
 }
 
@@ -100,9 +94,7 @@ impl Lint<'_> {
                 None => "put the key into its `query` or `body`; `gen explain body` shows how"
                     .to_owned(),
             };
-            let is_error =
-                key.is_none() && self.subject.context.mapping.follows(Rule::StatedRequests);
-            let diagnostic = if is_error {
+            let diagnostic = if key.is_none() {
                 Diagnostic::error
             } else {
                 Diagnostic::warning
@@ -242,141 +234,5 @@ impl Lint<'_> {
             step,
             Value::object([("call", call.into()), (place, Value::Object(members))]),
         )
-    }
-
-    /// Warns of arguments that a body template never sends. Before mapping version 4, they stay in the schema.
-    fn unsent_arguments(&self, sink: &mut Sink) {
-        let (operations, attributes) = (&self.resource.operations, &self.resource.attributes);
-        let writes = [
-            (
-                "create",
-                &self.entry.create,
-                Some(&operations.create),
-                Sent::OnCreate,
-            ),
-            (
-                "update",
-                &self.entry.update,
-                operations.update.as_ref(),
-                Sent::OnUpdate,
-            ),
-        ];
-        for (step, step_entry, call, sent) in writes {
-            let Some((step_entry, call)) =
-                step_entry.as_ref().zip(call).filter(|(step_entry, call)| {
-                    step_entry.template().is_some() && !call.sends_object()
-                })
-            else {
-                continue;
-            };
-            let is_named = |name: &str| {
-                call.inputs()
-                    .chain(operations.then.iter().flat_map(|then| then.call.inputs()))
-                    .any(|input| input.split('.').next() == Some(name))
-            };
-            let unsent = attributes.iter().filter(|(name, one)| {
-                let is_argument = one.presence.is_argument();
-                is_argument
-                    && [Sent::Always, sent].contains(&one.sent)
-                    && !(step == "update" && one.replaces)
-                    && !is_named(name)
-            });
-            let unsent = Vec::from_iter(unsent.map(|(name, _)| name.as_str()));
-            if !unsent.is_empty() {
-                let message = format!(
-                    "the {step} never sends `{}`, which can be configured",
-                    unsent.join("`, `")
-                );
-                let help = format!(
-                    "name each in the template, or add `\"{SPREAD}\": \"{OTHERS}\"` for all others, or write {} to drop them",
-                    Suggestion::at::<&str>([]).set("version", 4)
-                );
-                sink.push(
-                    Diagnostic::warning(Code::MappingContradiction, message)
-                        .at(&step_entry.position.child("body"), "")
-                        .help(help),
-                );
-            }
-        }
-    }
-
-    /// Warns where `from` without `to` has replaced an argument with a computed attribute, as before mapping version 4.
-    fn displaced_arguments(&self, sink: &mut Sink) {
-        let api = self.subject.context.api;
-        let created = std::cell::LazyCell::new(|| {
-            fields::Object::taken(api, self.crud.create, &self.subject.proposal.noun)
-        });
-        for (name, entry) in self
-            .entry
-            .attributes
-            .iter()
-            .filter(|(_, one)| one.from.is_some() && one.to.is_none() && one.presence.is_none())
-        {
-            let attribute = self
-                .resource
-                .attributes
-                .get(&renaming::followed(name, self.entry));
-            let is_lost = attribute.is_some_and(|one| one.presence == Presence::Computed);
-            if let Some(property) = is_lost
-                .then(|| created.own.iter().find(|one| is_called(one, name)))
-                .flatten()
-                && entry.from.as_deref() != Some(property)
-            {
-                let at = Suggestion::at(entry.position.pointer.segments());
-                let (line, computed) = (at.clone().set("to", property), at.set("computed", true));
-                let message = format!(
-                    "`from` without `to` removes the argument `{name}`: requests no longer have `{property}`"
-                );
-                let help =
-                    format!("to keep it, write {line}; if it is read-only, write {computed}");
-                sink.push(
-                    Diagnostic::warning(Code::MappingContradiction, message)
-                        .at(&entry.position.child("from"), "")
-                        .help(help),
-                );
-            }
-        }
-    }
-
-    /// Warns where removing a `clear: omit` argument sends no request but a later PUT drops it, as before mapping
-    /// version 4.
-    fn silent_removals(&self, sink: &mut Sink) {
-        let Some(update) = self
-            .resource
-            .operations
-            .update
-            .as_ref()
-            .filter(|one| one.method == model::Method::Put && one.sends_full_object())
-        else {
-            return;
-        };
-        for (name, entry) in self
-            .entry
-            .attributes
-            .iter()
-            .filter(|(name, _)| !name.contains('.'))
-        {
-            let attribute = self
-                .resource
-                .attributes
-                .get(&renaming::followed(name, self.entry));
-            if entry.clear == Some(Clear::Omit)
-                && attribute.is_some_and(|one| one.clear == Clear::Omit)
-            {
-                let message = format!(
-                    "with `clear: omit`, removing `{name}` sends no request, but the next `PUT {}` lacks it",
-                    update.path
-                );
-                let help = format!(
-                    "write {} to send that request at once",
-                    Suggestion::at::<&str>([]).set("version", 4)
-                );
-                sink.push(
-                    Diagnostic::warning(Code::MappingKey, message)
-                        .at(&entry.position.child("clear"), "")
-                        .help(help),
-                );
-            }
-        }
     }
 }

@@ -7,7 +7,6 @@ use crate::lower::context::Context;
 use crate::lower::reference::lookup;
 use crate::lower::reference::operation_index::{self, Call};
 use crate::lower::selection::extent;
-use crate::mapping::version::Rule;
 use crate::model::{Operation, Provider, Skipped};
 use crate::openapi::{self, Api, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,10 +40,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
     }
 
     let is_unused = |index: usize| !called.contains(&spelled[index]) && !before.chosen[index];
-    let misses = match mapping.follows(Rule::OperationsByEvidence) {
-        true => misses(api, provider, is_unused),
-        false => BTreeMap::new(),
-    };
+    let misses = misses(api, provider, is_unused);
     let updates = updates(provider);
     for (index, operation) in api.operations.iter().enumerate() {
         let call = &spelled[index];

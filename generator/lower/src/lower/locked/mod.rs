@@ -51,7 +51,6 @@ pub use index::Index;
 pub use place::Place;
 
 use crate::fit::{body, index, requirements};
-use crate::mapping::Mapping;
 use crate::model::{Action, AttributeMap, DataSource, Ephemeral, Operation, Provider, Resource};
 use crate::openapi::Api;
 use std::cell::RefCell;
@@ -111,10 +110,7 @@ pub struct Lock<'a> {
 }
 
 impl<'a> Lock<'a> {
-    /// The lock is ignored if it was written for another mapping version.
-    pub fn new(api: &Api, mapping: &Mapping, previous: Option<Previous<'a>>) -> Self {
-        let version = mapping.version.unwrap_or_default().recorded();
-        let previous = previous.filter(|previous| previous.model.mapping_version == version);
+    pub fn new(api: &Api, previous: Option<Previous<'a>>) -> Self {
         Self {
             index: previous.map(|_| Index::new(api)).unwrap_or_default(),
             previous,

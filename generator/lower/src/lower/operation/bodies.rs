@@ -16,7 +16,6 @@ use crate::lower::decided::{self, OperationKey};
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Body, Fact, Reason};
 use crate::openapi::{Api, Envelope, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
@@ -150,10 +149,7 @@ impl<'a> Bodies<'a> {
         if proposal.is(Fact::WholeSet) {
             bodies.read_as_sent(api, crud);
         }
-        if subject.context.mapping.follows(Rule::BareLists)
-            && crud.reading.listed.is_none()
-            && !read.path.ends_with('}')
-        {
+        if crud.reading.listed.is_none() && !read.path.ends_with('}') {
             bodies.bare_list =
                 BareList::wrap(api, &mut bodies.shapes, &bodies.position, &proposal.noun);
             if let (Some(_), Some(object)) = (&bodies.bare_list, &bodies.shapes.read) {
@@ -174,7 +170,7 @@ impl<'a> Bodies<'a> {
             );
         }
         bodies.parts = further_reads::merge(subject, &mut bodies.shapes, sink);
-        if subject.context.mapping.follows(Rule::CorrectedFields) && bodies.parts.is_empty() {
+        if bodies.parts.is_empty() {
             bodies.assume_untyped(subject, crud);
         }
         bodies.is_assumed |= assumed::response(api, own_read).is_some();
@@ -199,8 +195,12 @@ impl<'a> Bodies<'a> {
 
     /// Gives the requests the properties that their templates send.
     fn follow_templates(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
-        let stated = |operation, entry, known: &Shapes, object: &Option<Rc<Schema>>, echoes| {
-            let entry = subject.template(entry)?;
+        let stated = |operation,
+                      entry: Option<&OperationMapping>,
+                      known: &Shapes,
+                      object: &Option<Rc<Schema>>,
+                      echoes| {
+            let entry = entry.filter(|entry| entry.template().is_some())?;
             template::Request {
                 api: subject.context.api,
                 operation,
@@ -241,10 +241,9 @@ impl<'a> Bodies<'a> {
 
     /// Reads the requests' fields from a response that may be any object.
     fn assume_untyped(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
-        let (api, mapping) = (subject.context.api, subject.context.mapping);
+        let api = subject.context.api;
         let created = crud.create.success().map(|schema| infer::flat(api, schema));
         let id = created.as_ref().and_then(|one| one.property("id"));
-        let id = id.filter(|_| mapping.follows(Rule::FieldsByEvidence));
         // A list element is matched by its properties, so those must not be assumed.
         let applies = crud.reading.listed.is_none() && crud.raw_response.is_none();
         self.is_assumed = applies && crud.reading.call.success().is_none();
@@ -360,18 +359,14 @@ fn locate(
     let context = subject.context;
     let is_mapped = matches!(context.api.envelope, Some(Envelope::Documented(_)))
         || decided::in_operation(subject.step(|entry| &entry.read), &[OperationKey::Unwrap]);
-    let applies = context.mapping.follows(Rule::CorrectedFields)
-        && !is_mapped
-        && crud.reading.listed.is_none()
-        && !subject.proposal.is(Fact::WholeSet);
+    let applies =
+        !is_mapped && crud.reading.listed.is_none() && !subject.proposal.is(Fact::WholeSet);
     let search = Search {
         api: context.api,
         noun: &subject.proposal.noun,
         entry: subject.entry,
         collections: &context.objects.collections,
         is_item: (crud.reading.call.path.trim_end_matches('/')).ends_with('}'),
-        was_attribute: &|wire| context.objects.pinned.had("", wire),
-        may_reshape: context.mapping.follows(Rule::FieldsByEvidence),
     };
     let request = create.schema.as_ref().filter(|_| applies);
     request.map_or_else(Located::default, |request| search.run(request, known))

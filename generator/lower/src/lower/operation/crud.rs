@@ -6,7 +6,6 @@ use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::openapi::{Api, Envelope, MediaType, Operation};
 use crate::source::Position;
 
@@ -80,7 +79,7 @@ impl<'a> Crud<'a> {
         pointer: String,
         object: Position,
     ) -> (String, Position) {
-        let (api, mapping) = (subject.context.api, subject.context.mapping);
+        let api = subject.context.api;
         let outer = match &api.envelope {
             Some(Envelope::Undocumented(outer)) => outer.as_str(),
             Some(Envelope::Documented(_)) => return (pointer, object),
@@ -93,8 +92,7 @@ impl<'a> Crud<'a> {
             let request = request.map(|request| infer::flat(api, request));
             request.is_some_and(|one| one.properties().len() > 1 && one.property(name).is_some())
         };
-        let is_field = mapping.follows(Rule::ConventionalOperations)
-            && is_inferred
+        let is_field = is_inferred
             && pointer
                 .strip_prefix(&format!("{outer}/"))
                 .is_some_and(is_taken)
@@ -108,11 +106,7 @@ impl<'a> Crud<'a> {
 
 /// The schema of a create request without its variant for several objects.
 pub fn single_variant(subject: Subject<'_>, request: Position) -> Position {
-    let applies = subject
-        .context
-        .mapping
-        .follows(Rule::ConventionalOperations)
-        && !decided::in_entry(subject.entry, &[EntryKey::Variants, EntryKey::Relations]);
+    let applies = !decided::in_entry(subject.entry, &[EntryKey::Variants, EntryKey::Relations]);
     let single = applies.then(|| bulk::single_variant(subject.context.api, &request));
     // Keep both variants if the mapping has an entry for the bulk variant's list attribute.
     let is_mapped = |list: &str| {

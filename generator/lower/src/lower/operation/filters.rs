@@ -9,10 +9,9 @@ use crate::lower::context::Context;
 use crate::lower::context::Subject;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
-use crate::mapping::version::Rule;
 use crate::mapping::{ParameterPlace, Placed, ProviderMapping, ResourceMapping};
 use crate::model::{self, Argument, AttributeMap, Presence};
-use crate::model::{Attribute, Kind, Literal, Returned, Sent};
+use crate::model::{Attribute, Returned, Sent};
 use crate::openapi::{self, Api, Location};
 use crate::{infer, naming};
 use tfsdk_conventions::placeholder;
@@ -59,20 +58,11 @@ pub fn add(
     let names = Names::of(Owner::DataSource, around, named.collect(), arguments, sink);
     let in_path = call.path_parameters.clone();
     for (parameter, _, is_constant) in wanted {
-        let given = parameter::given(call, parameter).cloned();
+        if parameter::given(call, parameter).is_some() {
+            continue;
+        }
         let Some(filled) = parameter::arguments(call, parameter) else {
             continue;
-        };
-        // Before version 4, a query parameter with a constant is still an argument, with the constant as its default.
-        let given_constant = match &given {
-            Some(Argument::Constant(text))
-                if !mapping.follows(Rule::StatedRequests) && !is_constant =>
-            {
-                Some(text.clone())
-            }
-
-            Some(_) => continue,
-            None => None,
         };
         // A header or cookie with a fixed value is a constant. A query parameter stays a filter.
         if let Some(text) = parameter::constant(api, parameter).filter(|_| is_constant) {
@@ -90,9 +80,6 @@ pub fn add(
         let value = arguments.entry(name.to_owned()).or_insert_with(|| {
             let mut value = parameter::attribute(api, parameter, name, presence, None);
             value.sensitive |= is_sensitive(entry, &given);
-            if let Some(default) = given_constant.and_then(|text| literal(text, &value.kind)) {
-                (value.presence, value.default) = (Presence::OptionalComputed, Some(default));
-            }
             value
         });
         let argument = parameter::argument(parameter, name, &value.kind);
@@ -101,30 +88,16 @@ pub fn add(
     arguments.shrink_to_fit();
 }
 
-fn literal(text: String, kind: &Kind) -> Option<Literal> {
-    match kind {
-        Kind::String => Some(Literal::String(text)),
-        Kind::Boolean => text.parse().ok().map(Literal::Boolean),
-        Kind::Integer => text.parse::<i64>().ok().map(|_| Literal::Number(text)),
-        _ => None,
-    }
-}
-
 /// Gives a data source a required string for each attribute that the mapping puts into its request.
 pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: &mut AttributeMap) {
     let Some(entry) = subject.entry else { return };
-    let is_stated = subject.context.mapping.follows(Rule::StatedRequests);
     let flat = |name: &str| match arguments.contains_key(name) {
         true => name.to_owned(),
         false => renaming::followed(name, entry).replace('.', "_"),
     };
     call.rename_attributes(&flat);
     for name in call.inputs().chain(placeholder::in_pointer(&call.unwraps)) {
-        let may_be_constant = !is_stated
-            && call
-                .arguments()
-                .any(|one| one.attribute().is_some_and(|one| one == name));
-        if !arguments.contains_key(name) && !may_be_constant {
+        if !arguments.contains_key(name) {
             let argument = Attribute {
                 wire: name.to_owned(),
                 presence: Presence::Required,

@@ -14,7 +14,6 @@ use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::reference::lookup;
-use crate::mapping::version::Rule;
 use crate::mapping::{FurtherRead, OperationMapping, ThenMapping};
 use crate::model::{self, Body};
 use crate::model::{Attribute, AttributeMap, Resource, Returned, Then, When};
@@ -91,7 +90,7 @@ impl Part<'_> {
             Place::Merged(_) => String::new(),
             Place::Value(name) => json_pointer::of(&[name]),
             Place::List(name) => {
-                pagination::decide(api, Default::default(), self.call, entry, &mut call, sink);
+                pagination::decide(api, self.call, entry, &mut call, sink);
                 json_pointer::of(&[name]) + "/*"
             }
         };
@@ -136,13 +135,7 @@ fn add<'a>(
     let call = get(subject, entry, sink)?;
     let is_described = |schema: &&Position| !api.takes_any_object(&api.schema(schema));
     let described = call.success().filter(is_described).cloned();
-    let response = described.or_else(|| {
-        assumed(subject, read, (sent, properties)).filter(|_| {
-            call.success().is_none()
-                || subject.context.mapping.follows(Rule::StatedPlaces)
-                || has_undocumented_from(subject, sent, properties)
-        })
-    });
+    let response = described.or_else(|| assumed(subject, read, (sent, properties)));
     let Some(response) = &response.or_else(|| call.success().cloned()) else {
         refuse(
             call,
@@ -411,17 +404,4 @@ pub fn drop_unused(resource: &mut Resource) {
         call.always.retain(is_read);
         !was_used || !call.always.is_empty()
     });
-}
-
-/// Whether an argument is read from a property that no earlier read has.
-fn has_undocumented_from(subject: Subject<'_>, sent: &[Property], known: &[Property]) -> bool {
-    let entries = subject.entry.iter().flat_map(|entry| &entry.attributes);
-    let mut moved = entries
-        .filter(|(name, _)| sent.iter().any(|one| is_called(&one.name, name)))
-        .filter_map(|(_, entry)| entry.from.as_ref());
-    moved.any(|from| {
-        known
-            .iter()
-            .all(|one| json_pointer::steps(from).first() != Some(&one.name))
-    })
 }

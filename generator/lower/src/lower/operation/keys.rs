@@ -6,7 +6,6 @@ use crate::infer::evidence::fields::{self, Input, Names};
 use crate::infer::{Form, json_pointer};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, OperationKey};
-use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::Fact;
 use crate::openapi::{Location, Operation, Parameter, Written};
@@ -21,10 +20,7 @@ pub const DELETE: Step = (|entry| &entry.delete, Fact::DeleteByEvidence);
 /// Whether the operation's keys are inferred. A mapping that specifies the body has placed them itself.
 pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
     let entry = subject.step(pick);
-    let applies = match decided::in_operation(entry, &[OperationKey::Call]) {
-        true => subject.context.mapping.follows(Rule::OperationsByEvidence),
-        false => subject.proposal.is(fact),
-    };
+    let applies = decided::in_operation(entry, &[OperationKey::Call]) || subject.proposal.is(fact);
     applies && !decided::key_locations(entry)
 }
 

@@ -6,15 +6,13 @@ use crate::infer;
 use crate::infer::evidence::fields::Names;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, OperationKey};
-use crate::mapping::version::Rule;
 use crate::model::Fact;
 use crate::openapi::{Method, Shape};
 use tfsdk_conventions::suggestion::Suggestion;
 
 pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
     let api = subject.context.api;
-    if !subject.context.mapping.follows(Rule::RequiredInputs) || subject.proposal.is(Fact::WholeSet)
-    {
+    if subject.proposal.is(Fact::WholeSet) {
         return;
     }
     let writes = [

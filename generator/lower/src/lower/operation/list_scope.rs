@@ -4,14 +4,13 @@
 //! objects is not addressed by one of them.
 
 use crate::lower::context::Subject;
-use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, PlanRule, Presence, Resource};
 use crate::naming;
 use std::collections::BTreeMap;
 
 /// Applies to the read and the `find`, if they search a list.
 pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
-    if subject.user_entry().is_none() || !subject.context.mapping.follows(Rule::NamedOperations) {
+    if subject.user_entry().is_none() {
         return;
     }
     let calls = resource

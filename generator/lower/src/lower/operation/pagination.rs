@@ -5,7 +5,6 @@ use crate::infer::{self, json_pointer};
 use crate::lower::body::{envelope, list_response};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property::{self, Wanted};
-use crate::mapping::version::{Rule, Version};
 use crate::mapping::{OperationMapping, PagingMapping, Place, ResourceMapping};
 use crate::model::{self, Pages, Paging, Reason, Size};
 use crate::openapi::{Api, Location, Operation, Shape};
@@ -16,7 +15,6 @@ use tfsdk_conventions::PropertyPath;
 /// Sets the pagination of `call`, the lowered `operation`. Returns the reason.
 pub fn decide(
     api: &Api,
-    version: Version,
     operation: &Operation,
     entry: Option<&OperationMapping>,
     call: &mut model::Operation,
@@ -26,7 +24,7 @@ pub fn decide(
     let by_pair = || {
         let found = infer::paging_by_pair(api, operation)?;
         let is_mapped = entry.is_some_and(|one| one.query.keys().any(|name| found.0.uses(name)));
-        (version.follows(Rule::PaginationPairs) && !is_mapped).then_some(found)
+        (!is_mapped).then_some(found)
     };
     let inferred = infer::paging(api, operation)
         .or_else(by_pair)
@@ -251,13 +249,5 @@ pub fn of_lookup(
     call: &mut model::Operation,
 ) {
     let entry = entry.and_then(|entry| entry.list.as_ref());
-    // The newest rules apply: a lookup has no arguments to keep, and must not miss an object on a later page.
-    decide(
-        api,
-        Version::default(),
-        list,
-        entry,
-        call,
-        &mut Sink::default(),
-    );
+    decide(api, list, entry, call, &mut Sink::default());
 }

@@ -133,6 +133,7 @@ pub fn attribute(
         // Nested, so that no name is reserved.
         let scope = Scope {
             open: vec![parameter.position.child("value")],
+            is_parameter: true,
             ..Scope::default()
         };
         let (kind, _) = kind::lower(api, &shapes, &scope, name);

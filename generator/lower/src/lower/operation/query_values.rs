@@ -10,7 +10,6 @@ use crate::infer::evidence::fields::{self, Object};
 use crate::infer::evidence::values::Values;
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, EntryKey, OperationKey};
-use crate::mapping::version::Rule;
 use crate::model::Fact;
 use crate::openapi::Location;
 
@@ -20,10 +19,7 @@ pub fn applies(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
     let create = subject.step(|entry| &entry.create);
     let is_mapped = decided::in_entry(subject.entry, &[EntryKey::Parameters])
         || decided::in_operation(create, &[OperationKey::Body, OperationKey::Query]);
-    if !subject.context.mapping.follows(Rule::RequiredInputs)
-        || crud.create.request.is_some()
-        || is_mapped
-    {
+    if crud.create.request.is_some() || is_mapped {
         return false;
     }
     let returned = match &crud.reading.listed {

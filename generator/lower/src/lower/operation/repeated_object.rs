@@ -7,7 +7,6 @@ use crate::infer::evidence::fields;
 use crate::infer::{self, json_pointer};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
-use crate::mapping::version::Rule;
 use crate::model::{Body, Presence, Resource, Sent};
 use crate::openapi::{Api, Operation, Shape};
 use tfsdk_conventions::id;
@@ -21,9 +20,6 @@ pub fn identifying(
 ) -> Vec<String> {
     let api = subject.context.api;
     let mut keys = keys.to_vec();
-    if !subject.context.mapping.follows(Rule::SingleAttributes) {
-        return keys;
-    }
     let schema =
         |key: &str| Some(api.schema(&json_pointer::member(api, fields::request(item)?, key)?));
     let is_flag = |key: &String| schema(key).is_some_and(|one| one.shape == Shape::Boolean);
@@ -70,8 +66,7 @@ pub fn settle(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
     let (Some(read), Some(delete)) = (&operations.read, &mut operations.delete) else {
         return;
     };
-    let applies = subject.context.mapping.follows(Rule::SingleAttributes)
-        && keys::are_inferred(subject, keys::DELETE)
+    let applies = keys::are_inferred(subject, keys::DELETE)
         && crud
             .delete
             .is_some_and(|one| is_repeated(subject.context.api, crud.create, one))

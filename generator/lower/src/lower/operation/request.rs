@@ -7,7 +7,6 @@ use crate::lower::provider::server::Servers;
 use crate::lower::reference::operation_index;
 use crate::lower::reference::stated_path;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::{Rule, Version};
 use crate::model::{
     Argument, AttributeMap, BYTES, Body, Method, Operation, Operations, Part, Sent, Whole,
 };
@@ -66,9 +65,7 @@ pub fn lower(
         ),
         media_type: sent.map(|media| media.name.clone()).unwrap_or_default(),
         brackets: sent.is_some_and(|media| media.brackets && media.is_form()),
-        parts: sent
-            .map(|media| parts(api, media, servers.version))
-            .unwrap_or_default(),
+        parts: sent.map(|media| parts(api, media)).unwrap_or_default(),
         content: sent.and_then(whole),
         answers: None,
         paging: None,
@@ -104,7 +101,7 @@ pub fn whole(media: &MediaType) -> Option<Whole> {
 }
 
 /// The form fields that are files, or have an explicit content type or separator.
-fn parts(api: &Api, media: &MediaType, version: Version) -> BTreeMap<String, Part> {
+fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
     let Some(place) = media.schema.as_ref().filter(|_| media.is_form()) else {
         return BTreeMap::new();
     };
@@ -116,10 +113,7 @@ fn parts(api: &Api, media: &MediaType, version: Version) -> BTreeMap<String, Par
         let part = match multipart && is_file(api, &schema) {
             true => {
                 let of_type = stated.map_or("application/octet-stream", String::as_str);
-                Part::File(match version.follows(Rule::TypedUploads) {
-                    true => format!("{of_type}, */*"),
-                    false => of_type.to_owned(),
-                })
+                Part::File(format!("{of_type}, */*"))
             }
             false => match (&schema.shape, openapi::separator(api, place, property)) {
                 (Shape::Array(_), Some(separator)) => Part::Joined(separator.to_owned()),

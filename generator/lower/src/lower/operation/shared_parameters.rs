@@ -8,7 +8,6 @@ use crate::lower::attribute::address;
 use crate::lower::decided;
 use crate::lower::field::conventions::is_section_name;
 
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Fact, Operation, Operations, PlanRule, Presence, Sent, Topic,
 };
@@ -24,10 +23,7 @@ pub fn find(
     parameter: &Parameter,
     attributes: &AttributeMap,
 ) -> Option<String> {
-    if !parameters.mapping.follows(Rule::SingleAttributes)
-        || !parameter.required
-        || parameters.wants(parameter)
-    {
+    if !parameter.required || parameters.wants(parameter) {
         return None;
     }
     let own_name = own_name(parameters, parameter, attributes)?;

@@ -1,9 +1,8 @@
-//! Decides which tasks a write starts: those that the mapping's `defaults.wait` describes, or else, from mapping
-//! version 6 on, those of which the document leaves no doubt, and from version 7 on also those that it calls tasks.
+//! Decides which tasks a write starts: those that the mapping's `defaults.wait` describes, or else those of
+//! which the document leaves no doubt, or which it calls tasks.
 
 use crate::infer::long_running::tasks::{self, Task};
 use crate::lower::context::Context;
-use crate::mapping::version::Rule;
 use crate::model::Operations;
 use crate::openapi::{Operation, Schema};
 
@@ -13,13 +12,10 @@ pub fn started_by(context: Context<'_>, call: &Operation, object: &Schema) -> Ve
     let stated = mapping.default_waits().iter();
     let mut all =
         Vec::from_iter(stated.filter_map(|wait| tasks::stated(api, call, object, &wait.value)));
-    if all.is_empty() && mapping.follows(Rule::KnownOutcomes) {
+    if all.is_empty() {
         all = tasks::find(api, call, object);
         // An unclear state keeps the provider polling, and is never a success.
         all.retain(|task| task.doubt.is_none() || task.is_named);
-    } else if all.is_empty() && mapping.follows(Rule::Tasks) {
-        all = tasks::find_in_version_6(api, call, object);
-        all.retain(|task| task.doubt.is_none());
     }
     all
 }

@@ -1,7 +1,6 @@
 //! Builds an import ID from the document's examples of a resource's keys: `10` for an `id` with `example: 10`.
 
 use crate::lower::locked::{Index, Place};
-use crate::mapping::version::{Rule, Version};
 use crate::model::data::ImportExample;
 use crate::model::{Provider, Reason, Resource};
 use crate::openapi::Api;
@@ -9,9 +8,6 @@ use crate::source::Tree;
 use serde_json::Value as Json;
 
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
-    if !Version::of_recorded(provider.mapping_version).follows(Rule::ImportExamples) {
-        return;
-    }
     for resource in provider.resources.values_mut() {
         if let Some(id) = import_id(api, index, resource) {
             resource.reasons.push(Reason::of(ImportExample(&id)));

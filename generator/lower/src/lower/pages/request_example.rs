@@ -5,7 +5,6 @@ use super::example_value::at;
 use crate::infer::json_pointer;
 use crate::lower::locked::{Body, Index, is_sent, request_location};
 use crate::lower::schema::values;
-use crate::mapping::version::{Rule, Version};
 use crate::model::data::RequestExample;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Provider, Reason, Resource};
 use crate::openapi::Api;
@@ -17,13 +16,10 @@ const LONGEST: usize = 400;
 const MOST_ELEMENTS: usize = 4;
 
 pub fn add(api: &Api, index: &Index, provider: &mut Provider) {
-    let version = Version::of_recorded(provider.mapping_version);
     for resource in provider.resources.values_mut() {
         let example = of_create(api, index, resource).filter(|one| !has_filler("", one));
         let mut arguments = example.and_then(|example| object(&resource.attributes, &example));
-        if let Some(arguments) = &mut arguments
-            && version.follows(Rule::TaggedVariants)
-        {
+        if let Some(arguments) = &mut arguments {
             drop_other_variants(&resource.attributes, arguments);
         }
         if let Some(arguments) = arguments.filter(|all| !all.is_empty()) {

@@ -49,7 +49,7 @@ pub fn empty(
         custom: Default::default(),
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
-        mapping_version: mapping.version.unwrap_or_default().recorded(),
+        mapping_version: Some(7),
         skipped: Vec::new(),
         name,
     }

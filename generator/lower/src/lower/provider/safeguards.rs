@@ -1,34 +1,29 @@
 //! Records the safeguards of each type: the behaviours of the runtime that some server does not suit.
 //!
-//! A resource's `safeguards` take precedence over `defaults.safeguards`, and those over the mapping's version.
+//! A resource's `safeguards` take precedence over `defaults.safeguards`. Without either, each is on.
 
 use crate::lexicon::{has_phrase, sentences, upserts};
 use crate::lower::reference::operation_index::Calls;
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{Provider, Resource};
 use crate::openapi::{self, Api};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Safeguard;
 
-/// The rule from whose version on each is on. `decide` has the two others.
-const BY_RULE: [(Safeguard, Rule); 6] = [
-    (Safeguard::Duplicates, Rule::FirstSafeguards),
-    (Safeguard::RenewedSecrets, Rule::FirstSafeguards),
-    (Safeguard::UnmanagedValues, Rule::HarmlessGuesses),
-    (Safeguard::ExistingObjects, Rule::HarmlessGuesses),
-    (Safeguard::Absence, Rule::HarmlessGuesses),
-    (Safeguard::KnownOutcomes, Rule::KnownOutcomes),
+/// All but [`Safeguard::ExistingOn200`], which needs evidence in the document.
+const BY_DEFAULT: [Safeguard; 7] = [
+    Safeguard::EmptyLists,
+    Safeguard::Duplicates,
+    Safeguard::RenewedSecrets,
+    Safeguard::UnmanagedValues,
+    Safeguard::ExistingObjects,
+    Safeguard::Absence,
+    Safeguard::KnownOutcomes,
 ];
 
-pub fn decide(
-    (api, calls): (&Api, &Calls),
-    mapping: &Mapping,
-    provider: &mut Provider,
-    locked: Option<&Provider>,
-) {
+pub fn decide((api, calls): (&Api, &Calls), mapping: &Mapping, provider: &mut Provider) {
     let stated_for_all = &mapping.provider.hooks.default_safeguards;
-    let mut common = of_version(mapping, locked);
+    let mut common = BTreeSet::from(BY_DEFAULT);
     apply(stated_for_all, &mut common);
     provider.record_safeguards(Safeguard::OTHER_TYPES, &common);
 
@@ -53,20 +48,6 @@ pub fn decide(
     for (name, own) in by_name {
         provider.record_safeguards(&name, &own);
     }
-}
-
-fn of_version(mapping: &Mapping, locked: Option<&Provider>) -> BTreeSet<Safeguard> {
-    let followed = BY_RULE.iter().filter(|(_, rule)| mapping.follows(*rule));
-    let mut safeguards = BTreeSet::from_iter(followed.map(|(safeguard, _)| *safeguard));
-    // 0.1.6 had this one and 0.1.7 did not, whatever the version, so the lock decides.
-    let is_off_in_lock = locked.is_some_and(|locked| {
-        let recorded = locked.safeguards(Safeguard::OTHER_TYPES);
-        !recorded.contains(&Safeguard::EmptyLists)
-    });
-    if !is_off_in_lock || mapping.follows(Rule::HarmlessGuesses) {
-        safeguards.insert(Safeguard::EmptyLists);
-    }
-    safeguards
 }
 
 fn apply(stated: &BTreeMap<Safeguard, bool>, safeguards: &mut BTreeSet<Safeguard>) {

@@ -4,7 +4,6 @@
 use super::authentication::Access;
 use super::{RESERVED, server_choice};
 use crate::lexicon::vendors;
-use crate::mapping::version::Version;
 use crate::mapping::{Mapping, ProviderMapping};
 use crate::model::{Endpoint, Server, Variable};
 use crate::naming;
@@ -19,8 +18,6 @@ pub struct Servers<'a> {
     mapping: &'a ProviderMapping,
     main: openapi::Server,
     pub access: &'a Access,
-    /// Of the mapping, for the requests that are lowered with these servers.
-    pub version: Version,
     taken: BTreeSet<String>,
     variables: RefCell<BTreeMap<String, Variable>>,
     /// The document's variable name, by attribute.
@@ -38,7 +35,7 @@ impl<'a> Servers<'a> {
                     known.flat_map(|server| server.variables.clone()).collect();
                 openapi::Server::new(url, &variables)
             }
-            None => server_choice::default(api, whole),
+            None => server_choice::default(api),
         };
         let mut taken: BTreeSet<String> = RESERVED.map(str::to_owned).into();
         for scheme in access.authentication() {
@@ -56,7 +53,6 @@ impl<'a> Servers<'a> {
             mapping,
             main,
             access,
-            version: whole.version.unwrap_or_default(),
             taken,
             variables: RefCell::default(),
             owners: RefCell::default(),
@@ -66,9 +62,8 @@ impl<'a> Servers<'a> {
 
     /// Uses a base path that only the API's description mentions, if the document has no server: "All routes are
     /// prefixed with `/v1/`".
-    pub fn with_described_prefix(mut self, api: &Api, applies: bool) -> Self {
-        if applies
-            && self.mapping.endpoint.is_none()
+    pub fn with_described_prefix(mut self, api: &Api) -> Self {
+        if self.mapping.endpoint.is_none()
             && self.main.url.trim_matches('/').is_empty()
             && let Some(prefix) = described_prefix(&api.description)
             && !api

@@ -1,14 +1,9 @@
 //! Chooses the server that is the default `endpoint`. Users' credentials go there, so it is never a mock or a sandbox.
 
-use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lexicon::{self, vendors};
-use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::openapi::{Api, Dialect, Server};
 use crate::source::{Position, Tree};
 use tfsdk_conventions::is_listed;
-
-const ENDPOINT: &str = "provider.endpoint";
 
 /// What a server is for; the best default first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,12 +20,8 @@ pub enum Purpose {
 }
 
 /// The default server of a mapping without an `endpoint`; one without a URL if there is none.
-pub fn default(api: &Api, mapping: &Mapping) -> Server {
-    let mut hosts = api.servers.iter().filter(|server| server.is_absolute());
-    if !mapping.follows(Rule::ProductionEndpoints) {
-        let first = hosts.next().or(api.servers.first());
-        return first.cloned().unwrap_or_default();
-    }
+pub fn default(api: &Api) -> Server {
+    let hosts = api.servers.iter().filter(|server| server.is_absolute());
     let usable = hosts.filter(|server| purpose(api, server) <= Purpose::Local);
     let best = usable.min_by_key(|server| purpose(api, server));
     let relative = api.servers.iter().find(|server| !server.is_absolute());
@@ -39,27 +30,6 @@ pub fn default(api: &Api, mapping: &Mapping) -> Server {
         server.url = server.url.replacen("https://", "http://", 1);
     }
     server
-}
-
-/// Warns if the default of an earlier mapping version is a mock.
-pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
-    let server = default(api, mapping);
-    if mapping.provider.endpoint.is_some() || purpose(api, &server) != Purpose::Mock {
-        return;
-    }
-    let message = "the default `endpoint` is a mock server, which gets the credentials of users who set no other";
-    let mut warning = Diagnostic::warning(Code::Malformed, message)
-        .help("set `provider.endpoint` in the mapping to the production URL");
-    if let Some((position, _)) = declaration(api, &server) {
-        warning = warning.at_value(&position.child("url"), "the first server");
-    }
-    warning.subjects = vec![ENDPOINT.to_owned()];
-    sink.push(warning);
-}
-
-/// Whether it is the warning of [`report`]. The mapping was valid in earlier releases, so it fails no command.
-pub fn is_mock_warning(diagnostic: &Diagnostic) -> bool {
-    diagnostic.code == Code::Malformed && diagnostic.subjects == [ENDPOINT]
 }
 
 pub fn purpose(api: &Api, server: &Server) -> Purpose {

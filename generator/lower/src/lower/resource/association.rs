@@ -15,7 +15,6 @@ use crate::lower::overrides::inapplicable;
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Operations, Resource};
 use crate::openapi::{self, Api, Schema};
 use crate::source::Position;
@@ -203,10 +202,7 @@ fn in_list(
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;
-            let mut keys = match context.mapping.follows(Rule::AlternativeKeys) {
-                true => list_match::alternatives(&element, delete, last),
-                false => Vec::new(),
-            };
+            let mut keys = list_match::alternatives(&element, delete, last);
             if keys.is_empty() {
                 keys.push(id_names::in_element(&element, last)?);
             }

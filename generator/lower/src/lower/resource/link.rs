@@ -9,7 +9,6 @@ use crate::lower::decided::{self, EntryKey, OperationKey};
 use crate::lower::field::Occurrence;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::{Identity, key_attribute};
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Fact, Presence, Resource, Sent};
 use crate::naming::{self, Verb};
 use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
@@ -24,10 +23,6 @@ pub fn make_id_writable(
 ) -> Option<String> {
     let (api, noun) = (subject.context.api, &subject.proposal.noun);
     let request = shapes.create.as_mut().filter(|_| is_inferred(subject))?;
-    // Later versions have a convention for nested references.
-    if !subject.context.mapping.follows(Rule::FieldConventions) {
-        make_nested_ids_writable(api, request);
-    }
     let key = read_only_key(api, request, noun).filter(|_| is_on_collection(subject, create))?;
     let is_only_key = !has_writable(api, request);
     let is_link = match safety::links(create) {
@@ -107,28 +102,6 @@ fn make_writable(api: &Api, reference: &mut Schema, key: &str) {
     for one in needed.filter(|one| one.name == key || one.name == "type" && one.required) {
         let writable = Occurrence::from(&*one).changed(api, "link", |one| one.read_only = false);
         (one.schema, one.required) = (writable.schema, true);
-    }
-}
-
-/// Makes the id writable in each required nested object that has nothing else to set.
-fn make_nested_ids_writable(api: &Api, request: &mut Rc<Schema>) {
-    let key = |property: &Property| {
-        let inner = api.schema(&property.schema);
-        let is_empty = property.required && !inner.read_only && !has_writable(api, &inner);
-        let key = read_only_key(api, &inner, "").filter(|_| is_empty)?;
-        Some(key.name.clone())
-    };
-    if request.properties().iter().any(|one| key(one).is_some())
-        && let Shape::Object(object) = &mut Rc::make_mut(request).shape
-    {
-        for property in &mut object.properties {
-            if let Some(key) = key(property) {
-                let outer = Occurrence::from(&*property);
-                property.schema = outer
-                    .changed(api, "link", |one| make_writable(api, one, &key))
-                    .schema;
-            }
-        }
     }
 }
 

@@ -11,7 +11,6 @@ use crate::lower::overrides::renaming;
 use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
-use crate::mapping::version::{Rule, Version};
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
 use crate::naming;
@@ -54,7 +53,6 @@ fn find_anywhere(
     let binder = Binder {
         api: context.api,
         servers: context.servers,
-        version: context.mapping.version.unwrap_or_default(),
         entry,
         keys: &BTreeMap::new(),
     };
@@ -71,7 +69,6 @@ fn find_anywhere(
 pub struct Binder<'a> {
     pub api: &'a Api,
     pub servers: &'a Servers<'a>,
-    pub version: Version,
     pub entry: Option<&'a ResourceMapping>,
     /// Required query parameters that name a parent, with their attributes. They count as further path parameters.
     pub keys: &'a BTreeMap<String, String>,
@@ -88,21 +85,13 @@ pub fn bind(
     let Binder {
         api,
         servers,
-        version,
         entry,
         keys,
     } = binder;
     let own_list = entry.and_then(|entry| entry.list.as_ref());
     let (pointer, element) = list_response::elements(api, list, own_list)?;
-    let mut steps = entry
-        .into_iter()
-        .flat_map(|entry| entry.create.iter().chain(&entry.list));
-    let is_mapped = steps.any(|step| decided::in_operation(Some(step), &[OperationKey::Call]));
-    let follows_create = is_mapped
-        || version.follows(Rule::DistantOperations)
-        || entry.is_some_and(|entry| entry.parts.refresh.is_some());
-    let mut bound = parents(api, (&list.path, follows_create), resource)?;
-    if entry.is_some() && version.follows(Rule::NamedOperations) {
+    let mut bound = parents(api, &list.path, resource)?;
+    if entry.is_some() {
         list_scope::rebind(&mut bound, &resource.attributes);
     }
     let mut call = request::lower(api, servers, list, &bound, own_list);
@@ -110,7 +99,7 @@ pub fn bind(
     set_search_body(list, own_list, &mut call);
     // The plural data source reports the errors.
     let mut ignored = Sink::default();
-    pagination::decide(api, version, list, own_list, &mut call, &mut ignored);
+    pagination::decide(api, list, own_list, &mut call, &mut ignored);
     for wanted in &list.parameters {
         let pages = call.pages_by(&wanted.name) || infer::is_page_parameter(api, list, wanted);
         let is_given = parameter::given(&call, wanted).is_some();
@@ -208,21 +197,15 @@ pub fn set_search_body(
 }
 
 /// Binds the list's path parameters to the attributes at the same positions in the resource's own path.
-fn parents(
-    api: &Api,
-    (path, follows_create): (&str, bool),
-    resource: &Resource,
-) -> Option<BTreeMap<String, String>> {
+fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
     let (item, create) = (resource_path(resource)?, &resource.operations.create);
-    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns. Where only the user
-    // of a query supplies it, it keeps its released name.
+    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns.
     let is_assigned = resource
         .import
         .last()
         .and_then(|id| resource.attributes.get(id))
         .is_some_and(|id| id.presence == model::Presence::Computed);
-    let is_below_other = follows_create
-        && is_assigned
+    let is_below_other = is_assigned
         && create.path == path
         && create.path_parameters.len() >= item.path_parameters.len();
     let read = if is_below_other { create } else { item };

@@ -40,7 +40,6 @@ use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::model::{
     AttributeMap, Fact, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting,
 };
@@ -61,8 +60,7 @@ pub fn try_entry(
     entry: Option<&ResourceMapping>,
 ) -> Trial<Result<Resource, String>> {
     trial::run(context, Isolation::Diagnostics, |context, sink| {
-        let Context { api, mapping, .. } = context;
-        let entry = entry.map(|entry| restated::resource(api, mapping, proposal, entry, sink));
+        let entry = entry.map(|entry| restated::resource(context.api, proposal, entry, sink));
         let subject = Subject {
             context,
             proposal,
@@ -119,9 +117,6 @@ fn reject_harm(
 /// Rejects an inferred resource with a property path that the document lacks, whichever rule has chosen it.
 fn reject_undocumented_paths(subject: Subject<'_>, resource: &Resource) -> Result<(), String> {
     let Context { api, mapping, .. } = subject.context;
-    if !mapping.follows(Rule::DocumentedPaths) {
-        return Ok(());
-    }
     let indexes = subject.proposal.operations();
     let operations = Vec::from_iter(indexes.map(|index| &api.operations[index]));
     let inferred_waits = match mapping.default_waits() {

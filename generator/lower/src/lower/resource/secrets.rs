@@ -8,7 +8,6 @@ use crate::lower::decided;
 use crate::lower::field::secrets::{is_secret_of, may_hold_secret};
 use crate::lower::overrides::rules::Settings;
 use crate::lower::overrides::secrets::keep_hidden;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Presence, Resource};
 use crate::naming;
 use crate::openapi::Operation;
@@ -42,9 +41,6 @@ pub fn mark_owned(
     import: &[String],
     attributes: &mut AttributeMap,
 ) {
-    if !subject.context.mapping.follows(Rule::SecretsInContext) {
-        return;
-    }
     let noun = noun(subject, create);
     let mut found = Vec::new();
     visit(
@@ -80,11 +76,7 @@ fn noun(subject: Subject<'_>, create: &Operation) -> String {
         {
             "secret".to_owned()
         }
-        _ if noun.starts_with("secret_")
-            && subject.context.mapping.follows(Rule::QualifiedSecrets) =>
-        {
-            "secret".to_owned()
-        }
+        _ if noun.starts_with("secret_") => "secret".to_owned(),
         _ => noun.to_owned(),
     }
 }
@@ -92,9 +84,6 @@ fn noun(subject: Subject<'_>, create: &Operation) -> String {
 /// Marks computed attributes that have the name of a sensitive argument, unless the mapping decides.
 pub fn mark_copies(subject: Subject<'_>, attributes: &mut AttributeMap) {
     let mapping = subject.context.mapping;
-    if !mapping.follows(Rule::SecretsInContext) {
-        return;
-    }
     let mut arguments = BTreeSet::new();
     visit(attributes, &mut Vec::new(), &mut |path, attribute, _| {
         // A nested `value` is too common a name to be recognised elsewhere.

@@ -8,7 +8,6 @@ use crate::infer::{json_pointer, server_words};
 use crate::lexicon::values;
 use crate::lower::context::Context;
 use crate::lower::field::conventions::only_describes;
-use crate::mapping::version::Rule;
 use crate::model::data::ReadOnlyProperties;
 use crate::model::{self, Attribute, AttributeMap, Fact, Kind, Reason, Resource};
 use crate::naming;
@@ -43,8 +42,6 @@ type Members<'a> = BTreeMap<String, Vec<Member<'a>>>;
 
 struct Search<'a> {
     api: &'a Api,
-    /// Whether read-only properties count outside references too.
-    is_thorough: bool,
     visited: usize,
     read_only: Vec<String>,
     /// The addresses of the references that have writable properties.
@@ -72,7 +69,6 @@ pub fn decide(context: Context<'_>, resource: &mut Resource) {
     };
     let mut search = Search {
         api,
-        is_thorough: context.mapping.follows(Rule::ServerValues),
         visited: 0,
         read_only: Vec::new(),
         references: Vec::new(),
@@ -224,7 +220,7 @@ impl Search<'_> {
                 self.reference(member, &key[0], property);
             } else if inner.iter().any(|member| is_in_updates(member.attribute)) {
                 self.properties(members, &path, &property, true);
-            } else if is_replaced && self.is_thorough {
+            } else if is_replaced {
                 // Without its computed members, an object would be sent back in part.
                 let is_refused = is_closed || !inner.is_empty();
                 self.unoffered(&name, property, is_refused, 0);

@@ -23,8 +23,8 @@ pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<
         });
         trial.valid().is_some()
     };
-    let (api, mapping) = (subject.context.api, subject.context.mapping);
-    (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, mapping, create))
+    let api = subject.context.api;
+    (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, create))
         && subject.proposal.read.is_none()
         && !decided::in_entry(subject.entry, &[EntryKey::Read])
         && !is_read_in_list()

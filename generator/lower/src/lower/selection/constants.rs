@@ -2,9 +2,9 @@
 //! entry's other operations inherit the constant, and no further types are inferred from such paths.
 
 use super::at_path;
+use super::draft_names;
 use crate::infer::{self, Proposal};
 use crate::lower::reference::{lookup, stated_path};
-use crate::lower::released::former_names;
 use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
 use crate::model::Topic;
 use crate::openapi::Api;
@@ -16,7 +16,7 @@ pub fn settle(api: &mut Api, mapping: &mut Mapping, provider: &str) {
     if api.withheld == 0 {
         return;
     }
-    let documented = former_names::propose(api, mapping, provider);
+    let documented = draft_names::propose(api, mapping, provider);
     select_documented(api, mapping, &documented);
     let mut inherited = Vec::new();
     for (name, entry) in &mapping.resources {
@@ -191,7 +191,7 @@ fn release_mentioned(api: &mut Api, mapping: &Mapping, provider: &str, documente
         infer::proposable(api).len(),
         std::mem::take(&mut api.withheld),
     );
-    let all = former_names::propose(api, mapping, provider);
+    let all = draft_names::propose(api, mapping, provider);
     let entries = mapping.resources.iter();
     let entries = entries.filter(|(name, own)| selected(api, documented, name, own).is_none());
     let entries = entries.filter_map(|(name, own)| selected(api, &all, name, own));

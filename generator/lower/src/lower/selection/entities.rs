@@ -4,8 +4,6 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
-use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::data::VendorExtension;
 use crate::model::{Reason, Topic};
 use crate::naming;
@@ -52,12 +50,7 @@ type Entities = BTreeMap<String, BTreeMap<Step, usize>>;
 
 /// Gives each entity a proposal with its name and operations, and takes those operations from all other proposals. Then
 /// applies the two extensions that only rename. The result is sorted by name.
-pub fn apply(
-    api: &Api,
-    mapping: &Mapping,
-    mut proposals: Vec<Proposal>,
-    sink: &mut Sink,
-) -> Vec<Proposal> {
+pub fn apply(api: &Api, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Proposal> {
     if !api.reads_extensions() {
         return proposals;
     }
@@ -69,7 +62,7 @@ pub fn apply(
         };
         assign_operations(api, &mut proposals[index], steps);
         let path = infer::without_format(infer::path(api, &proposals[index]));
-        if mapping.follows(Rule::ConventionalOperations) && path.ends_with('}') {
+        if path.ends_with('}') {
             proposals[index].form = Form::Item;
         }
         rename(&mut proposals, index, name, OPERATION);

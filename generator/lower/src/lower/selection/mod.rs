@@ -3,6 +3,7 @@
 
 mod bare_list;
 pub mod constants;
+pub mod draft_names;
 pub mod entities;
 pub mod extent;
 pub mod mapped_resources;
@@ -14,7 +15,6 @@ use crate::infer::{self, Proposal};
 use crate::model::data::InferredName;
 
 use crate::lower::reference::{lookup, methods};
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
 use crate::model::{Fact, Reason, Topic};
 use crate::openapi::{self, Api};
@@ -67,9 +67,7 @@ pub fn select(
         }
         let proposal = &mut proposals[index];
         rename(proposal, name, resource);
-        if mapping.follows(Rule::BareLists) {
-            bare_list::make_singleton(api, proposal, resource);
-        }
+        bare_list::make_singleton(api, proposal, resource);
         replace_operations(api, proposal, resource, decided, sink);
         singleton::settle(api, proposal, resource);
         constants::inherit(api, proposal, resource, decided);
@@ -351,6 +349,22 @@ fn paths(api: &Api, proposals: &[Proposal]) -> Vec<String> {
         .flatten()
         .map(str::to_owned)
         .collect()
+}
+
+/// Drops each assembled proposal whose create an entry uses under another name.
+pub fn yield_to_entries(api: &Api, mapping: &Mapping, proposals: &mut Vec<Proposal>) {
+    proposals.retain(|proposal| {
+        let Some(create) = proposal.create.filter(|_| proposal.is(Fact::Assembled)) else {
+            return true;
+        };
+        let mut entries = mapping.resources.iter();
+        !entries.any(|(name, own)| {
+            let call = own.create.as_ref().and_then(|own| own.call.as_deref());
+            let is_named =
+                call.is_some_and(|call| lookup::is_called(call, &api.operations[create]));
+            is_named && own.at.is_none() && own.read.is_some() && *name != proposal.name
+        })
+    });
 }
 
 /// Removes the writes of proposals whose create the mapping lists as an action or ephemeral resource. Reads stay.

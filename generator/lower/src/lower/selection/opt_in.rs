@@ -1,14 +1,12 @@
 //! Decides which data sources are opt-in: generated only if the mapping lists them. That is all of them, except those
 //! of resources, of catalogues (read-only collections such as regions) and of `infer::lookups`.
 
+use super::draft_names;
 use crate::infer::{self, Proposal, catalogues, lookups};
 use crate::lower::previous::Pinned;
 use crate::lower::reference::{lookup, operation_index};
-use crate::lower::released::former_names;
-use crate::mapping::version::Rule;
 use crate::mapping::{Extent, Lookups, Mapping};
 use crate::model::Provider;
-use crate::naming;
 use crate::openapi::{Api, Shape};
 use std::collections::BTreeSet;
 
@@ -17,7 +15,7 @@ use std::collections::BTreeSet;
 pub fn find_lists(api: &Api, mapping: &Mapping, pinned: &Pinned, proposals: &mut [Proposal]) {
     for proposal in proposals {
         let is_list = match mapping.resources.get(&proposal.name) {
-            None => mapping.follows(Rule::ChosenDataSources),
+            None => true,
             // Only a list has objects to look up.
             Some(entry) => {
                 matches!(entry.data_sources.one, Lookups::By(_))
@@ -38,12 +36,10 @@ pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
     }
     let is_managed =
         |one: &Proposal| infer::is_resource(one) || mapping.resources.contains_key(&one.name);
-    let has_lookups = mapping.follows(Rule::LookupSources);
-    let mut is_wanted = catalogues::find(api, proposals, has_lookups);
-    if has_lookups {
-        for (is_wanted, is_lookup) in is_wanted.iter_mut().zip(lookups::find(api, proposals)) {
-            *is_wanted |= is_lookup;
-        }
+    let mut is_wanted = catalogues::find(api, proposals);
+
+    for (is_wanted, is_lookup) in is_wanted.iter_mut().zip(lookups::find(api, proposals)) {
+        *is_wanted |= is_lookup;
     }
     let all = proposals.iter().zip(is_wanted);
     all.map(|(one, is_wanted)| !is_wanted && !is_managed(one))
@@ -51,7 +47,7 @@ pub fn find(api: &Api, mapping: &Mapping, proposals: &[Proposal]) -> Vec<bool> {
 }
 
 fn applies(mapping: &Mapping) -> bool {
-    mapping.follows(Rule::ChosenDataSources) && mapping.generate.data_sources == Extent::Auto
+    mapping.generate.data_sources == Extent::Auto
 }
 
 /// The entries of `data_sources` that would add to `provider`: a name, and the index of its operation.
@@ -72,12 +68,9 @@ pub fn entries(api: &Api, mapping: &Mapping, provider: &Provider) -> Vec<(String
     let known = known.filter_map(|name| name.strip_prefix(&prefix));
     let mut taken = BTreeSet::from_iter(known.map(str::to_owned));
     let mut entries = Vec::new();
-    for mut proposal in former_names::propose(api, mapping, &provider.name) {
+    for mut proposal in draft_names::propose(api, mapping, &provider.name) {
         catalogues::as_list(api, &mut proposal);
-        let many = match mapping.follows(Rule::NounNames) {
-            true => infer::plural(api, &proposal, &proposal.name),
-            false => naming::plural(&proposal.name),
-        };
+        let many = infer::plural(api, &proposal, &proposal.name);
         for (index, mut name) in [(proposal.read, proposal.name), (proposal.list, many)] {
             let Some(index) = index.filter(|index| is_open(*index)) else {
                 continue;

@@ -13,7 +13,6 @@ use crate::lower::context::{Context, Subject};
 use crate::lower::decided::{self, Aspect};
 use crate::lower::overrides::renaming;
 use crate::mapping::ResourceMapping;
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Attributes, DataSource, Fact, Lookup, Provider, Reason, Resource,
     import_names,
@@ -32,9 +31,8 @@ const KEYS: [Fact; 6] = [
 pub fn hide_in_resource(subject: Subject<'_>, resource: &mut Resource) {
     let name = subject.proposal.name.as_str();
     let keys = resource.import.clone();
-    if let Some(hider) = Hider::new(subject.context, &[name], subject.entry, keys) {
-        hider.apply(name, &mut resource.attributes, None);
-    }
+    let hider = Hider::new(subject.context, &[name], subject.entry, keys);
+    hider.apply(name, &mut resource.attributes, None);
 }
 
 /// A data source also hides and shows what its `resource` does.
@@ -50,10 +48,9 @@ pub fn hide_in_data_source(
         keys.extend(source.arguments.keys().cloned());
     }
     let names = [name, subject.proposal.name.as_str()];
-    if let Some(hider) = Hider::new(subject.context, &names, subject.entry, keys) {
-        let in_resource = resource.map(|resource| &resource.attributes);
-        hider.apply(name, &mut source.attributes, in_resource);
-    }
+    let hider = Hider::new(subject.context, &names, subject.entry, keys);
+    let in_resource = resource.map(|resource| &resource.attributes);
+    hider.apply(name, &mut source.attributes, in_resource);
 }
 
 /// In all actions and ephemeral resources.
@@ -63,17 +60,15 @@ pub fn hide_in_invocations(context: Context<'_>, provider: &mut Provider) {
         let name = type_name.strip_prefix(&prefix).unwrap_or(type_name);
         let entry = mapping.actions.get(name).map(|entry| &entry.about);
         let keys = Vec::from_iter(action.call.path_parameters.values().cloned());
-        if let Some(hider) = Hider::new(context, &[name], entry, keys) {
-            hider.apply(name, &mut action.arguments, None);
-        }
+        let hider = Hider::new(context, &[name], entry, keys);
+        hider.apply(name, &mut action.arguments, None);
     }
     for (type_name, ephemeral) in &mut provider.ephemeral {
         let name = type_name.strip_prefix(&prefix).unwrap_or(type_name);
         let entry = mapping.ephemeral.get(name).map(|entry| &entry.about);
         let keys = Vec::from_iter(ephemeral.open.path_parameters.values().cloned());
-        if let Some(hider) = Hider::new(context, &[name], entry, keys) {
-            hider.apply(name, &mut ephemeral.attributes, None);
-        }
+        let hider = Hider::new(context, &[name], entry, keys);
+        hider.apply(name, &mut ephemeral.attributes, None);
     }
 }
 
@@ -124,33 +119,30 @@ struct Object<'a> {
 }
 
 impl<'a> Hider<'a> {
-    /// `None` for an older mapping version. `names` are those under which `declined` may list the type.
+    ///  `names` are those under which `declined` may list the type.
     fn new(
         context: Context<'a>,
         names: &[&str],
         entry: Option<&ResourceMapping>,
         mut keys: Vec<String>,
-    ) -> Option<Self> {
-        if !context.mapping.follows(Rule::SuspectedSecrets) {
-            return None;
-        }
+    ) -> Self {
         keys.extend(entry.into_iter().flat_map(stated_keys));
         let question = format!("{}/", Kind::SecretShown.as_str());
         let ids = names
             .iter()
             .flat_map(|name| context.mapping.dismissals(name));
         let subjects = ids.filter_map(|id| id.strip_prefix(&question));
-        // The question of the note G307 has the address before `rename`.
+        // A dismissal may have the address before `rename`.
         let renamed = |address: &str| match entry {
             Some(entry) => renaming::followed(address, entry),
             None => address.to_owned(),
         };
-        Some(Self {
+        Self {
             context,
             types: context.relatives.collections().collect(),
             keys,
             dismissed: subjects.map(renamed).collect(),
-        })
+        }
     }
 
     fn apply(&self, name: &str, attributes: &mut Attributes, in_resource: Option<&Attributes>) {

@@ -1,5 +1,4 @@
-//! Finds the values of a finished type that may be secrets. From mapping version 7 on they are hidden, unless the mapping
-//! says otherwise. Under older versions the review asks about them.
+//! Hides the values of a finished type that may be secrets, unless the mapping says otherwise.
 //!
 //! ```text
 //! pin: string                  hidden by its name
@@ -19,10 +18,9 @@ mod hiding;
 mod key_material;
 mod wording;
 
-pub use free_values::by_place;
+use free_values::by_place;
 pub use hiding::{hide_in_data_source, hide_in_invocations, hide_in_resource, show_keys};
-pub use key_material::as_key_material;
-pub use wording::by_wording;
+use key_material::as_key_material;
 
 use crate::lexicon::secrets;
 use crate::lower::decided::{self, Aspect};

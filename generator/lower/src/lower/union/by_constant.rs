@@ -4,7 +4,6 @@
 use super::layout::PairedVariants;
 use super::naming::Naming;
 use super::variant::{Tag, Variant, without};
-use crate::mapping::version::Rule;
 use crate::model::Literal;
 use crate::naming;
 use crate::openapi::Api;
@@ -27,11 +26,7 @@ pub fn apply(api: &Api, all: &mut PairedVariants, naming: &Naming<'_>) {
     let Some(first) = all.first() else {
         return;
     };
-    if !naming
-        .version
-        .is_some_and(|version| version.follows(Rule::TaggedVariants))
-        || first.iter().any(|one| one.tag.is_some())
-    {
+    if naming.is_speakeasy || first.iter().any(|one| one.tag.is_some()) {
         return;
     }
     let Some(constant) = Constant::of(api, first) else {

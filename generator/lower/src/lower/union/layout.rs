@@ -7,7 +7,6 @@ use super::variant::{Tag, Variant, variants, with, without};
 use super::{alignment, pairing, sharing};
 use crate::infer::keywords::choice;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::version::Rule;
 use crate::openapi::{Api, Choice, Object, Property, Schema, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -87,7 +86,7 @@ pub fn as_only_variant(api: &Api, request: &Schema, other: &Schema) -> Option<Rc
 /// The variants and the shared properties, without the discriminator. If some body has no variants, the others become
 /// plain objects with the properties of all variants.
 pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>, naming: &Naming<'_>) -> Parts {
-    let is_aligned = (naming.version).is_some_and(|version| version.follows(Rule::AlignedVariants));
+    let is_aligned = !naming.is_speakeasy;
     let shapes = &match is_aligned {
         true => Shapes {
             created: shapes.created.clone(),
@@ -198,7 +197,6 @@ pub struct PairedVariants {
 impl PairedVariants {
     /// Gives the variants of all bodies the names that they have in the first.
     fn pair(&mut self, api: &Api, naming: &Naming<'_>) {
-        let follows = |rule| naming.version.is_some_and(|version| version.follows(rule));
         let mut each = [&mut self.create, &mut self.update, &mut self.read]
             .into_iter()
             .flatten();
@@ -206,12 +204,11 @@ impl PairedVariants {
             return;
         };
         for other in each {
-            if follows(Rule::NestedUpdates) {
+            if naming.is_speakeasy {
+                pairing::by_properties(first, other);
+            } else {
                 pairing::by_distinct_words(api, first, other);
-            }
-            match follows(Rule::AlignedVariants) {
-                true => pairing::by_all_evidence(api, first, other),
-                false => pairing::by_properties(first, other),
+                pairing::by_all_evidence(api, first, other);
             }
         }
     }

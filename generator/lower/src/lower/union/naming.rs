@@ -1,37 +1,34 @@
-//! Decides the attribute names of union variants, by the mapping's version. Names that the mapping mentions stay.
+//! Decides the attribute names of union variants. Names that the mapping mentions stay.
 
 use super::by_content;
 use super::variant::{self, Variant};
 use crate::infer::keywords;
 use crate::lexicon::references;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::version::{Rule, Version};
 use crate::naming::{self, Verb};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::is_listed;
 
-#[derive(Default)]
 pub struct Naming<'a> {
-    pub version: Option<Version>,
+    /// Whether the variants stay as the document has them, for `speakeasy` to name.
+    pub is_speakeasy: bool,
     pub mentioned: Vec<&'a str>,
 }
 
 impl Naming<'_> {
     /// The new names of those `variants` that get one.
     pub fn renamed(&self, api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
-        let follows = |rule| self.version.is_some_and(|version| version.follows(rule));
         let mut renamed = BTreeMap::new();
-        if follows(Rule::PublishableNames)
-            && !self.mentioned.iter().any(|name| variant::is_numbered(name))
-        {
+        if self.is_speakeasy {
+            return renamed;
+        }
+        if !self.mentioned.iter().any(|name| variant::is_numbered(name)) {
             renamed = by_content::names(api, variants);
         }
-        if follows(Rule::PublishableAttributes) {
-            let short = shortened(variants, &renamed);
-            if !self.mentioned.iter().any(|name| short.contains_key(*name)) {
-                renamed.extend(short);
-            }
+        let short = shortened(variants, &renamed);
+        if !self.mentioned.iter().any(|name| short.contains_key(*name)) {
+            renamed.extend(short);
         }
         renamed
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The shapes with a narrowed update and, if `reads_too`, a narrowed response.
-pub fn of(api: &Api, shapes: &Shapes, reads_too: bool) -> Shapes {
+pub fn of(api: &Api, shapes: &Shapes) -> Shapes {
     let mut narrowed = shapes.clone();
     if let (Some(create), Some(update)) = (&shapes.create, &shapes.update) {
         narrowed.update = Some(match update.shape {
@@ -17,7 +17,7 @@ pub fn of(api: &Api, shapes: &Shapes, reads_too: bool) -> Shapes {
             _ => variant_like(api, create, update),
         });
     }
-    if let (true, Some(request), Some(read)) = (reads_too, shapes.request(), &shapes.read) {
+    if let (Some(request), Some(read)) = (shapes.request(), &shapes.read) {
         narrowed.read = Some(variant_like(api, request, read));
     }
     narrowed

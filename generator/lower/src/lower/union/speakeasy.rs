@@ -33,7 +33,10 @@ pub fn split(api: &Api, shapes: &Shapes, is_root: bool) -> Option<Parts> {
         api,
         &unions,
         Layout::Nested,
-        &super::naming::Naming::default(),
+        &super::naming::Naming {
+            is_speakeasy: true,
+            mentioned: Vec::new(),
+        },
     );
     let paired = parts.variants.as_mut()?;
     let sides = [&mut paired.create, &mut paired.update, &mut paired.read];

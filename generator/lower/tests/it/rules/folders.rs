@@ -1,7 +1,6 @@
 //! Finds the smallest folder of `tests/cases` whose expected output has each rule.
 
 use super::Case;
-use crate::versions::VERSIONS;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -24,31 +23,17 @@ fn reasons(lines: &[&str]) -> Vec<(String, String)> {
     lines.windows(2).filter_map(reason).collect()
 }
 
-/// A case for each rule that some folder shows. One under the newest mapping version is preferred.
+/// A case for each rule that some folder shows.
 pub fn cases() -> BTreeMap<String, Case> {
     let mut folders = crate::cases::cases();
     folders.sort_by_cached_key(|folder| input_size(folder));
     let mut cases = BTreeMap::new();
-    for version in VERSIONS {
-        let number = version as u8;
-        let (file, mark, note) = match version == VERSIONS[0] {
-            true => ("model.yaml".to_owned(), "", String::new()),
-            false => (
-                format!("v{number}.diff"),
-                "+",
-                format!(", version {number}"),
-            ),
-        };
-        for folder in &folders {
-            let (name, text) = (
-                folder.file_name().expect("a name").display(),
-                read(folder, &file),
-            );
-            let lines = Vec::from_iter(text.lines().filter_map(|line| line.strip_prefix(mark)));
-            for (rule, reason) in reasons(&lines) {
-                let link = format!("[{name}](../../tests/cases/{name}){note}");
-                cases.entry(rule).or_insert(Case { reason, link });
-            }
+    for folder in &folders {
+        let name = folder.file_name().expect("a name").display();
+        let text = read(folder, "model.yaml");
+        for (rule, reason) in reasons(&Vec::from_iter(text.lines())) {
+            let link = format!("[{name}](../../tests/cases/{name})");
+            cases.entry(rule).or_insert(Case { reason, link });
         }
     }
     cases

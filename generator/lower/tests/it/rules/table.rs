@@ -73,10 +73,7 @@ impl Row {
     }
 
     fn analyse(&self, document: &Value, lock: Lock) -> Result<Analysis, String> {
-        let mut mapping = self.mapping.clone().unwrap_or_else(|| json!({}));
-        if mapping["version"].is_null() {
-            mapping["version"] = json!(crate::Version::default() as u8);
-        }
+        let mapping = self.mapping.clone().unwrap_or_else(|| json!({}));
         let (sources, mut sink) = (Sources::default(), Sink::default());
         let add = |name, tree: &Value| sources.add(Path::new(name), tree.to_string()).unwrap();
         let inputs = Inputs {

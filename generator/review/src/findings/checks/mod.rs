@@ -11,7 +11,7 @@
 //! | Can every argument be set, to each valid value? | `arguments`, `constraints` |
 //! | Is a default only a sample? | `samples` |
 //! | Is each argument read back as it was sent? | `reads`, `envelopes` |
-//! | Can the update change what it is sent for, and does it send too much? | `updates`, `exact_writes` |
+//! | Can the update change what it is sent for? | `updates` |
 //! | Is an object replaced although the API can update it? | `replacements`, `setters`, `element_requests` |
 //! | When is the object ready, and when is it gone? | `waits`, `states` |
 //! | Does each line of the mapping do what it promises? | `effects`, `further_requests` |
@@ -24,7 +24,6 @@ mod credentials;
 mod effects;
 mod element_requests;
 mod envelopes;
-mod exact_writes;
 mod examples;
 mod further_requests;
 mod inputs;
@@ -57,7 +56,6 @@ const ADVISORY: &[Check] = &[
     scopes::check,
     states::check,
     updates::check,
-    exact_writes::check,
     credentials::check,
     samples::check,
     examples::check,

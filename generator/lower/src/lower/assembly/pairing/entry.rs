@@ -5,7 +5,6 @@ use crate::infer::{self, Proposal};
 use crate::lower::context::Context;
 use crate::lower::operation::tasks;
 use crate::lower::reference::lookup;
-use crate::mapping::version::Rule;
 use crate::mapping::{Id, Mapping, OperationMapping, ResourceMapping};
 use crate::model::data::Paired;
 use crate::model::{Reason, Told};
@@ -47,13 +46,10 @@ pub fn with_paired(
             *step = Some(merged(step.take(), paired));
         }
     }
-    // The versions before 7 have chosen among proposals with such an id, and their choice is frozen.
-    if !context.is_pairing || context.mapping.follows(Rule::KnownOutcomes) {
-        paired
-            .identity
-            .id
-            .take_if(|id| is_wrong_id(context, proposal, &id.value));
-    }
+    paired
+        .identity
+        .id
+        .take_if(|id| is_wrong_id(context, proposal, &id.value));
     if entry.identity.id.is_none() && entry.identity.find.is_none() {
         (entry.identity.id, entry.identity.find) = (paired.identity.id, paired.identity.find);
     }
@@ -89,7 +85,6 @@ fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
     let (sources, mut mapping) = (Sources::default(), Mapping::default());
     let file = sources.add("entry.json".as_ref(), entry.to_string()).ok()?;
     let name = format!("paired_{}", proposal.create?);
-    mapping.version = context.mapping.version;
     mapping
         .read_entry(
             "resources",

@@ -1,22 +1,20 @@
 //! Rejects a result of the search that addresses or reads its object worse than conventions do.
 
-use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{Presence, Resource};
 use std::collections::BTreeSet;
 
 /// Whether `paired` has one attribute for its parent's id and its own, searches a list for an optional key where
 /// `known` has a required one, or takes a child for the object.
-pub fn are_worse(mapping: &Mapping, paired: &Resource, known: Option<&Resource>) -> bool {
+pub fn are_worse(paired: &Resource, known: Option<&Resource>) -> bool {
     let key =
         |resource: &Resource| Some(resource.attributes.find(resource.import.last()?)?.presence);
     let is_confused = BTreeSet::from_iter(&paired.import).len() < paired.import.len();
     let is_weaker = paired.operations.direct_read().is_none()
         && key(paired) == Some(Presence::OptionalComputed)
         && known.and_then(key) == Some(Presence::Required);
-    mapping.follows(Rule::SingleAttributes) && (is_confused || is_weaker)
-        || mapping.follows(Rule::NamedEnvelopes)
-            && known.is_some_and(|known| reads_child(paired, known))
+    is_confused
+        || is_weaker
+        || known.is_some_and(|known| reads_child(paired, known))
         || known.is_some() && matches_child(paired)
 }
 

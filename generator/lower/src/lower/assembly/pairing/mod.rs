@@ -1,4 +1,4 @@
-//! Completes proposals (groups of operations) that path conventions left incomplete, in mapping version 4. It runs the
+//! Completes proposals (groups of operations) that path conventions left incomplete. It runs the
 //! search of `gen-search` against a server simulated from the document's schemas, to pair a create with its read,
 //! update and delete.
 //!
@@ -18,7 +18,6 @@ use crate::lower::context::Context;
 use crate::lower::context::trial::{self, Isolation};
 use crate::lower::resource;
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::data::Paired;
 use crate::model::{Confidence, Doubt, Fact, Reason, Resource, Topic};
 use crate::naming::{self, Verb};
@@ -52,10 +51,7 @@ pub fn complete(context: Context<'_>, provider: &str, proposals: &mut Vec<Propos
         return;
     }
     // The result must not depend on the user's entries, which go on top of it.
-    let mapping = Mapping {
-        version: context.mapping.version,
-        ..Mapping::default()
-    };
+    let mapping = Mapping::default();
     let isolation = Isolation::Mapping {
         mapping: &mapping,
         objects: &Rc::new(Objects::new(Default::default())),
@@ -93,22 +89,20 @@ fn search(context: Context<'_>, provider: &str, proposals: &mut Vec<Proposal>) {
             }
         }
     }
-    if context.mapping.follows(Rule::SettingsBySchema) {
-        for proposal in proposals.iter_mut() {
-            let listed = settings::in_list_of_one(api, proposal);
-            if let Some(listed) = listed.filter(|proposal| try_lower(context, proposal).is_some()) {
-                *proposal = listed;
-            }
+    for proposal in proposals.iter_mut() {
+        let listed = settings::in_list_of_one(api, proposal);
+        if let Some(listed) = listed.filter(|proposal| try_lower(context, proposal).is_some()) {
+            *proposal = listed;
         }
-        let found = settings::find(api, proposals);
-        let found = Vec::from_iter(
-            found
-                .into_iter()
-                .filter(|proposal| try_lower(context, proposal).is_some()),
-        );
-        added.extend(found.iter().filter_map(|proposal| proposal.create));
-        proposals.extend(found);
     }
+    let found = settings::find(api, proposals);
+    let found = Vec::from_iter(
+        found
+            .into_iter()
+            .filter(|proposal| try_lower(context, proposal).is_some()),
+    );
+    added.extend(found.iter().filter_map(|proposal| proposal.create));
+    proposals.extend(found);
     infer::admit(api, proposals, &added, provider);
 }
 
@@ -146,14 +140,12 @@ fn improved_proposal(
             |one| one.noun.clone(),
         ),
     };
-    if context.mapping.follows(Rule::NamedEnvelopes) {
-        unwrap_no_child(context.api, &mut found.structure.read);
-    }
+    unwrap_no_child(context.api, &mut found.structure.read);
     let paired = proposal(context.api, &found, known);
     // `with_paired` leaves out an invented `id`. Any other invented path makes the result worthless.
     let mut entry = found.entry();
     entry["id"].take();
-    if context.mapping.follows(Rule::KnownOutcomes) && gen_search::is_invented(&entry) {
+    if gen_search::is_invented(&entry) {
         return None;
     }
     let is_setter = |update: &usize| {
@@ -193,7 +185,7 @@ fn improved_proposal(
         .any(|one| Topic::IDENTITY.has_rule(&one.rule));
     let mut inner = found.structure.read.unwrap.iter().flatten().skip(1);
     let is_element = paired.read.is_some() && inner.any(|step| step == gen_search::tree::FIRST);
-    if is_guessed && is_element || keys::are_worse(context.mapping, &resource, before.as_ref()) {
+    if is_guessed && is_element || keys::are_worse(&resource, before.as_ref()) {
         return None;
     }
     let after = Score::of(&resource, &found.structure);

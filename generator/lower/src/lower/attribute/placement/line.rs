@@ -9,7 +9,6 @@ use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree_overrides::Listed;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{self, Field, Occurrence, projection, secrets};
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind};
 use crate::naming;
 use crate::openapi::{Api, Schema};
@@ -138,10 +137,8 @@ impl<'a> Line<'a> {
                 .cloned()
         };
         let [from, to] = self.interpretations(scope);
-        let allows_undocumented = scope.follows(Rule::StatedPlaces);
         let is_plausible = |path| !relocated::is_misspelled(api, shapes, path, self.name);
-        let is_trusted =
-            scope.overrides.is_open || allows_undocumented && from.get(1).is_some_and(is_plausible);
+        let is_trusted = scope.overrides.is_open || from.get(1).is_some_and(is_plausible);
         let is_observed = scope.is_always_read(self.name);
 
         let mut read = in_responses(&from);
@@ -157,9 +154,7 @@ impl<'a> Line<'a> {
         // A `from` with a single name only picks that property and moves nothing, unless requests have the attribute
         // under its own name.
         let mut usual = self.namesakes();
-        let keeps_argument = (allows_undocumented || is_unknown)
-            && in_requests(&from).is_none()
-            && in_requests(&usual).is_some();
+        let keeps_argument = in_requests(&from).is_none() && in_requests(&usual).is_some();
         let only_picks = to.is_empty() && !keeps_argument && read.as_ref() == from.first();
         if !only_picks && let Some(stated) = read.as_ref().or(sent.as_ref()) {
             usual.push(stated.clone());
@@ -174,7 +169,7 @@ impl<'a> Line<'a> {
                     .unwrap_or(stated.clone()),
             });
         }
-        self.is_assumed = is_unknown && is_trusted && (allows_undocumented || !is_observed);
+        self.is_assumed = is_unknown && is_trusted;
         (self.from, self.to) = (read, sent);
     }
 

@@ -7,7 +7,6 @@ use crate::lower::attribute::relocated::{Path, is_called};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::Field;
 use crate::lower::field::usage::Usage;
-use crate::mapping::version::Rule;
 use crate::model::{Fact, Reason};
 use crate::openapi::Api;
 
@@ -72,11 +71,10 @@ fn edits(
             let is_sent =
                 |other: &Origin| other.is_argument && other.places.sent.starts_with(picked);
             let is_restated = is_local && origin.places.read == *picked;
-            let keeps_argument = is_argument && (needs_origin || scope.follows(Rule::StatedPlaces));
             let is_listed = line
                 .listed(scope)
                 .is_some_and(|listed| listed.corrects_document);
-            is_restated || is_listed || keeps_argument && !origins.iter().any(is_sent)
+            is_restated || is_listed || is_argument && !origins.iter().any(is_sent)
         }
         (Some(_), Some(from)) if origin.is_argument && !is_argument => {
             origin.places.read == *from && needs_origin

@@ -5,7 +5,6 @@ use crate::infer;
 use crate::lexicon::secrets;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets::{is_masked, is_partly_masked};
-use crate::mapping::version::Rule;
 use crate::model::Kind;
 use crate::openapi::Schema;
 use crate::source::Tree;
@@ -13,7 +12,7 @@ use tfsdk_conventions::is_listed;
 
 /// Comes after the decision about removal, so that removing such a value still clears it.
 pub fn hide(facts: &Facts<'_>, decided: &mut Decided) {
-    if decided.sensitive || !facts.follows(Rule::DescribedSecrets) {
+    if decided.sensitive {
         return;
     }
     if facts.is_in_jwk && secrets::is_private_in_jwk(facts.name) || is_evident(facts) {

@@ -4,7 +4,6 @@ use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::{Rule, Version};
 use crate::model::{
     Attribute, Clear, Kind, Literal, PlanRule, Presence, Reason, Reset, Returned, Sent,
 };
@@ -20,7 +19,8 @@ pub struct Facts<'a> {
     pub kind: &'a Kind,
     pub updatable: Updatable,
     pub server_defaults: ServerDefaults,
-    pub version: Option<Version>,
+    /// Whether it is a member of a parameter, which has no stored value to reset.
+    pub is_parameter: bool,
     pub in_create: bool,
     pub in_update: bool,
     pub read_back: ReadBack,
@@ -49,10 +49,6 @@ pub struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    pub fn follows(&self, rule: Rule) -> bool {
-        self.version.is_some_and(|version| version.follows(rule))
-    }
-
     /// The facts that follow from `shapes` alone; the others are false or empty.
     pub fn of(
         api: &Api,
@@ -73,7 +69,7 @@ impl<'a> Facts<'a> {
             read_back: ReadBack::if_read(shapes.read.is_some()),
             required: false,
             required_in_update: false,
-            version: scope.version,
+            is_parameter: scope.is_parameter,
             masked: false,
             is_in_jwk: false,
             is_derived: false,

@@ -12,7 +12,6 @@ use crate::infer::{self, prose, server_fields};
 use crate::lower::field::secrets;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::Rule::{FieldsByEvidence, RemovalResets, VolatileNames};
 use crate::model::{Attribute, Clear, Fact, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::Schema;
 
@@ -92,10 +91,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.derived",
         "it is optional in requests, and responses mark it read-only",
-        |facts, _| {
-            (facts.is_derived && facts.follows(FieldsByEvidence))
-                .then_some(Presence::OptionalComputed)
-        },
+        |facts, _| facts.is_derived.then_some(Presence::OptionalComputed),
     ),
     rule(
         "presence.nullable",
@@ -140,7 +136,7 @@ const PLAN: &[Rule<PlanRule>] = &[
                 || facts.name == "version" && *facts.kind == Kind::Integer;
             let touched = facts.updatable == Updatable::Yes
                 && (server_fields::is_touched(facts.name, facts.schema, facts.kind)
-                    || facts.follows(VolatileNames) && is_lock_version);
+                    || is_lock_version);
             (chosen && touched).then_some(PlanRule::ChangesOnUpdate)
         },
     ),
@@ -161,7 +157,7 @@ const PLAN: &[Rule<PlanRule>] = &[
         |facts, _| {
             // The runtime keeps a link to the object itself, whatever its name.
             let is_free_form = matches!(facts.kind, Kind::Json | Kind::Dynamic | Kind::Map(_));
-            let is_volatile = (facts.name == "url" || is_free_form) && facts.follows(VolatileNames);
+            let is_volatile = facts.name == "url" || is_free_form;
             (server_fields::is_stable(facts.name) && !is_volatile)
                 .then_some(PlanRule::KeepsPriorValue)
         },
@@ -324,7 +320,7 @@ pub fn decide(facts: &Facts) -> Decided {
             .filter(|_| facts.required && presence == Presence::OptionalComputed),
         reasons,
     };
-    if facts.follows(RemovalResets) {
+    if !facts.is_parameter {
         removal::decide(facts, &mut decided);
     }
     described_secrets::hide(facts, &mut decided);

@@ -7,7 +7,6 @@ use crate::lexicon::values;
 use crate::lower::field::usage::ReadBack;
 use crate::lower::schema::values::literal;
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::Rule::{FieldsByEvidence, ResponseDefaults};
 use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned, Topic};
 use crate::source::Tree;
 
@@ -56,7 +55,7 @@ const REMOVAL: &[Rule<Removal>] = &[
         "the server derives it or adds the creator, so removing it lets the server choose again",
         |facts, _| {
             let is_filled = facts.is_derived || grants_creator(facts);
-            (is_filled && facts.follows(FieldsByEvidence)).then_some(Removal::Resets)
+            is_filled.then_some(Removal::Resets)
         },
     ),
     rule(
@@ -144,8 +143,7 @@ fn default(facts: &Facts) -> Option<Literal> {
 
 /// The default in the response's schema, if the request takes null, which may then mean "unchanged".
 fn response_default<'a>(facts: &Facts<'a>) -> Option<&'a Tree> {
-    let applies =
-        facts.follows(ResponseDefaults) && facts.schema.nullable && facts.kind.is_primitive();
+    let applies = facts.schema.nullable && facts.kind.is_primitive();
     facts
         .shapes
         .read

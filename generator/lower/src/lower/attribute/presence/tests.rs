@@ -78,7 +78,6 @@ fn model() -> (Provider, Vec<String>) {
     let inputs = Inputs {
         document: document.map_err(|_| ()).expect("a document"),
         fallback_name: "desk".to_owned(),
-        lock: crate::evolve::Lock::of_version(crate::mapping::version::Version::One),
         ..Inputs::default()
     };
     let mut sink = Sink::default();

@@ -84,9 +84,8 @@ fn add_member(table: &mut Table<'_>, mut member: Row, wrapper: &Row) {
     {
         create.required = false;
         // `Needed` marks an optional attribute that some request requires.
-        if table.site.notes_required_inputs {
-            member.note(Fact::Needed.rule(), "the optional wrapper requires it");
-        }
+
+        member.note(Fact::Needed.rule(), "the optional wrapper requires it");
     }
     // `Repeated` makes every update send the member, although it is unchanged.
     if member.sent.is_some() && member.field.bodies.update.is_some() {

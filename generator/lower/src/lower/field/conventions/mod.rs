@@ -86,8 +86,7 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
     table.into_fields()
 }
 
-/// The order matters: each convention sees the rows as the earlier ones have left them. Those under a condition belong
-/// to later mapping versions.
+/// The order matters: each convention sees the rows as the earlier ones have left them.
 fn pair_requests_with_responses(table: &mut Table<'_>) {
     references::schemas::correct(table);
     server_owned::withhold(table);

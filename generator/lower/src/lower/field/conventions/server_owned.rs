@@ -1,5 +1,5 @@
 //! Removes from requests the optional properties that only the server sets, by their well-known names. They are in the
-//! request schema only because responses share it. `server_values` finds more from mapping version 5 on.
+//! request schema only because responses share it. `server_values` finds more .
 //!
 //! | Property | Fact |
 //! | --- | --- |
@@ -57,7 +57,7 @@ pub(super) fn withhold(table: &mut Table<'_>) {
         let was_in_update = row.field.bodies.update.is_some();
         row.remove_from_requests(table.api);
         row.note(fact.rule(), because);
-        // From mapping version 5 on, the update sends the value as a fresh read has it, and not as the state has it.
+        // The update sends the value as a fresh read has it, and not as the state has it.
         if fact == Fact::Echoed && was_in_update && table.site.withholds_server_values {
             row.note(Fact::SentBack.rule(), super::server_values::SENT_BACK);
         }
@@ -101,21 +101,18 @@ impl Object {
                 return Some(RECORDS_CREATION);
             }
         }
-        // Mapping version 4 adds `self`, and audit values in nested objects and under more names.
-        let follows_version_4 = site.is_publishable;
-        if follows_version_4 {
-            if name == "self" && self.shares_schema && self.has_id {
-                return Some(server_owned("it is the object's own URL"));
-            }
-            // In another object, such as a filter, `created_by` may be a setting.
-            let is_stored_object = site.is_root || self.has_id;
-            let has_schema_of_response = row.is_inherited();
-            if is_stored_object
-                && has_schema_of_response
-                && let Some(evidence) = audit_field(name)
-            {
-                return Some(evidence);
-            }
+
+        if name == "self" && self.shares_schema && self.has_id {
+            return Some(server_owned("it is the object's own URL"));
+        }
+        // In another object, such as a filter, `created_by` may be a setting.
+        let is_stored_object = site.is_root || self.has_id;
+        let has_schema_of_response = row.is_inherited();
+        if is_stored_object
+            && has_schema_of_response
+            && let Some(evidence) = audit_field(name)
+        {
+            return Some(evidence);
         }
         has_only_read_only_members(api, row)
             .then_some(server_owned("all its properties are read-only"))

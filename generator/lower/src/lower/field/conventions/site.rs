@@ -1,5 +1,5 @@
-//! [`Site`] has what the conventions know of an object beside its schemas: where it is, which rules its mapping version
-//! has, and what the mapping says about its attributes.
+//! [`Site`] has what the conventions know of an object beside its schemas: where it is, and what
+//! the mapping says about its attributes.
 //!
 //! ```text
 //! attributes:                        at the root object:
@@ -21,20 +21,14 @@ pub struct Site<'a> {
     pub collections: &'a BTreeSet<String>,
     pub targets: &'a Targets,
 
-    // The rules of the mapping version. `mapping::version::Rule` describes each.
-    /// `PublishableNames`: an object that wraps all arguments is flattened.
+    // A resource that keeps Speakeasy's shape has none of these four.
+    /// Whether an object that wraps all arguments is flattened.
     pub flattens_wrapper: bool,
-    /// `FieldsByEvidence`: a convention may change the type of an attribute that would also work unchanged.
-    pub may_reshape: bool,
-    /// `PublishableAttributes`: references are named `x_id`, and audit values such as `created_by` are computed.
-    pub is_publishable: bool,
-    /// `ServerValues`: the server's values in a schema that requests share with responses are no arguments.
+    /// Whether the server's values in a schema that requests share with responses are no arguments.
     pub withholds_server_values: bool,
-    /// `KeyReferences`: a reference takes only the id or the natural key of its target.
+    /// Whether a reference takes only the id or the natural key of its target.
     pub reduces_references: bool,
-    /// `RequiredInputs`: an optional attribute that some request requires is marked as such.
-    pub notes_required_inputs: bool,
-    /// `ReadableValues`: a value of the server stays readable where an argument would hide it.
+    /// Whether a value of the server stays readable where an argument would hide it.
     pub shows_server_values: bool,
 
     /// The attributes that have an entry which turns off the conventions, or contain one that has.

@@ -8,7 +8,7 @@ use super::objects::Schemas;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lower::attribute::scope::Updatable;
-use crate::lower::attribute::{address, from_field, likely_secrets};
+use crate::lower::attribute::{address, from_field};
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::overrides::rules::Owner;
@@ -59,7 +59,7 @@ impl FollowUps<'_> {
             .map(|one| &one.schema)
             .or(listing.array.as_ref());
         let shapes = as_lists(api, (name, &entry.position), array, schemas);
-        let lowered = self.lower_list(name, &shapes, known, sink);
+        let lowered = self.lower_list(name, &shapes);
         let Some((lowered, members)) = lowered
             .as_ref()
             .and_then(|one| Some((one, one.kind.object()?)))
@@ -104,14 +104,8 @@ impl FollowUps<'_> {
         })
     }
 
-    /// Lowers the list with the settings that shape attributes, and reports the likely secrets that the `known` one lacks.
-    fn lower_list(
-        &self,
-        name: &str,
-        shapes: &Shapes,
-        known: Option<&Attribute>,
-        sink: &mut Sink,
-    ) -> Option<Attribute> {
+    /// Lowers the list with the settings that shape attributes.
+    fn lower_list(&self, name: &str, shapes: &Shapes) -> Option<Attribute> {
         let (subject, context) = (self.subject, self.subject.context);
         let updatable = shapes
             .update
@@ -123,25 +117,13 @@ impl FollowUps<'_> {
         let settings = (context.rules).of(Owner::Resource, &owners, shapes, subject.entry);
         settings.add_mentions(&mut scope);
         let scope = settings.correct(shapes, settings.reshape(shapes, scope), None);
-        scope.likely_secrets.take();
-        let list = from_field::lower(
+        from_field::lower(
             context.api,
             &Field::named(shapes, name),
             shapes,
             &scope,
             name,
-        )?;
-        settings.settle_secrets(
-            &AttributeMap::from_iter([(name.to_owned(), list.clone())]),
-            &scope,
-        );
-        let reported = known.and_then(|one| one.kind.object());
-        scope.likely_secrets.borrow_mut().retain(|(address, _)| {
-            let member = address.split_once('.').map_or("", |(_, member)| member);
-            reported.is_none_or(|all| all.find(member).is_none())
-        });
-        likely_secrets::report(&scope, (owners[0], owners[1]), subject.entry, sink);
-        Some(list)
+        )
     }
 
     /// Says which requests of the parent have the list, which was `known` as an attribute before.

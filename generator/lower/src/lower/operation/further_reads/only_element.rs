@@ -5,7 +5,6 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
 use crate::lower::context::Context;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::Rule;
 use crate::openapi::{Operation, Shape};
 use crate::source::Position;
 use tfsdk_conventions::PropertyPath;
@@ -30,16 +29,10 @@ pub fn report(
         "`unwrap` reads nothing if `{}` returns several elements: in a further read, `*` selects the only one",
         call.call()
     );
-    // A new warning would fail `--strict` for a released mapping.
-    let diagnostic = if context.mapping.follows(Rule::WiderQuestions) {
-        Diagnostic::warning(Code::MappingValue, message)
-    } else {
-        Diagnostic::note(Code::MappingValue, message)
-    };
     let help =
         "to read every element, end the path before `*`; to read the first, write `0` for `*`";
     sink.push(
-        diagnostic
+        Diagnostic::warning(Code::MappingValue, message)
             .at_value(&entry.position.child("unwrap"), "")
             .help(help),
     );

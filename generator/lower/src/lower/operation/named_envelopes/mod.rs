@@ -12,7 +12,6 @@ use crate::infer::{self, json_pointer};
 use crate::lower::context::Subject;
 use crate::lower::decided::{self, OperationKey, PropertyPaths};
 use crate::lower::field::secrets;
-use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{self, Fact};
 use crate::naming::{self, fold};
@@ -31,8 +30,7 @@ struct Envelope {
 /// Moves `bodies` into their envelopes. If one of them must keep its envelope as an attribute, all do.
 pub fn enter(subject: Subject<'_>, crud: &Crud<'_>, bodies: &mut Bodies<'_>) {
     let api = subject.context.api;
-    if !subject.context.mapping.follows(Rule::NamedEnvelopes) || subject.proposal.is(Fact::WholeSet)
-    {
+    if subject.proposal.is(Fact::WholeSet) {
         return;
     }
     let search = Search { api, subject, crud };

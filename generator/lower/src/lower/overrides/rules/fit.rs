@@ -17,8 +17,6 @@ use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent}
 pub struct Target {
     pub owner: Owner,
     pub around: Around,
-    /// Whether `type: set` fits every list.
-    pub is_strict: bool,
     /// Whether `rename`, `own` and `version` reach the passes that need them.
     pub is_followed: bool,
 }
@@ -75,7 +73,7 @@ pub fn keys<'r>(
         "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
         "type" if converts && attribute.kind.is_scalar() => true,
         "type" if rule.of.is_none() => attribute.is(Fact::MappedSchema),
-        "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
+        "type" if is_set_of_list(rule, attribute) => true,
         "type" if has_form && wire_form::convert(&mut attribute.clone(), rule) => true,
         "type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
         "read" => owner != Owner::Call,

@@ -5,7 +5,6 @@ use crate::lower::attribute::scope::Scope;
 use crate::lower::decided;
 use crate::mapping::AttributeMapping;
 use crate::mapping::Order;
-use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::source::Tree;
 use std::rc::Rc;
@@ -19,9 +18,6 @@ impl Settings<'_> {
                 let arguments = &mut Rc::make_mut(&mut scope.overrides).arguments;
                 arguments.extend(rule.literal_addresses().cloned());
             }
-        }
-        if !scope.follows(Rule::KeyReferences) {
-            return;
         }
         let overrides = Rc::make_mut(&mut scope.overrides);
         let mut settings = Vec::from_iter(self.entry.iter().flat_map(|entry| &entry.attributes));

@@ -16,9 +16,8 @@ use super::retype::Around;
 use super::{Entries, constraints, entry, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
-use crate::lower::attribute::scope::Scope;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine, version};
+use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine};
 use crate::model::{Attribute, AttributeMap, Kind, Provider, Reason};
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
@@ -94,9 +93,6 @@ impl Tracked<'_> {
 pub struct Rules<'a> {
     api: &'a Api,
     all: Vec<Tracked<'a>>,
-    /// Whether the mapping's version has [`version::Rule::CompleteRules`], which also warns of single keys without
-    /// effect.
-    is_strict: bool,
 }
 
 impl<'a> Rules<'a> {
@@ -109,7 +105,6 @@ impl<'a> Rules<'a> {
         Self {
             api,
             all: mapping.rules.iter().map(tracked).collect(),
-            is_strict: mapping.follows(version::Rule::CompleteRules),
         }
     }
 
@@ -137,7 +132,6 @@ impl<'a> Rules<'a> {
             entry,
             index: index::Index::new(&rules),
             rules,
-            is_strict: self.is_strict,
             is_followed: false,
             skipped: RefCell::default(),
             unshaped: RefCell::default(),
@@ -166,9 +160,7 @@ impl<'a> Rules<'a> {
             let (resource, attribute) = rule.selector.split_once(':').unwrap_or_default();
             let (key, what, help) = match reach.get() {
                 Reach::Effect => {
-                    if self.is_strict {
-                        tracked.report_keys(sink);
-                    }
+                    tracked.report_keys(sink);
                     continue;
                 }
                 Reach::Nothing => {
@@ -235,7 +227,6 @@ pub struct Settings<'a> {
     entry: Option<&'a ResourceMapping>,
     rules: Vec<&'a Tracked<'a>>,
     index: index::Index<'a>,
-    is_strict: bool,
     /// Whether later passes get [`Settings::completed`], so that keys such as `rename` take effect. True for resources.
     pub is_followed: bool,
     /// A message for each key that does not fit an attribute which its rule names without a wildcard.
@@ -284,21 +275,6 @@ impl Settings<'_> {
         reasons
             .chain(skipped.map(|because| crate::infer::reason("mapping.rule_skipped", because)))
             .collect()
-    }
-
-    /// Drops the likely-secret notes for attributes that the mapping decides, or whose parent it hides.
-    pub fn settle_secrets(&self, attributes: &AttributeMap, scope: &Scope) {
-        let mut likely = scope.likely_secrets.borrow_mut();
-        if likely.is_empty() {
-            return;
-        }
-        for (address, entry) in self.entries(attributes) {
-            let hides = entry.ignore || entry.sensitive == Some(true);
-            likely.retain(|(secret, _)| match *secret == address {
-                true => !hides && entry.sensitive.is_none(),
-                false => !(hides && is_inside(secret, &address)),
-            });
-        }
     }
 
     /// The addresses that a rule matches, that have an entry, or that contain an attribute with one.
@@ -427,7 +403,6 @@ impl Settings<'_> {
         let target = fit::Target {
             owner: self.owner,
             around,
-            is_strict: self.is_strict,
             is_followed: self.is_followed,
         };
         let layers = |outcome: Option<&Attribute>| -> Vec<(&Rule, Vec<&str>)> {
@@ -438,8 +413,7 @@ impl Settings<'_> {
                 keys.retain(|key| match *key {
                     "ignore" => !one.rule.settings.ignore,
                     "type" => {
-                        !self.has_entry_inside(address)
-                            || self.is_strict && fit::keeps_elements(&one.rule.settings)
+                        !self.has_entry_inside(address) || fit::keeps_elements(&one.rule.settings)
                     }
                     _ => true,
                 });
@@ -460,7 +434,7 @@ impl Settings<'_> {
         {
             combined = combine(own, &layers(Some(&second)));
         }
-        if self.is_strict && self.owner == Owner::Resource {
+        if self.owner == Owner::Resource {
             self.note_skipped(address, &layers(Some(&second)));
             if let Some(entry) = &mut combined {
                 fit::relax_set(entry, attribute);

@@ -4,10 +4,9 @@
 //! | --- | --- |
 //! | Is in the lock | What it sent before. Up to 0.1.6, that was this very text |
 //! | Is written in the mapping | The variable's value in place of `{tenant}` |
-//! | Is the document's name of a scope | This very text, except under mapping version 6 |
+//! | Is the document's name of a scope | This very text |
 
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
@@ -17,7 +16,7 @@ pub fn decide(provider: &mut Provider, mapping: &Mapping, locked: Option<&Provid
         Some(locked) if locked.token_templates().any(|other| other == *text) => {
             locked.extensions.literal_braces.contains(*text)
         }
-        _ => !is_written(mapping, text) && !fills_documented(mapping),
+        _ => !is_written(mapping, text),
     };
     let literal = BTreeSet::from_iter(provider.token_templates().filter(is_literal).cloned());
     provider.extensions.literal_braces = literal;
@@ -30,8 +29,4 @@ fn is_written(mapping: &Mapping, text: &String) -> bool {
             .chain(entry.fields.values())
             .any(|written| written == text)
     })
-}
-
-fn fills_documented(mapping: &Mapping) -> bool {
-    mapping.follows(Rule::ConfirmedWrites) && !mapping.follows(Rule::WrittenPlaceholders)
 }

@@ -2,27 +2,17 @@
 //!
 //! ```text
 //! oauth: {flow: client_credentials, token_url: /token, fields: {audience: api}}
-//!
-//! from version 7 on    `client_id` gets the audience
-//! before               `client_id` keeps the document's flow, and a second credential `oauth_client_id` gets it
 //! ```
+//!
+//! The document's `client_id` then gets the audience, and there is no second credential.
 
 use super::Way;
-use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::mapping::version::Rule;
-use crate::mapping::{AuthMapping, Mapping};
+use crate::mapping::AuthMapping;
 use crate::model::Authentication;
 use crate::openapi::Api;
-use tfsdk_conventions::suggestion::Suggestion;
 
-/// Removes from `ways` those of the document that the entry replaces, or else says how to replace them.
-pub fn give_way(
-    api: &Api,
-    mapping: &Mapping,
-    (key, entry): (&str, &AuthMapping),
-    ways: &mut Vec<Way>,
-    sink: &mut Sink,
-) {
+/// Removes from `ways` those of the document that the entry replaces.
+pub fn give_way(api: &Api, entry: &AuthMapping, ways: &mut Vec<Way>) {
     let Some(flow) = entry.flow.filter(|_| entry.scheme.is_none()) else {
         return;
     };
@@ -35,18 +25,5 @@ pub fn give_way(
             matches!(&way.authentication, Authentication::Granted(grant) if grant.flow == flow);
         way.entry.is_none() && has_flow && !is_elsewhere
     };
-    if mapping.follows(Rule::NamedLogins) {
-        return ways.retain(|way| !is_replaced(way));
-    }
-    if let Some(way) = ways.iter().find(|way| is_replaced(way))
-        && let Some(scheme) = way.schemes.first()
-    {
-        let message = format!(
-            "`{key}` adds a second credential, and `{}` keeps the flow of the security scheme `{scheme}`",
-            way.authentication.name()
-        );
-        let line = Suggestion::at(["provider", "auth", key]).set("scheme", scheme.as_str());
-        let note = Diagnostic::note(Code::MappingValue, message).at(&entry.position, "");
-        sink.push(note.help(format!("to correct that flow instead, write {line}")));
-    }
+    ways.retain(|way| !is_replaced(way));
 }

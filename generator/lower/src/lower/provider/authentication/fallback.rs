@@ -6,7 +6,6 @@
 //! | A scheme that it lacked when the lock was written | The same, since users may have set them |
 
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{Authentication, Provider, Source};
 use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
@@ -16,7 +15,7 @@ pub fn add(api: &Api, mapping: &Mapping, provider: &mut Provider, locked: Option
     let stated = &mapping.provider;
     let is_decided =
         !stated.auth.is_empty() || stated.hooks.before_request || mapping.beside().is_some();
-    if is_decided || !mapping.follows(Rule::FallbackCredentials) {
+    if is_decided {
         return;
     }
     let is_locked = locked.is_some_and(|locked| locked.extensions.fallback_credentials);

@@ -109,7 +109,7 @@ fn reserved_names(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<Stri
     reserved.extend(mapping.provider.hooks.arguments.keys().cloned());
     for (name, scheme) in &api.security_schemes {
         let names: &[&str] = match scheme {
-            _ if mechanism::infers_digest(api, mapping, name) => &DIGEST,
+            _ if mechanism::infers_digest(api, name) => &DIGEST,
             _ if mechanism::inferred_discovery(api, mapping, name).is_some() => &DISCOVERY,
             SecurityScheme::Bearer => &["token"],
             SecurityScheme::Basic => &["username", "password"],

@@ -26,7 +26,6 @@ struct Entry<'a> {
     stated: &'a AuthMapping,
     /// Attributes that other ways have.
     taken: &'a BTreeSet<String>,
-    locked: &'a [Authentication],
 }
 
 /// One method of an entry.
@@ -60,7 +59,7 @@ pub fn ways(
     mapping: &Mapping,
     names: &Names,
     key: &str,
-    (taken, locked): (&BTreeSet<String>, &[Authentication]),
+    taken: &BTreeSet<String>,
     sink: &mut Sink,
 ) -> Vec<Way> {
     let stated = &mapping.provider.auth[key];
@@ -71,7 +70,6 @@ pub fn ways(
         key,
         stated,
         taken,
-        locked,
     };
     let scheme = match &stated.scheme {
         None => None,

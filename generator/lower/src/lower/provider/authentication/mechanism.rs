@@ -1,12 +1,11 @@
 //! Which schemes the provider handles beyond their type, and which it leaves to the `before_request` hook.
 
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
 
 /// Whether `scheme` is digest authentication without an entry in the mapping.
-pub fn infers_digest(api: &Api, mapping: &Mapping, scheme: &str) -> bool {
-    mapping.follows(Rule::SchemeMechanisms) && api.mechanism(scheme) == Some(Mechanism::Digest)
+pub fn infers_digest(api: &Api, scheme: &str) -> bool {
+    api.mechanism(scheme) == Some(Mechanism::Digest)
 }
 
 /// The discovery URL for client credentials that `scheme` gets without an entry in the mapping. `None` if the document
@@ -17,7 +16,7 @@ pub fn inferred_discovery(api: &Api, mapping: &Mapping, scheme: &str) -> Option<
     let has_flow = schemes.any(|one| matches!(one, SecurityScheme::OAuth(all) if !all.is_empty()))
         || entries
             .any(|one| one.flow.is_some() || one.discovery_url.is_some() || one.private_key_jwt);
-    discovery_url(api, scheme).filter(|_| !has_flow && mapping.follows(Rule::SchemeMechanisms))
+    discovery_url(api, scheme).filter(|_| !has_flow)
 }
 
 pub fn discovery_url(api: &Api, scheme: &str) -> Option<String> {
@@ -36,9 +35,9 @@ pub fn has_entry(mapping: &Mapping, scheme: &str) -> bool {
 pub fn is_left_to_hook(api: &Api, mapping: &Mapping, scheme: &str) -> bool {
     let has_hook = mapping.provider.hooks.before_request;
     let is_unsupported = match api.mechanism(scheme) {
-        Some(Mechanism::SigV4) => has_hook || mapping.follows(Rule::SchemeMechanisms),
+        Some(Mechanism::SigV4) => true,
         Some(Mechanism::Signature(_)) => has_hook,
-        _ if infers_digest(api, mapping, scheme) => false,
+        _ if infers_digest(api, scheme) => false,
         _ => {
             has_hook
                 && matches!(

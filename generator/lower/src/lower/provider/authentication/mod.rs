@@ -29,7 +29,6 @@ mod unmet;
 use self::scheme::Names;
 use crate::diagnostic::Sink;
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{Authentication, SchemeExtension, Source};
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
@@ -90,7 +89,7 @@ pub fn lower(
         }
     }
     for (key, entry) in entries {
-        documented_flows::give_way(api, mapping, (key, entry), &mut ways, sink);
+        documented_flows::give_way(api, entry, &mut ways);
         let taken = ways.iter().flat_map(|way: &Way| {
             let attributes = way.authentication.attributes().into_iter();
             attributes.take(2).map(str::to_owned)
@@ -100,14 +99,7 @@ pub fn lower(
             Some(scheme) => names.of(api, &scheme.value),
             None => names.clone(),
         };
-        ways.extend(mapped::ways(
-            api,
-            mapping,
-            &names,
-            key,
-            (&taken, locked),
-            sink,
-        ));
+        ways.extend(mapped::ways(api, mapping, &names, key, &taken, sink));
     }
     ways.sort_by_cached_key(|way| {
         let position = locked
@@ -165,8 +157,5 @@ fn is_only_for_login(api: &Api, mapping: &Mapping, name: &String) -> bool {
     let logins = mapped::login_operations(api, mapping);
     let users = Vec::from_iter(api.operations.iter().filter(|one| has_it(&one.security)));
     let is_login = |user: &&Operation| logins.iter().any(|login| std::ptr::eq(*login, *user));
-    mapping.follows(Rule::NamedLogins)
-        && !has_it(&api.security)
-        && !users.is_empty()
-        && users.iter().all(is_login)
+    !has_it(&api.security) && !users.is_empty() && users.iter().all(is_login)
 }

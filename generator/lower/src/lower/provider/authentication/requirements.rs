@@ -2,7 +2,6 @@
 
 use super::{Way, everywhere, mechanism, token_format};
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
 use crate::model::{Authentication, SchemeExtension, Source};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,8 +30,7 @@ impl Access {
             **scheme == SecurityScheme::Certificate
                 || mechanism::is_left_to_hook(api, mapping, name)
         });
-        let described = ways.iter().filter(|_| mapping.follows(Rule::TokenFormats));
-        let formats = described.filter_map(|way| {
+        let formats = ways.iter().filter_map(|way| {
             Some((
                 way.authentication.name().to_owned(),
                 token_format::of(api, way)?,

@@ -32,7 +32,7 @@ impl Names {
             host: String::new(),
             keys: keys::attributes(api, mapping, provider, locked),
             basic: schemes.any(|(name, scheme)| {
-                *scheme == SecurityScheme::Basic || mechanism::infers_digest(api, mapping, name)
+                *scheme == SecurityScheme::Basic || mechanism::infers_digest(api, name)
             }),
         }
     }
@@ -117,7 +117,7 @@ pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
 
 /// The way that digest authentication or OpenID Connect discovery adds to those of the scheme `name`.
 pub fn extended(api: &Api, mapping: &Mapping, names: &Names, name: &str) -> Option<Way> {
-    if mechanism::infers_digest(api, mapping, name) {
+    if mechanism::infers_digest(api, name) {
         let mut schemes = api.security_schemes.values();
         let roles = match schemes.any(|scheme| *scheme == SecurityScheme::Basic) {
             true => ["digest_username", "digest_password"],

@@ -18,7 +18,7 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     for (name, scheme) in &api.security_schemes {
         let is_covered = mapping.provider.hooks.before_request
             || mechanism::has_entry(mapping, name)
-            || mechanism::infers_digest(api, mapping, name)
+            || mechanism::infers_digest(api, name)
             // A token cannot replace a signature.
             || is_replaced && api.mechanism(name) != Some(Mechanism::SigV4);
         if let Some(warning) = unsupported(api, mapping, name, scheme).filter(|_| !is_covered) {
@@ -45,13 +45,6 @@ fn unsupported(
     let hook = Suggestion::at(["provider"]).set("hooks", Value::list(["before_request"]));
     let entry = |key: &str| Suggestion::at(["provider", "auth", key]).set("scheme", name);
     let (problem, help) = match (api.mechanism(name), scheme) {
-        (Some(Mechanism::Digest), _) => (
-            "is not inferred under mapping version 1".to_owned(),
-            format!(
-                "add {}, or raise the mapping's `version`",
-                entry("account").set("digest", true)
-            ),
-        ),
         (Some(Mechanism::SigV4), _) => (
             "is not supported: it is AWS Signature Version 4, not an API key".to_owned(),
             format!(

@@ -8,9 +8,9 @@ mod secrets;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
+use crate::lower::attribute::max_depth;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{likely_secrets, max_depth};
 use crate::lower::body::{envelope, shared_envelope};
 use crate::lower::context::{Context, Subject};
 
@@ -55,8 +55,6 @@ pub fn lower(
     let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
     tree.prune_resource(name, Some(entry), sink)?;
     secrets::inherit(subject, &parent, &element.key.value, &mut tree.attributes);
-    settings.settle_secrets(&tree.attributes, &tree.scope);
-    likely_secrets::report(&tree.scope, (name, name), Some(entry), sink);
     max_depth::report(&tree.scope, &tree.attributes, name, Some(entry), sink);
     let mut resource = parent.bind(subject, element, tree.attributes, sink)?;
     settings.apply(&mut resource.attributes, sink);

@@ -20,7 +20,6 @@ use crate::lower::operation::crud::Crud;
 use crate::lower::operation::{pagination, request, stated_arguments};
 use crate::lower::resource;
 use crate::mapping::OperationMapping;
-use crate::mapping::version::Rule;
 use crate::model::{self, AttributeMap, Body, OnDestroy, Operations, Presence, Reason, Resource};
 use crate::openapi::{Method, Operation};
 
@@ -111,9 +110,6 @@ impl<'a> Binder<'a> {
     /// Fills a parameter of the update or the delete from the attribute whose name the mapping has written.
     fn bind_written(&self, operations: &mut Operations, attributes: &AttributeMap) {
         let Self { subject, crud, .. } = *self;
-        if !subject.context.mapping.follows(Rule::WrittenPlaceholders) {
-            return;
-        }
         let writes = [
             (
                 crud.update.zip(subject.step(|entry| &entry.update)),

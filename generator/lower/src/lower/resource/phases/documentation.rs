@@ -5,7 +5,6 @@ use crate::lower::context::Subject;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::schema::description;
-use crate::mapping::version::Rule;
 use crate::model::Resource;
 
 /// A shorter description is only a title, such as "A pet".
@@ -17,11 +16,11 @@ pub fn add(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>, resource:
 }
 
 fn describe(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>) -> String {
-    let (api, mapping) = (subject.context.api, subject.context.mapping);
+    let api = subject.context.api;
     let object = api.schema(&bodies.position);
     let is_only_a_title = object.description.split(' ').count() < FEWEST_WORDS;
-    let of_tag = (is_only_a_title && mapping.follows(Rule::PublishableAttributes))
-        .then(|| description::of_tag(api, crud.create, &subject.proposal.name));
+    let of_tag =
+        is_only_a_title.then(|| description::of_tag(api, crud.create, &subject.proposal.name));
     let with_title = |text: String| match object.description.trim() {
         "" => text,
         title => format!("{title}\n\n{text}"),

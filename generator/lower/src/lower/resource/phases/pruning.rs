@@ -13,7 +13,6 @@ use crate::lower::decided::{self, Aspect};
 use crate::lower::field::conventions::noise::{self, names_other_object};
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::relations;
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Fact, IfMatch, Kind, PlanRule, Presence, Reason, Resource, Sign, Topic,
 };
@@ -40,9 +39,6 @@ struct Pruning<'a> {
 /// Runs last, so that the data source gets finished attributes.
 pub fn apply(subject: Subject<'_>, settings: &Settings<'_>, resource: &mut Resource) {
     let context = subject.context;
-    if !context.mapping.follows(Rule::QuietPlans) {
-        return;
-    }
     keep_facts_of_creation(&subject.proposal.noun, &mut resource.attributes);
     let mut pruning = Pruning {
         names: [&subject.proposal.name, &subject.proposal.noun],

@@ -40,8 +40,7 @@ pub fn read_back(table: &mut Table<'_>) {
         // The value is in the response property of the same name, or else in a sibling with the same stem.
         if let Some(steps) = wanted.path_in(api, &original) {
             read_from_itself(table, at, &wanted, steps);
-            // The row now has only the id. Where the mapping's version has `ReadableValues`, a computed attribute may
-            // keep the rest of the object.
+            // The row now has only the id. A computed attribute may keep the rest of the object.
             if table.site.shows_server_values {
                 readable::keep_object(table, &original);
             }
@@ -98,7 +97,7 @@ fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps
     let reads_id = steps
         .last()
         .is_some_and(|key| id::OF_REFERENCES.contains(&key.as_str()));
-    // A name such as `rack_id` already says so. A list such as `editors` keeps its name in every released version.
+    // A name such as `rack_id` already says so. A list such as `editors` keeps its name .
     if reads_id && !wanted.name.names_key() && !wanted.is_list {
         name_as_id(table, at);
     }
@@ -116,7 +115,6 @@ fn read_from_sibling(table: &mut Table<'_>, at: usize, source: Source) {
 }
 
 /// In a recursive schema, the `parent` inside `parent` is no wrapper: `parent.parent.parent.id` becomes `parent.id`.
-/// Mapping versions before 5 (`reduces_references`) keep the long path, because released behaviour is frozen.
 fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) -> Vec<String> {
     if table.site.reduces_references
         && let Some(property) = source.read_at.last()
@@ -127,14 +125,13 @@ fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) ->
     steps
 }
 
-/// `rack` becomes `rack_id` from mapping version 4 on (`is_publishable`), unless the mapping or a path parameter has
-/// either name.
+/// `rack` becomes `rack_id` , unless the mapping or a path parameter has either name.
 fn name_as_id(table: &mut Table<'_>, at: usize) {
     let (row, site) = (&table.rows[at], table.site);
     let name = references::single_id_name(&row.name);
     let is_parameter =
         site.parameters.item.contains(&row.name) || site.parameters.item.contains(&name);
-    if site.is_publishable && !table.has_entry(row) && !table.is_taken(&name) && !is_parameter {
+    if !table.has_entry(row) && !table.is_taken(&name) && !is_parameter {
         table.rows[at].name = name;
     }
 }

@@ -6,9 +6,6 @@
 //! | [`preferred_key`] | Nothing | The update takes only the id, and the value is inside a list or a map |
 //! | [`prefer_bare_ids`] | The object with an id of the same type | Every request takes the id or one kind of object |
 //!
-//! Released mapping versions are frozen, so each wider rule has its own condition: `may_reshape` holds from version 3
-//! on, and [`prefer_bare_ids`] is called from version 4 on.
-//!
 //! The `branches` of a union are its variants that are objects, and its `wholes` the others.
 
 use super::leaves::{change_leaves, inner, leaf};
@@ -21,7 +18,7 @@ use std::rc::Rc;
 
 /// The schema of the id in the union that is `sent`, if requests should have only that.
 pub fn preferred_key(table: &Table<'_>, row: &Row, sent: &Schema) -> Option<Rc<Schema>> {
-    let (api, may_reshape) = (table.api, table.site.may_reshape);
+    let api = table.api;
     let choice = sent.choice()?;
     let key = api.schema(only_non_object(sent)?);
     if !shape::is_key(&key) || choice.branches.is_empty() {
@@ -32,15 +29,12 @@ pub fn preferred_key(table: &Table<'_>, row: &Row, sent: &Schema) -> Option<Rc<S
         update.is_some_and(|update| leaf(api, &api.schema(&update.schema)).shape == key.shape);
     let is_preferred = match &row.read {
         Some(read) => {
-            let is_object_redundant = may_reshape && only_requires_id(&choice.properties);
+            let is_object_redundant = only_requires_id(&choice.properties);
             is_object_with_id(api, &leaf(api, read))
                 && (update_takes_only_key || is_object_redundant)
         }
-        None => {
-            let may_narrow = may_reshape || key.format == "uuid";
-            // Outside a collection, the id's variant is already a usable attribute.
-            update_takes_only_key && is_collection(api, row) && may_narrow
-        }
+        // Outside a collection, the id's variant is already a usable attribute.
+        None => update_takes_only_key && is_collection(api, row),
     };
     is_preferred.then_some(key)
 }

@@ -34,16 +34,14 @@ use crate::openapi::{Api, Schema};
 pub fn collapse(table: &mut Table<'_>) {
     let (api, site) = (table.api, table.site);
     for at in table.select(|row| row.sent.is_some() && !table.has_entry(row)) {
-        let mut style = Style::Plain;
-        // `is_publishable` holds from mapping version 4 on. "An id or the object" then becomes the id. And if a field
-        // is named after another type of object, such as `team`, it is a reference even with an optional name or link.
-        if site.is_publishable {
-            id_or_object::prefer_bare_ids(api, &mut table.rows[at]);
-            let noun = naming::singular(&table.rows[at].name);
-            if noise::names_other_object(site.collections, &noun) {
-                style = Style::Described;
-            }
-        }
+        id_or_object::prefer_bare_ids(api, &mut table.rows[at]);
+        // A field that is named after another type of object, such as `team`, is a reference even with an optional
+        // name or link.
+        let noun = naming::singular(&table.rows[at].name);
+        let style = match noise::names_other_object(site.collections, &noun) {
+            true => Style::Described,
+            false => Style::Plain,
+        };
         let row = &table.rows[at];
         let Some(reference) = Reference::of(api, row, style) else {
             continue;

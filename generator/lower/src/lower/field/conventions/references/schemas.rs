@@ -43,17 +43,14 @@ pub fn correct(table: &mut Table<'_>) {
 fn needs_read_only_keys(table: &Table<'_>, object: &Schema) -> bool {
     let required = |name| object.property(name).filter(|property| property.required);
     // Nothing of such an object could be set but its id, although requests must have the `type` too.
-    let (Some(_), Some(type_property)) = (required("id"), required("type")) else {
+    if required("id").is_none() || required("type").is_none() {
         return false;
-    };
+    }
     let mut others = object
         .properties()
         .iter()
         .filter(|property| property.name != "id");
-    let is_type_constant = table.api.schema(&type_property.schema).values.len() == 1;
-    // A `type` with several values becomes a new argument, which mapping versions before 3 do not allow (`may_reshape`).
     others.all(|property| shape::is_read_only(table.api, property))
-        && (is_type_constant || table.site.may_reshape)
 }
 
 fn make_keys_writable(api: &Api, row: &mut Row) {
@@ -89,7 +86,7 @@ fn is_string_id(table: &Table<'_>, row: &Row) -> bool {
     if returned.shape != Shape::String {
         return false;
     }
-    // No integer is a UUID, so the request's schema is wrong. Weaker evidence counts only from mapping version 3 on.
+    // No integer is a UUID, so the request's schema is wrong.
     if returned.format == "uuid" {
         return true;
     }
@@ -99,7 +96,7 @@ fn is_string_id(table: &Table<'_>, row: &Row) -> bool {
         .chain(sent.description.split([' ', '.', ',']));
     let is_called_id =
         words.any(|word| word.eq_ignore_ascii_case("id") || word.eq_ignore_ascii_case("ids"));
-    table.site.may_reshape && (is_expandable || is_called_id)
+    is_expandable || is_called_id
 }
 
 fn accept_strings(api: &Api, row: &mut Row) {

@@ -3,9 +3,7 @@
 use super::super::mechanism;
 use super::{Entry, Lowered};
 use crate::infer::{json_pointer, login};
-use crate::lower::reference::lookup::is_called;
 use crate::mapping::Variables;
-use crate::mapping::version::Rule;
 use crate::model::{Authentication, Discovery, Flow, SchemeExtension};
 use crate::openapi::Operation;
 
@@ -16,14 +14,6 @@ impl Entry<'_> {
             Authentication::Basic { .. } => extension.digest = self.is_digest(),
             Authentication::Granted(_) if way.login.is_some() => {
                 extension.login.clone_from(&way.login)
-            }
-            Authentication::Granted(grant) if grant.flow == Flow::Login => {
-                let mut operations = self.api.operations.iter();
-                let call = self.stated.call.as_ref();
-                let operation =
-                    call.and_then(|call| operations.find(|one| is_called(&call.value, one)));
-                extension.basic_login = operation.is_some_and(|one| self.takes_basic(one));
-                extension.login_body = self.login_body().cloned();
             }
             Authentication::Granted(grant) if grant.address.is_some() => {
                 extension.discovery = self.discovery_url().map(|url| Discovery {
@@ -43,8 +33,8 @@ impl Entry<'_> {
         login.steps.last()?.body.as_ref()
     }
 
-    /// The place of the login's property `name`. `user.name` is a property path if the document has that path and the
-    /// lock does not send that very name, and from version 6 on unless the document has that name. A form has no nested objects.
+    /// The place of the login's property `name`. `user.name` is a property path, unless the document has
+    /// that very name. A form has no nested objects.
     pub(super) fn login_property(&self, login: Option<&Operation>, name: &str) -> String {
         let body = login.and_then(Operation::body);
         if !name.contains('.') || name.starts_with('/') || body.is_some_and(|media| media.is_form())
@@ -57,28 +47,11 @@ impl Entry<'_> {
                 .is_some_and(|schema| json_pointer::schema_at(self.api, schema, pointer).is_some())
         };
         let nested = json_pointer::of(&Vec::from_iter(name.split('.')));
-        let is_documented_path = has(&nested) && !self.is_locked_property(name);
-        let is_path = is_documented_path || self.mapping.follows(Rule::ConfirmedWrites);
-        if is_path && !has(&json_pointer::of(&[name])) {
+        if !has(&json_pointer::of(&[name])) {
             nested
         } else {
             name.to_owned()
         }
-    }
-
-    fn is_locked_property(&self, name: &str) -> bool {
-        self.locked.iter().any(|scheme| {
-            let Authentication::Granted(grant) = scheme else {
-                return false;
-            };
-            let credentials = grant
-                .names
-                .iter()
-                .flat_map(|names| [&names.username, &names.password]);
-            credentials
-                .chain(grant.fields.keys())
-                .any(|locked| locked == name)
-        })
     }
 
     /// Whether the login `operation` takes its credentials by basic authentication. `names` states that the body has them.
@@ -91,7 +64,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn is_digest(&self) -> bool {
-        let infers = |scheme| mechanism::infers_digest(self.api, self.mapping, scheme);
+        let infers = |scheme| mechanism::infers_digest(self.api, scheme);
         let inferred = self.scheme().is_some_and(infers) && self.stated.flow.is_none();
         self.stated.digest || inferred && !self.is_plain_token()
     }
@@ -105,9 +78,7 @@ impl Entry<'_> {
     /// Client credentials, where neither the entry nor its scheme names a flow but one is needed.
     pub(super) fn implied_flow(&self) -> Option<Flow> {
         let stated = self.stated.discovery_url.is_some() || self.stated.private_key_jwt;
-        let inferred = self.mapping.follows(Rule::SchemeMechanisms)
-            && self.discovery_url().is_some()
-            && !self.is_plain_token();
+        let inferred = self.discovery_url().is_some() && !self.is_plain_token();
         (stated || inferred).then_some(Flow::ClientCredentials)
     }
 

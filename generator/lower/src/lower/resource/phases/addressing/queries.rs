@@ -4,7 +4,6 @@ use super::Addressing;
 use crate::infer::evidence::fields;
 use crate::infer::evidence::values::Values;
 use crate::lower::operation::{keys, parameter, placed_values};
-use crate::mapping::version::Rule;
 use crate::model::{self, Argument, AttributeMap, Body, IfMatch, Resource, Sent};
 use crate::openapi::{Location, Operation};
 
@@ -61,13 +60,7 @@ impl Addressing<'_> {
         let IfMatch::Field(name) = operations.update.as_ref()?.if_match.as_ref()? else {
             return None;
         };
-        let is_new = keys::are_inferred(self.subject, keys::UPDATE)
-            || self
-                .subject
-                .context
-                .mapping
-                .follows(Rule::OperationsByEvidence);
-        let declared = fields::in_query(self.crud.delete.filter(|_| is_new)?);
+        let declared = fields::in_query(self.crud.delete?);
         let parameter = declared.get(&attributes.get(name)?.wire)?.to_owned();
         let query = &mut operations.delete.as_mut()?.query;
         query

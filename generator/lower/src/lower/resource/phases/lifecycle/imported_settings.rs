@@ -6,7 +6,6 @@ use crate::lower::context::Subject;
 use crate::lower::decided::{self, Aspect};
 use crate::lower::operation::crud::Crud;
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Kind, PlanRule, Presence, Reset, Resource, Returned,
     Sent, Topic,
@@ -22,10 +21,7 @@ pub fn keep(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
             || crud
                 .update
                 .is_some_and(|update| std::ptr::eq(update, crud.create)));
-    if mapping.follows(Rule::ImportedSettings)
-        && mapping.defaults.server_defaults != ServerDefaults::Never
-        && is_singleton
-    {
+    if mapping.defaults.server_defaults != ServerDefaults::Never && is_singleton {
         let mut updates = resource.operations.update.iter();
         let is_partial = updates.any(|update| !update.sends_full_object());
         keep_members(&mut resource.attributes, "", is_partial);

@@ -7,14 +7,10 @@ use crate::lower::decided;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Presence, Returned};
 use tfsdk_conventions::suggestion::Suggestion;
 
 pub fn merge(subject: Subject<'_>, shapes: &Shapes, attributes: &mut AttributeMap) {
-    if !subject.context.mapping.follows(Rule::SingleAttributes) {
-        return;
-    }
     for copy_name in Vec::from_iter(attributes.keys().cloned()) {
         let Some((section, name)) = copy_name.split_once('_') else {
             continue;

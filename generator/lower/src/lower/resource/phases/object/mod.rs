@@ -15,7 +15,6 @@ use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::resource::link;
-use crate::mapping::version::Rule;
 
 pub struct Object<'a> {
     pub bodies: Bodies<'a>,
@@ -46,7 +45,6 @@ pub fn lower<'a>(
 /// Whether the create's response is the parent, of which the resource keeps nothing.
 pub fn returns_parent(subject: Subject<'_>, crud: &Crud<'_>) -> bool {
     let entry = subject.step(|entry| &entry.create);
-    subject.context.mapping.follows(Rule::OwnResponses)
-        && !decided::in_operation(entry, &[OperationKey::Unwrap])
+    !decided::in_operation(entry, &[OperationKey::Unwrap])
         && parent_response::returns_parent(subject.context.api, crud.create, crud.reading.call)
 }

@@ -4,9 +4,7 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
 use crate::lower::attribute::scope::Updatable;
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{
-    likely_secrets, max_depth, noise, settings::leave_defaults_to_server,
-};
+use crate::lower::attribute::{max_depth, noise, settings::leave_defaults_to_server};
 use crate::lower::context::Subject;
 use crate::lower::field::conventions::PathParameters;
 use crate::lower::identity::parent_name;
@@ -77,7 +75,7 @@ impl<'a> Root<'a> {
         max_depth::report(&scope, &attributes, name, type_entry, sink);
         let named = settings.named(&attributes);
         let supplied = bodies.named_parts(&attributes);
-        reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
+        reasons.extend(noise::leave_out(&mut attributes, &|address| {
             named.contains(address) || supplied.contains(address)
         }));
         let is_setting = proposal.form != Form::Item
@@ -89,8 +87,6 @@ impl<'a> Root<'a> {
         }
         bodies.adjust(&mut attributes);
         super::json_api_copies::merge(subject, &bodies.shapes, &mut attributes);
-        settings.settle_secrets(&attributes, &scope);
-        likely_secrets::report(&scope, (name, entry), type_entry, sink);
         if attributes.is_empty() {
             return Err("its schemas declare no properties".to_owned());
         }

@@ -10,9 +10,9 @@ use crate::openapi::Operation;
 
 /// Adds the arguments, and makes the delete send its body from the state.
 pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
-    let (api, mapping) = (subject.context.api, subject.context.mapping);
+    let api = subject.context.api;
     let body = delete
-        .filter(|delete| extensions::is_speakeasy_entity(api, mapping, delete))
+        .filter(|delete| extensions::is_speakeasy_entity(api, delete))
         .and_then(|delete| delete.body()?.schema.as_ref());
     let (Some(body), Some(call)) = (body, &mut resource.operations.delete) else {
         return;

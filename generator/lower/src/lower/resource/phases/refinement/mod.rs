@@ -16,7 +16,6 @@ use crate::lower::identity::{assigned_id, id_source};
 use crate::lower::lifecycle::{soft_delete, switches, update};
 use crate::lower::overrides::rules::Settings;
 use crate::lower::resource::secrets;
-use crate::mapping::version::Rule;
 use crate::model::Resource;
 
 pub fn apply(
@@ -31,7 +30,7 @@ pub fn apply(
         bodies,
         identity,
     } = *binder;
-    let (mapping, shapes) = (subject.context.mapping, &bodies.shapes);
+    let shapes = &bodies.shapes;
     if let Some(ids) = &bodies.whole_set {
         whole_set::settle(subject, crud, ids, resource, sink);
     }
@@ -40,9 +39,7 @@ pub fn apply(
     soft_delete::decide(subject, bodies, resource, sink);
     id_source::decide(subject, crud, shapes, identity, resource, sink);
     assigned_id::withhold(subject, crud, shapes, settings, resource);
-    if mapping.follows(Rule::ConventionalOperations) {
-        update::keep_create_only(&resource.operations, &mut resource.attributes);
-    }
+    update::keep_create_only(&resource.operations, &mut resource.attributes);
     namesakes::separate(subject, shapes, resource);
     open_keys::show(subject, resource);
     shown_once::add(subject, crud, shapes, resource);

@@ -6,16 +6,12 @@ use crate::infer::{self, json_pointer};
 use crate::lower::context::Subject;
 use crate::lower::decided;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Presence, Resource, Returned, Validator};
 use crate::source::Tree;
 use tfsdk_conventions::PropertyPath;
 
 pub fn separate(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource) {
     let api = subject.context.api;
-    if !subject.context.mapping.follows(Rule::NamesakeProperties) {
-        return;
-    }
     let read = Body::of(shapes.read.clone());
     for (name, attribute) in resource.attributes.iter_mut() {
         if decided::reading_of(subject.entry, name)

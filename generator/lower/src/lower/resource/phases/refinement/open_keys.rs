@@ -4,14 +4,11 @@
 use crate::infer;
 use crate::lexicon::secrets;
 use crate::lower::context::Subject;
-use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Resource};
 use tfsdk_conventions::{id, secret};
 
 pub fn show(subject: Subject<'_>, resource: &mut Resource) {
-    if subject.context.mapping.follows(Rule::DescribedSecrets) {
-        show_in(subject, &mut resource.attributes);
-    }
+    show_in(subject, &mut resource.attributes);
 }
 
 fn show_in(subject: Subject<'_>, attributes: &mut AttributeMap) {

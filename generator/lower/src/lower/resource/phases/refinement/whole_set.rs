@@ -41,14 +41,7 @@ pub fn settle(
     call.wraps = format!("{}/*", ids.list);
     call.always = vec![name.clone()];
     let (api, entry) = (subject.context.api, subject.step(|entry| &entry.list));
-    pagination::decide(
-        api,
-        Default::default(),
-        crud.reading.call,
-        entry,
-        &mut call,
-        sink,
-    );
+    pagination::decide(api, crud.reading.call, entry, &mut call, sink);
     let when = When::Either;
     resource.operations.then.push(Then { when, call });
 

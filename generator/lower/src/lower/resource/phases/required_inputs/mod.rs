@@ -8,24 +8,19 @@ use crate::lower::decided;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::shared_parameters::require;
-use crate::mapping::version::Rule;
 use crate::model::{Body, Method, Presence, Resource, Sent, Validator};
 use crate::openapi::Shape;
 
 /// The steps that add or change arguments. They come before the mapping's overrides.
 pub fn add(subject: Subject<'_>, crud: &Crud<'_>, bodies: &Bodies<'_>, resource: &mut Resource) {
-    if subject.context.mapping.follows(Rule::RequiredInputs) {
-        send_json_patch(subject, crud, resource);
-        require_for_update(subject, bodies, resource);
-        delete_body::add_arguments(subject, crud, resource);
-    }
+    send_json_patch(subject, crud, resource);
+    require_for_update(subject, bodies, resource);
+    delete_body::add_arguments(subject, crud, resource);
 }
 
 /// The step that needs the final names and bodies.
 pub fn send(subject: Subject<'_>, crud: &Crud<'_>, resource: &mut Resource) {
-    if subject.context.mapping.follows(Rule::RequiredInputs) {
-        delete_body::send(subject, crud, resource);
-    }
+    delete_body::send(subject, crud, resource);
 }
 
 /// By its method alone, a `PUT` or `POST` would send the whole object under the media type of a JSON Patch.

@@ -6,8 +6,6 @@
 //! | What does each request send and return? | `request` |
 //! | What does the session send? | `session` |
 //! | Which arguments does the provider block get? | `inputs` |
-//!
-//! Before mapping version 7, a login with only the keys of that time is a grant alone, with a username and a password.
 
 mod inputs;
 mod request;
@@ -15,12 +13,10 @@ mod session;
 
 use super::{Entry, Lowered};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::{json_pointer, login};
+use crate::infer::login;
 use crate::lower::provider::authentication::scheme;
-use crate::lower::reference::response_property::{self, Wanted};
-use crate::mapping::version::Rule;
 use crate::mapping::{LoginMapping, Mapping};
-use crate::model::{self, Flow, Grant, Login, Method};
+use crate::model::{self, Flow, Grant, Login};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use crate::source::Position;
 
@@ -50,14 +46,6 @@ impl Entry<'_> {
         grant.second = Some(password);
         grant.default_address.clone_from(&last.request.path);
         grant.placement = self.placement(scheme);
-
-        let is_plain = last.request.method == Method::Post && !last.request.path.contains('{');
-        if is_plain && !stated.is_extended && !self.mapping.follows(Rule::NamedLogins) {
-            grant.form = last.request.form;
-            self.name_properties(last.operation, &mut grant);
-            grant.token = self.token(last.operation, sink);
-            return Some(Lowered::granted(3, grant));
-        }
 
         self.add_usual_credentials(&mut calls, &grant, sink)?;
         self.locate_outputs(&mut calls, sink);
@@ -109,33 +97,6 @@ impl Entry<'_> {
         } else {
             Some(model::Names { username, password })
         };
-    }
-
-    /// Where the response to a login that is a grant alone has the token.
-    fn token(&self, operation: Option<&Operation>, sink: &mut Sink) -> Option<String> {
-        let Some(written) = &self.stated.token else {
-            return login::token(self.api, operation?);
-        };
-        if written.starts_with("header:") {
-            return Some(written.clone());
-        }
-        let (pointer, position) = (
-            json_pointer::normalize(written),
-            self.stated.position.child("token"),
-        );
-        if let Some(operation) = operation
-            && !pointer.is_empty()
-        {
-            let response = (operation, operation.success());
-            response_property::report(
-                self.api,
-                response,
-                (&pointer, &position),
-                Wanted::Text,
-                sink,
-            );
-        }
-        Some(pointer)
     }
 }
 

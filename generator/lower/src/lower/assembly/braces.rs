@@ -1,12 +1,10 @@
-//! Handles request values in braces that are not placeholders. Before mapping version 4, a parameter value such as
-//! `"{edges}"` is a constant unless an attribute has that name. In all versions, misspelled placeholders are reported.
+//! Handles the texts in braces in requests: respells placeholders with Terraform names, and reports misspelled ones.
 
-use crate::check::placeholder_path::{respelled, selected};
+use crate::check::placeholder_path::respelled;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::body::template;
-use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, OperationMapping};
-use crate::model::{Argument, AttributeMap, Operation, Provider};
+use crate::model::{AttributeMap, Operation, Provider};
 use crate::naming;
 use tfsdk_conventions::placeholder;
 
@@ -19,10 +17,9 @@ pub fn report(mapping: &Mapping, provider: &Provider, sink: &mut Sink) {
     for entry in mapping.calls() {
         for (key, text) in constants(entry) {
             let diagnostic = if is_path_in_braces(&text) {
-                let severity = match mapping.follows(Rule::StatedRequests) {
-                    _ if !resembles_attribute(&text, entry, provider) => Diagnostic::note,
+                let severity = match resembles_attribute(&text, entry, provider) {
                     true => Diagnostic::error,
-                    false => Diagnostic::warning,
+                    false => Diagnostic::note,
                 };
                 let message =
                     format!("`{text}` is no valid placeholder, and would be sent as text");
@@ -128,8 +125,8 @@ fn embedded(text: &str) -> impl Iterator<Item = &str> {
     inner.filter(|path| placeholder::address(&format!("{{{path}}}")).is_some())
 }
 
-/// Respells each placeholder with Terraform names, and turns one that names no attribute back into a constant.
-pub fn restore(provider: &mut Provider, mapping: &Mapping) {
+/// Respells each placeholder with Terraform names.
+pub fn respell(provider: &mut Provider, mapping: &Mapping) {
     let mut paths = mapping
         .calls()
         .flat_map(|own| own.placeholders().chain(own.named()));
@@ -138,26 +135,6 @@ pub fn restore(provider: &mut Provider, mapping: &Mapping) {
             call.rename_attributes(&|path| respelled(path, attributes))
         });
     }
-    let parameters = mapping
-        .calls()
-        .flat_map(|own| [&own.query, &own.headers, &own.cookies])
-        .flat_map(|all| all.values());
-    let stated = Vec::from_iter(parameters.filter_map(|text| placeholder::address(text)));
-    if stated.is_empty() || mapping.follows(Rule::StatedRequests) {
-        return;
-    }
-    let restore = |call: &mut Operation, attributes: &AttributeMap| {
-        for argument in call.arguments_mut() {
-            if let Argument::Attribute(name) = argument
-                && stated.contains(&name.as_str())
-                && attributes.find(name).is_none()
-                && selected(name, attributes).is_err()
-            {
-                *argument = Argument::Constant(format!("{{{name}}}"));
-            }
-        }
-    };
-    each_call(provider, restore);
 }
 
 fn each_call(provider: &mut Provider, visit: impl Fn(&mut Operation, &AttributeMap)) {
