@@ -5,7 +5,11 @@ use crate::exports::Exports;
 use std::collections::BTreeSet;
 
 /// One line for each change. An item with several paths is reported under the first.
-pub fn breaking_changes(old: &Exports<'_>, new: &Exports<'_>) -> Vec<String> {
+pub fn breaking_changes(
+    old: &Exports<'_>,
+    new: &Exports<'_>,
+    is_public: impl Fn(&str) -> bool,
+) -> Vec<String> {
     let mut moves = Moves::new();
     for (key, before) in old {
         if let Some(after) = new.get(key) {
@@ -15,7 +19,7 @@ pub fn breaking_changes(old: &Exports<'_>, new: &Exports<'_>) -> Vec<String> {
     }
     let unmoved = Moves::from_iter(moves.values().map(|new| (new.clone(), new.clone())));
     let (mut changes, mut compared) = (Vec::new(), BTreeSet::new());
-    for (key @ (path, kind), before) in old {
+    for (key @ (path, kind), before) in old.iter().filter(|((path, _), _)| is_public(path)) {
         let found = match new.get(key) {
             None => vec![format!("{kind} was removed")],
             Some(after) if moves[&before.definition] != after.definition => {

@@ -54,6 +54,26 @@ fn assert_changes(old: &str, new: &str, expected: &[&str]) {
 }
 
 #[test]
+fn only_the_items_below_the_named_paths_count() {
+    let [old, new] = [
+        "pub mod m { pub fn f() {} } pub mod more { pub fn g() {} }",
+        "pub mod m {}",
+    ]
+    .map(|source| {
+        let folder = tempfile::tempdir().expect("a folder");
+        document(folder.path(), &[("a", source)]);
+        folder
+    });
+    let below = |root: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_api-check"));
+        let command = command.args([old.path(), new.path()]).arg(root);
+        command.output().expect("api-check runs")
+    };
+    assert_eq!(below("a::m").stdout, b"a::m::f: function was removed\n");
+    assert!(String::from_utf8_lossy(&below("a::n").stderr).contains("no item `a::n`"));
+}
+
+#[test]
 fn removed_items_and_paths_break() {
     assert_changes(
         "pub fn gone() {} pub mod m { pub struct S; impl S { pub fn f() {} } } pub use m::S;
