@@ -1,21 +1,12 @@
 # shellcheck shell=bash
-# The parts of the full check, in the order in which they run. Each is a function `part_NAME`.
+# The parts of the full check, in the order in which they run. Each is a function `part_NAME`, and has its inputs in .ci/inputs.
 # Split one that takes more than about twenty minutes on two cores.
 # shellcheck source=.ci/prerequisites.sh
 . .ci/prerequisites.sh
 
-# Prints the prose that a part's result depends on, as Git's pathspecs.
-prose_read_by() {
-  case $1 in
-  tests | terraform) echo . ;;
-  builds) echo docs/guides/signing.md ;;
-  exhaustive) echo docs/reference/faults.md ;;
-  corpus) echo docs/reference/measurements/inference.md ;;
-  upgrades) echo CHANGELOG.md ;;
-  # The pages that `gen guide` and `gen explain` print.
-  scenarios) realpath --relative-to=. generator/*.md ;;
-  esac
-}
+# These mostly wait for a real server, so they run beside the others.
+# shellcheck disable=SC2034 # `run_parts` reads it.
+waiting_parts=(terraform live servers nautobot)
 
 # ignored_tests PART [GREP_ARGUMENT...] runs the ignored tests of a part, or those of them that match.
 ignored_tests() {
@@ -40,7 +31,7 @@ shell_scripts() {
 }
 
 part_format() {
-  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade .ci/cross/lifecycle)
+  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade scripts/check/released-locks .ci/cross/lifecycle)
   needs programs
   mapfile -t scripts < <(shell_scripts)
   check "rustfmt" cargo fmt --all --check
@@ -77,15 +68,20 @@ part_terraform() {
   done
 }
 
+# They spend their time in Terraform and Python, so an optimised `gen` hardly helps.
+part_scenarios() {
+  needs programs linted_tests
+  check "the scenarios, beside the last release's traces" scripts/check/upgrade
+}
+
+part_regressions() {
+  needs linted_tests
+  fixed_seeds regressions
+}
+
 # The build of the tests lints only the features that they use.
 part_lint() {
   check "clippy with all features" cargo clippy --workspace --all-targets --all-features --keep-going -- -D warnings
-}
-
-# The part `tests` compares with the last release.
-part_releases() {
-  needs programs linted_tests
-  check "public API of earlier releases" .ci/public-api 0dfe6773 465658cc 949f64dc 253384e8 7cf4d5ef e1b8b5c3 204594ef e3289256
 }
 
 part_random() {
@@ -119,9 +115,25 @@ part_builds() {
   check "tests that compile the SDK again" ignored_tests builds
 }
 
-part_exhaustive() {
+part_faults() {
   needs programs linted_tests
-  check "exhaustive tests" ignored_tests exhaustive
+  check "every fault of a server" ignored_tests faults
+}
+
+part_cases() {
+  needs programs linted_tests
+  check "every case and key" ignored_tests cases
+}
+
+part_hazards() {
+  needs programs linted_tests
+  check "every hazard and faulty hook" ignored_tests hazards
+  fixed_seeds hazards
+}
+
+part_commands() {
+  needs programs linted_tests
+  check "the slow tests of commands" ignored_tests commands
 }
 
 part_corpus() {
@@ -139,11 +151,6 @@ part_servers() {
   check "providers on the slower servers" ignored_tests servers
 }
 
-# A part of its own, because this build takes as long as the parts that need it.
-part_optimised() {
-  needs optimised_build
-}
-
 # The unoptimised `gen` would take half an hour.
 part_repairs() {
   needs corpus optimised_build
@@ -152,14 +159,9 @@ part_repairs() {
   TESTED_GEN=$optimised check "the repairs that the review offers" ignored_tests repairs
 }
 
-part_scenarios() {
-  needs programs optimised_build
-  check "scenarios" tests/scenarios/run
-}
-
 part_upgrades() {
-  needs programs optimised_build
-  check "the scenarios beside the last release" scripts/check/upgrade
+  needs corpus optimised_build
+  check "real documents under the last release's locks" scripts/check/released-locks "$CORPUS"/labelled/*.json.gz
 }
 
 # docs/reference/measurements/providers.md explains the pairs that are not kept.
@@ -219,8 +221,13 @@ part_emulated() {
   check "the example provider for ARM64 Linux, under QEMU" emulated linux_arm64
 }
 
+part_windows() {
+  needs rust_sources
+  check "types for Windows" .ci/cross/build check x86_64-pc-windows-msvc
+}
+
 part_targets() {
-  needs root cross_tools
+  needs rust_sources
   check "types for macOS and Windows" .ci/cross/build check
 }
 

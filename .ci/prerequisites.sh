@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # What a part can ask for with `needs`. Each function provides it, or says what is missing and fails.
 
-provide_programs() { step "programs" .ci/install "${tools:?}"; }
+# Two parts may ask at once.
+provide_programs() { step "programs" flock .ci/install .ci/install "${tools:?}"; }
 
 provide_root() {
   ((EUID == 0)) || { echo "This part installs software: run it as root on a disposable Debian 12 machine." >&2; return 1; }
@@ -16,6 +17,8 @@ provide_histories() {
 }
 
 provide_musl() { step "the target of a static gen" .ci/install-musl; }
+
+provide_rust_sources() { step "the sources of Rust's standard library" .ci/cross/install sources; }
 
 provide_cross_tools() { step "compilers and emulators for other platforms" .ci/cross/install; }
 

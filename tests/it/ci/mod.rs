@@ -1,6 +1,7 @@
 //! The scripts in `.ci`, in a small repository whose parts and Cargo the test writes.
 
 mod ignored;
+mod inputs;
 mod quick;
 mod results;
 mod seeds;
@@ -39,12 +40,14 @@ impl Repository {
         let scripts = tests::build::root().join(".ci");
         repository.write(".gitignore", "/target\n");
         repository.run(&format!("cp -r '{}' .", scripts.display()), 0);
-        let author = "-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false";
-        repository.run(
-            &format!("git init && git add . && git {author} commit -m start"),
-            0,
-        );
+        repository.run("git init", 0);
+        repository.commit();
         repository
+    }
+
+    fn commit(&self) {
+        let author = "-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false";
+        self.run(&format!("git add . && git {author} commit -m edit"), 0);
     }
 
     fn write(&self, name: &str, content: &str) {

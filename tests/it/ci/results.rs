@@ -1,17 +1,24 @@
-//! `.ci/full` stores each part's result for the code that it tested, and runs what remains.
+//! `.ci/full` stores each part's result for the inputs that it tested, and runs what remains.
 
 use super::Repository;
 
 const PARTS: &str = r#"
-prose_read_by() { [[ $1 != manual ]] || echo docs/guide.md; }
 provide_server() { [[ ! -e target/no-server ]]; }
 part_code() { check first test ! -e target/broken; check second echo "ran code"; }
 part_manual() { needs server; echo "ran manual"; }
 "#;
 
+const INPUTS: &str = "
+@runtime sdk
+@prose :(glob)*.md docs
+code @runtime
+manual docs/guide.md
+";
+
 fn repository() -> Repository {
     let repository = Repository::new();
     repository.write(".ci/parts.sh", PARTS);
+    repository.write(".ci/inputs", INPUTS);
     for name in [
         "lib.rs",
         "README.md",
@@ -26,7 +33,12 @@ fn repository() -> Repository {
 /// The parts that `.ci/full` runs to their end.
 #[track_caller]
 fn parts_run(repository: &Repository, exit_code: i32) -> String {
-    let printed = repository.run(".ci/full", exit_code);
+    parts_run_with(repository, "", exit_code)
+}
+
+#[track_caller]
+fn parts_run_with(repository: &Repository, options: &str, exit_code: i32) -> String {
+    let printed = repository.run(&format!(".ci/full {options}"), exit_code);
     Vec::from_iter(printed.lines().filter_map(|line| line.strip_prefix("ran "))).join(" ")
 }
 
@@ -39,6 +51,7 @@ fn an_edit_voids_only_the_results_that_can_depend_on_it() {
         ("README.md", "second", ""),
         ("docs/new.md", "first", ""),
         ("docs/guide.md", "second", "manual"),
+        ("sdk/lib.rs", "first", "code"),
         ("lib.rs", "second", "code manual"),
         ("lib.rs", "first", ""),
         ("generated/acme/README.md", "second", "code manual"),
@@ -81,9 +94,55 @@ fn a_missing_prerequisite_fails_only_its_part() {
 #[ignore = "needs git"]
 fn no_result_is_stored_for_code_that_changed_during_the_run() {
     let repository = repository();
-    let parts = "prose_read_by() { :; }\npart_code() { echo second >lib.rs; }\n";
+    let parts = "part_code() { echo second >lib.rs; }\n";
     repository.write(".ci/parts.sh", parts);
     repository.run(".ci/full", 1);
     repository.write("lib.rs", "first");
     assert!(repository.run(".ci/full --status", 1).contains("pending"));
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_commit_spares_the_parts_that_the_edits_since_do_not_reach() {
+    let repository = repository();
+    repository.commit();
+    repository.write("sdk/lib.rs", "first");
+    assert_eq!(parts_run_with(&repository, "--since HEAD", 0), "code");
+    assert_eq!(parts_run(&repository, 0), "manual");
+    repository.run(".ci/full --since nowhere", 2);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_release_needs_every_part_on_its_own_code() {
+    let repository = repository();
+    assert_eq!(parts_run(&repository, 0), "code manual");
+    repository.write("sdk/lib.rs", "first");
+    assert_eq!(parts_run(&repository, 0), "code");
+    assert_eq!(parts_run_with(&repository, "--release", 0), "manual");
+    repository.write("README.md", "second");
+    assert_eq!(parts_run_with(&repository, "--release", 0), "");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_waiting_part_runs_beside_a_busy_one() {
+    let repository = repository();
+    // Each opens one end of a pipe, which blocks until the other does.
+    let parts = "waiting_parts=(code)
+part_code() { timeout 60 tee target/pipe </dev/null; }
+part_manual() { timeout 60 cat target/pipe; }
+";
+    repository.write(".ci/parts.sh", parts);
+    let printed = repository.run("mkdir -p target && mkfifo target/pipe && .ci/full", 0);
+    assert!(printed.contains("code           passed in "), "{printed}");
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_part_without_inputs_is_refused() {
+    let repository = repository();
+    repository.write(".ci/inputs", "code sdk\n");
+    let printed = repository.run(".ci/full", 1);
+    assert!(printed.contains("no line for the part manual"), "{printed}");
 }

@@ -21,9 +21,9 @@ fn a_fresh_seed_fails_the_gate_only_once_it_is_fixed() {
     repository.run("SEED=500 .ci/explore; SEED=505 .ci/explore", 1);
     assert_eq!(
         repository.run("cat .ci/seeds", 0),
-        "random sweep::draws 0 DRAWS=10\nrandom sweep::draws 507 DRAWS=1\n"
+        "random sweep::draws 0 DRAWS=10\nregressions sweep::draws 507 DRAWS=1\n"
     );
-    repository.run(".ci/full random", 1);
+    repository.run(".ci/full regressions", 1);
 }
 
 #[test]
