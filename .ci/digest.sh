@@ -1,26 +1,23 @@
 # shellcheck shell=bash
 # The files on which a part's result depends, by .ci/inputs, and their digest.
 
-# pathspecs NAME prints those of a part or a group, one on each line.
+# pathspecs PATTERN prints those of the parts or groups whose name matches, one on each line. A group stands above its uses.
 pathspecs() {
-  local word
-  rows .ci/inputs | awk -v name="$1" '$1 == name { for (at = 2; at <= NF; at++) print $at }' | while read -r word; do
-    if [[ $word == @* ]]; then pathspecs "$word"; else echo "$word"; fi
-  done
+  awk -v pattern="^$1\$" '
+    /^#/ { next }
+    { for (at = 2; at <= NF; at++) paths[$1] = paths[$1] ($at ~ /^@/ ? paths[$at] : $at "\n") }
+    END { for (name in paths) if (name ~ pattern) printf "%s", paths[name] }' .ci/inputs
 }
 
-# The groups whose files count only for the parts that name them. For a release, every part depends on all code.
-selective_groups() {
-  if [[ $1 == release ]]; then echo @prose; else rows .ci/inputs | awk '$1 ~ /^@/ && !seen[$1]++ { print $1 }'; fi
-}
-
-# input_files PART change|release prints the index's entries of the part's inputs.
+# input_files PART change|release prints the index's entries of the part's own inputs, and of the files that count for all.
+# Those are the files outside every group, and for a release all but prose.
 input_files() {
-  local own unlisted
+  local own others groups='@.*'
+  [[ $2 != release ]] || groups=@prose
   mapfile -t own < <(pathspecs "$1")
   ((${#own[@]} > 0)) || { echo ".ci/inputs has no line for the part $1; add one" >&2; return 1; }
-  mapfile -t unlisted < <(for group in $(selective_groups "$2"); do pathspecs "$group"; done | sed -E 's/^:\(/:(exclude,/; t; s/^/:(exclude)/')
-  { git ls-files --stage -- "${own[@]}" && git ls-files --stage -- . "${unlisted[@]}"; } | LC_ALL=C sort -u
+  mapfile -t others < <(pathspecs "$groups" | sed -E 's/^:\(/:(exclude,/; t; s/^/:(exclude)/')
+  git ls-files --stage -- "${own[@]}" && git ls-files --stage -- . "${others[@]}"
 }
 
 # A snapshot is the path of a temporary Git index. This one has the working tree, committed or not.

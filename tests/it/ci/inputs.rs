@@ -16,14 +16,20 @@ fn selected_by(file: &str) -> Vec<String> {
 #[ignore = "needs git"]
 fn an_edit_selects_the_part_that_once_found_a_fault_there() {
     for (file, part) in [
-        ("generator/lower/src/lower/locked/resource/paths.rs", "histories"),
+        (
+            "generator/lower/src/lower/locked/resource/paths.rs",
+            "histories",
+        ),
         ("generator/live/src/lifecycle/destroy.rs", "fixes"),
         ("generator/live/src/fix/trials/adaptations.rs", "hazards"),
         ("sdk/tfsdk-acceptance/src/amend.rs", "hazards"),
         ("sdk/tfsdk-rest/src/client/endpoint.rs", "windows"),
     ] {
         let selected = selected_by(file);
-        assert!(selected.iter().any(|one| one == part), "{file}: {selected:?}");
+        assert!(
+            selected.iter().any(|one| one == part),
+            "{file}: {selected:?}"
+        );
     }
 }
 
