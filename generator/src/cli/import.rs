@@ -2,12 +2,14 @@
 
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
-use super::{DONE, WRONG, input, project, report};
+use super::{DONE, WRONG, input, project, report, whole_file};
 use crate::adopt::{self, Adoption, Selection, Severity};
 use crate::diagnostic::harmless;
-use crate::files::{self, Problem};
+use crate::files::Problem;
 use crate::model::Provider;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+
+const OTHER_FOLDER: &str = "choose another folder with `--out`";
 
 const EXAMPLES: &str = "\
 The endpoint and the credentials come from the provider's environment variables.
@@ -81,7 +83,7 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> {
     // Fail before the first request if this is a second run.
-    files::ensure_absent(&arguments.out.join(adopt::IMPORTS))?;
+    ensure_absent(&arguments.out.join(adopt::IMPORTS))?;
     let selection = Selection {
         types: &arguments.types,
         parents: &arguments.set,
@@ -90,8 +92,33 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
     let _progress = Progress::start("reading the server");
     let adoption = runtime.block_on(adopt::adopt(model, selection))?;
-    files::create_all(&arguments.out, &adoption.files)?;
+    create_all(&arguments.out, &adoption)?;
     Ok(adoption)
+}
+
+/// Refuses a path at which there is anything, even a dangling link.
+fn ensure_absent(path: &Path) -> Result<(), Problem> {
+    match path.symlink_metadata() {
+        Err(_) => Ok(()),
+        Ok(_) => Err(Problem {
+            sentence: format!("`{}` exists; nothing was written", path.display()),
+            help: OTHER_FOLDER.to_owned(),
+        }),
+    }
+}
+
+/// Creates the files in `folder`, or none if one of them exists.
+fn create_all(folder: &Path, adoption: &Adoption) -> Result<(), Problem> {
+    let paths = Vec::from_iter(adoption.files.keys().map(|name| folder.join(name)));
+    let (Some(first), failed) = (paths.first(), whole_file::with_help(OTHER_FOLDER)) else {
+        return Ok(());
+    };
+    whole_file::create_folder(first).map_err(failed)?;
+    let _turn = whole_file::take_turn(first);
+    paths.iter().try_for_each(|path| ensure_absent(path))?;
+    let texts = adoption.files.values().map(String::as_bytes);
+    let files = Vec::from_iter(paths.iter().map(PathBuf::as_path).zip(texts));
+    whole_file::write_all(&files).map_err(failed)
 }
 
 fn has_failed(adoption: &Adoption) -> bool {

@@ -4,7 +4,7 @@
 use super::arguments::{Format, InputArguments};
 use super::overview::{self, Overview, Warnings};
 use super::progress::Progress;
-use super::{DONE, WRONG, input, project, report};
+use super::{DONE, WRONG, input, project, report, whole_file};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink, harmless};
 use crate::draft::{self, Draft, OVERLAY_FILE, Origin, SCHEMA_FILE, Stainless};
 use crate::files::Problem;
@@ -176,7 +176,7 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let mut next_options = Vec::new();
     if !arguments.print {
         let replaces_mapping = path.exists();
-        save(&draft, &path)?;
+        save(arguments, &draft, &path)?;
         next_options = project::remember(input, &path, replaces_mapping);
     }
     // The overview shows which resources have no delete.
@@ -316,25 +316,24 @@ fn check_absent(arguments: &Arguments, path: &Path) -> Result<(), Problem> {
     })
 }
 
-fn save(draft: &Draft, path: &Path) -> Result<(), Problem> {
-    write(path, &draft.text())?;
-    if let Some(overlay) = &draft.overlay {
-        write(&path.with_file_name(OVERLAY_FILE), overlay)?;
-    }
-    write(
-        &path.with_file_name(SCHEMA_FILE),
-        &super::print::schema_text(),
-    )
-}
-
-fn write(path: &Path, text: &str) -> Result<(), Problem> {
-    let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
-    folder
-        .and_then(|()| std::fs::write(path, text))
-        .map_err(|error| Problem {
-            sentence: format!("cannot write `{}`: {error}", path.display()),
-            help: "`--mapping FILE` writes the draft elsewhere".to_owned(),
-        })
+/// The mapping comes last, so that a run that is killed leaves none that blocks the next.
+fn save(arguments: &Arguments, draft: &Draft, path: &Path) -> Result<(), Problem> {
+    let failed = whole_file::with_help("`--mapping FILE` writes the draft elsewhere");
+    whole_file::create_folder(path).map_err(failed)?;
+    let _turn = whole_file::take_turn(path);
+    check_absent(arguments, path)?;
+    let (schema, mapping) = (super::print::schema_text(), draft.text());
+    let [schema_path, overlay_path] =
+        [SCHEMA_FILE, OVERLAY_FILE].map(|name| path.with_file_name(name));
+    let mut files = vec![(&*schema_path, schema.as_bytes())];
+    files.extend(
+        draft
+            .overlay
+            .iter()
+            .map(|text| (&*overlay_path, text.as_bytes())),
+    );
+    files.push((path, mapping.as_bytes()));
+    whole_file::write_all(&files).map_err(failed)
 }
 
 /// Returns the next command.

@@ -88,13 +88,12 @@ fn write_copies() {
 
 /// Returns the file's path, for a message.
 fn write_into(skills: &Path) -> Result<String, Problem> {
-    let folder = skills.join(NAME);
-    let path = folder.join("SKILL.md");
-    write(&folder, &path)?;
+    let path = skills.join(NAME).join("SKILL.md");
+    write(&path)?;
     Ok(one_line(&path.display().to_string()))
 }
 
-fn write(folder: &Path, path: &Path) -> Result<(), Problem> {
+fn write(path: &Path) -> Result<(), Problem> {
     let is_ours = || std::fs::read_to_string(path).is_ok_and(|text| text.contains(MARKER));
     if path.symlink_metadata().is_ok() && !is_ours() {
         return Err(Problem {
@@ -105,14 +104,9 @@ fn write(folder: &Path, path: &Path) -> Result<(), Problem> {
             help: "remove it, or choose another folder with `--out`".to_owned(),
         });
     }
-    let created = std::fs::create_dir_all(folder);
-    created
-        .map_err(|error| format!("`{}` cannot be created: {error}", folder.display()))
+    whole_file::create_folder(path)
         .and_then(|()| whole_file::write(path, text()))
-        .map_err(|sentence| Problem {
-            sentence,
-            help: "choose another folder with `--out`".to_owned(),
-        })
+        .map_err(whole_file::with_help("choose another folder with `--out`"))
 }
 
 fn text() -> String {

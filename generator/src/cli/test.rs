@@ -9,7 +9,7 @@ mod schemas;
 mod text;
 
 use super::arguments::{Format, InputArguments};
-use super::{DONE, WRONG, findings, input, project, report, yaml_file};
+use super::{DONE, WRONG, findings, input, project, report, whole_file, yaml_file};
 use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::lifecycle::Tests;
@@ -301,6 +301,7 @@ fn needing_crate<'a>(reports: &Reports, analysis: &'a Analysis) -> Vec<&'a str> 
 
 /// The `unrun` resources keep their entries.
 fn record(reports: &Reports, unrun: &[&str], path: &Path) -> Result<(), Problem> {
+    let _turn = whole_file::take_turn(path);
     let earlier = source::read_text(path).unwrap_or_default();
     let earlier: BTreeMap<String, Json> = source::from_yaml(&earlier).unwrap_or_default();
     let mut text = "# Written by `gen test --record`. `cargo test` reports these failures and tolerates them.\n".to_owned();
@@ -316,10 +317,8 @@ fn record(reports: &Reports, unrun: &[&str], path: &Path) -> Result<(), Problem>
             text += &format!("\n{name}: {signature}\n");
         }
     }
-    std::fs::write(path, text).map_err(|error| Problem {
-        sentence: format!("`{}` cannot be written: {error}", path.display()),
-        help: "generate the crate with its tests first".to_owned(),
-    })
+    let failed = whole_file::with_help("generate the crate with its tests first");
+    whole_file::write(path, text).map_err(failed)
 }
 
 fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {

@@ -9,11 +9,9 @@
 //! | May this path be written? | `paths` |
 //! | Is a file created, replaced, merged, kept or deleted? | `plan`, `merge` |
 //! | How do the files reach the disk? | `write`, `writer`, `staging_folder` |
-//! | How is a user's own file first created? | `create` |
 //! | What does `--check` print? | `compare` |
 
 mod compare;
-mod create;
 mod disk;
 mod handwritten;
 mod merge;
@@ -27,7 +25,6 @@ mod write;
 mod writer;
 
 pub use compare::{Comparison, Difference, summary};
-pub use create::{create_all, ensure_absent};
 pub use disk::Problem;
 pub use handwritten::{HANDWRITTEN, Handwritten};
 pub use write::{Writing, Written};

@@ -56,7 +56,12 @@ impl Writing {
     ) -> Result<(), Problem> {
         match self.plan.amend(path, amend)? {
             None => Ok(()),
-            update => self.stage(update),
+            update => {
+                self.stage(update)?;
+                // It is moved first: once the model is replaced, no later run could repeat the amendment.
+                self.written.changed.rotate_right(1);
+                Ok(())
+            }
         }
     }
 
@@ -193,8 +198,12 @@ impl Staging {
         }
         for path in paths {
             let target = folder.join(path);
-            std::fs::rename(self.root.join(path), &target)
-                .map_err(|error| failed("write", &target, &error))?;
+            let staged = self.root.join(path);
+            if let Ok(existing) = target.metadata() {
+                // Some file systems have no permissions.
+                let _ = std::fs::set_permissions(&staged, existing.permissions());
+            }
+            std::fs::rename(staged, &target).map_err(|error| failed("write", &target, &error))?;
         }
         Ok(())
     }

@@ -1,117 +1,89 @@
-//! Writing values in YAML's flow style, and finding keys in text of that style.
+//! Writes values in YAML's flow style, as in `{call: GET /pets, unwrap: data}`.
 
-use crate::source::quote;
+use super::block::WIDTH;
+use crate::source::{Tree, quote};
 use serde_json::Value as Json;
-use std::ops::Range;
 use tfsdk_conventions::suggestion::Value;
 
-pub fn flow(value: &Json) -> String {
+/// Keys that identify their object, and so come first in it.
+const LEADING: [&str; 7] = ["match", "target", "call", "url", "list", "status", "field"];
+
+/// On one line.
+pub fn flow(value: &Tree) -> String {
     match value {
-        Json::String(text) => quote::flow(text),
-        Json::Array(all) => format!("[{}]", all.iter().map(flow).collect::<Vec<_>>().join(", ")),
-        Json::Object(all) => {
-            let entries = in_order(all)
-                .into_iter()
-                .map(|(key, one)| format!("{}: {}", quote::flow(key), flow(one)));
-            format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
+        Tree::String(text) => quote::flow(text),
+        Tree::Array(all) => format!("[{}]", Vec::from_iter(all.iter().map(flow)).join(", ")),
+        Tree::Object(all) => {
+            let entries = all.iter().map(|(key, one)| head(Some(key)) + &flow(one));
+            format!("{{{}}}", Vec::from_iter(entries).join(", "))
         }
-        other => other.to_string(),
+        other => other.to_json(),
+    }
+}
+
+/// `key: ` before a member, and nothing before an element.
+pub(super) fn head(key: Option<&str>) -> String {
+    key.map_or_else(String::new, |key| format!("{}: ", quote::flow(key)))
+}
+
+/// A member or an element for a line that is indented by `indent`, on further lines if it is too long for that.
+pub(super) fn wrapped(key: Option<&str>, value: &Tree, indent: usize) -> String {
+    let line = head(key) + &flow(value);
+    let (open, close) = match value {
+        _ if indent + line.len() < WIDTH => return line,
+        Tree::Array(_) => ('[', ']'),
+        Tree::Object(_) => ('{', '}'),
+        _ => return line,
+    };
+    let (margin, inner) = (" ".repeat(indent), indent + 2);
+    let lines =
+        children(value).map(|(key, one)| format!("{margin}  {},\n", wrapped(key, one, inner)));
+    format!(
+        "{}{open}\n{}{margin}{close}",
+        head(key),
+        String::from_iter(lines)
+    )
+}
+
+/// The members with their keys, or the elements.
+pub(super) fn children(value: &Tree) -> impl Iterator<Item = (Option<&str>, &Tree)> {
+    let members = value.members().iter().map(|(key, one)| (Some(&**key), one));
+    members.chain(value.elements().iter().map(|one| (None, one)))
+}
+
+/// Converts a value that has no order of its own.
+pub fn ordered(value: &Json) -> Tree {
+    match value {
+        Json::Null => Tree::Null,
+        Json::Bool(flag) => Tree::Boolean(*flag),
+        // As the reader spells it.
+        Json::Number(number) => match number.as_f64().filter(|_| number.is_f64()) {
+            Some(fraction) => Tree::Number(fraction.to_string().into()),
+            None => Tree::Number(number.to_string().into()),
+        },
+        Json::String(text) => Tree::String(text.as_str().into()),
+        Json::Array(all) => Tree::Array(all.iter().map(ordered).collect()),
+        Json::Object(all) => {
+            let mut members = Vec::from_iter(all);
+            members.sort_by_key(|(key, _)| !LEADING.contains(&key.as_str()));
+            let members = members.into_iter();
+            Tree::Object(
+                members
+                    .map(|(key, one)| (key.as_str().into(), ordered(one)))
+                    .collect(),
+            )
+        }
     }
 }
 
 /// Converts a value for a suggestion in a message.
-pub fn suggested(value: &Json) -> Value {
+pub fn suggested(value: &Tree) -> Value {
     match value {
-        Json::Null => Value::Null,
-        Json::Bool(flag) => (*flag).into(),
-        Json::Number(number) => Value::Number(number.to_string()),
-        Json::String(text) => text.as_str().into(),
-        Json::Array(all) => Value::list(all.iter().map(suggested)),
-        Json::Object(all) => Value::object(
-            in_order(all)
-                .into_iter()
-                .map(|(key, one)| (key, suggested(one))),
-        ),
-    }
-}
-
-/// Sorts the members so that the key which identifies the entry, such as `call`, comes first.
-fn in_order(members: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
-    let mut entries: Vec<_> = members.iter().collect();
-    entries.sort_by_key(|(key, _)| {
-        !["match", "target", "call", "url", "list", "status", "field"].contains(&key.as_str())
-    });
-    entries
-}
-
-/// The characters outside quotes and comments, with their offsets.
-fn syntax_characters(text: &str) -> impl Iterator<Item = (usize, char)> {
-    let (mut closer, mut previous, mut is_escaped) = (None, ' ', false);
-    text.char_indices().filter(move |&(_, c)| {
-        let follows_word = std::mem::replace(&mut previous, c);
-        let was_escaped = std::mem::replace(&mut is_escaped, false);
-        match closer {
-            Some('"') if c == '\\' && !was_escaped => is_escaped = true,
-            Some(end) if c == end && !was_escaped => closer = None,
-            Some(_) => {}
-            None if matches!(c, '"' | '\'') && !follows_word.is_alphanumeric() => closer = Some(c),
-            None if c == '#' && follows_word.is_whitespace() => closer = Some('\n'),
-            None => return true,
-        }
-        false
-    })
-}
-
-/// The key of `key: value`, and the offset after the colon.
-pub fn key(entry: &str) -> Option<(&str, usize)> {
-    let is_separator = |(at, c): &(usize, char)| {
-        *c == ':'
-            && (entry[at + 1..]
-                .chars()
-                .next()
-                .is_none_or(char::is_whitespace)
-                || entry[..*at].ends_with('"'))
-    };
-    let (colon, _) = syntax_characters(entry).find(is_separator)?;
-    let name = entry[..colon].lines().next_back()?;
-    Some((name.trim().trim_matches(['"', '\'']), colon + 1))
-}
-
-/// A line's rest without its comment.
-pub fn before_comment(rest: &str) -> &str {
-    let is_comment = |at: &usize| {
-        syntax_characters(&format!("{}x", &rest[..*at]))
-            .last()
-            .is_some_and(|(last, _)| last == *at)
-    };
-    let end = rest.match_indices(" #").map(|(at, _)| at).find(is_comment);
-    &rest[..end.unwrap_or(rest.len())]
-}
-
-/// The ranges of the entries of the map that opens at the start of `text`. The last ends at its closing brace.
-pub fn entries(text: &str) -> Option<Vec<Range<usize>>> {
-    let (mut depth, mut start, mut all) = (0, 1, Vec::new());
-    for (at, c) in syntax_characters(text) {
-        depth += i32::from(matches!(c, '{' | '[')) - i32::from(matches!(c, '}' | ']'));
-        if depth == 0 || depth == 1 && c == ',' {
-            all.push(start..at);
-            start = at + 1;
-        }
-        if depth == 0 {
-            return Some(all);
-        }
-    }
-    None
-}
-
-/// The length of the value at the start of `text`: a map or a list, or else a scalar that ends with its line.
-pub fn value_length(text: &str) -> Option<usize> {
-    match text.starts_with(['{', '[']) {
-        true => Some(entries(text)?.last()?.end + 1),
-        false => Some(
-            before_comment(text.lines().next().unwrap_or_default())
-                .trim_end()
-                .len(),
-        ),
+        Tree::Null => Value::Null,
+        Tree::Boolean(flag) => (*flag).into(),
+        Tree::Number(digits) => Value::Number(digits.to_string()),
+        Tree::String(text) => (&**text).into(),
+        Tree::Array(all) => Value::list(all.iter().map(suggested)),
+        Tree::Object(all) => Value::object(all.iter().map(|(key, one)| (&**key, suggested(one)))),
     }
 }

@@ -3,12 +3,13 @@
 //! | The file has | The line has | Result |
 //! | --- | --- | --- |
 //! | `pet: /pets` | `pet: {skip: [update]}` | `pet: {at: /pets, skip: [update]}` |
+//! | `pet: /pets` | `pet: /animals` | `pet: /animals` |
 //! | `ignore: [a]` | `ignore: [b]` | `ignore: [a, b]` |
 //! | `body: {a: 1}` | `body: {b: 2}` | `body: {b: 2}` |
 //! | `read: {call: GET /a, unwrap: x}` | `read: GET /b` | `read: GET /b` |
 
-use super::{Edit, ITEM, parse, shorthand};
-use serde_json::{Map, Value as Json, json};
+use super::{Edit, ITEM, nested, object, read, shorthand, value_at};
+use crate::source::Tree;
 use tfsdk_conventions::is_listed;
 
 /// Lists whose elements are independent, so that a line adds to them.
@@ -20,54 +21,57 @@ const WHOLE_VALUES: &str = "body default error example from pagination replace t
 const NAMED: &str = "attributes cookies data_sources headers members query resources";
 
 /// Reads a line as `gen` prints it: perhaps in backticks, and with commas between its top-level keys.
-pub fn parse_line(line: &str) -> Option<Json> {
-    let line = line.trim_matches(|sign: char| sign == '`' || sign == '\n' || sign == '\r');
-    let is_usable = |parsed: &Json| parsed.as_object().is_some_and(|keys| !keys.is_empty());
-    match parse(line).filter(is_usable) {
-        None if line.contains(": ") => parse(&format!("{{{line}\n}}")).filter(is_usable),
-        parsed => parsed,
-    }
+///
+/// # Errors
+/// Why it is not an object with keys.
+pub fn parse_line(line: &str) -> Result<Tree, String> {
+    let line = line.trim_matches(['`', '\n', '\r', '\u{feff}']);
+    let with_keys = |text: &str| match read(text)? {
+        parsed if parsed.members().is_empty() => Err(format!("it is {}", parsed.kind())),
+        parsed => Ok(parsed),
+    };
+    with_keys(line).or_else(|why| match line.contains(": ") {
+        true => with_keys(&format!("{{{line}\n}}")).map_err(|_| why),
+        false => Err(why),
+    })
 }
 
 /// The edits after which the parsed `file` says what `line` says. There are none if it does already.
-pub fn edits(file: &Json, line: &Json) -> Vec<Edit> {
+pub fn edits(file: &Tree, line: &Tree) -> Vec<Edit> {
     let mut edits = Vec::new();
     merge(&[], file, line, &mut edits);
     edits
 }
 
-fn merge(keys: &[String], old: &Json, new: &Json, edits: &mut Vec<Edit>) {
+fn merge(keys: &[String], old: &Tree, new: &Tree, edits: &mut Vec<Edit>) {
     let (long_old, long_new) = (expanded(keys, old), expanded(keys, new));
     match (&long_old, &long_new) {
-        _ if long_old == long_new => {}
-        (_, Json::Array(elements)) if is_collection(keys) && !elements.is_empty() => {
+        _ if long_old.says_the_same(&long_new) => {}
+        _ if old.as_str().and(new.as_str()).is_some() => edits.push(edit(keys, new.clone())),
+        (_, Tree::Array(elements)) if is_collection(keys) && !elements.is_empty() => {
             append(keys, old, elements, edits);
         }
-        (Json::Array(reads), Json::Object(_))
+        (Tree::Array(reads), Tree::Object(_))
             if shorthand(keys) == Some("call") && !reads.is_empty() =>
         {
             edits.extend(with_first_merged(keys, reads, new).map(|reads| edit(keys, reads)));
         }
-        (Json::Object(known), Json::Object(members)) if is_merged(keys, known, members) => {
+        (Tree::Object(_), Tree::Object(members)) if is_merged(keys, &long_old, &long_new) => {
             for (key, member) in members {
-                merge(
-                    &below(keys, key),
-                    known.get(key).unwrap_or(&Json::Null),
-                    member,
-                    edits,
-                );
+                let known = long_old.get(key).unwrap_or(&Tree::Null);
+                merge(&below(keys, key), known, member, edits);
             }
         }
-        (Json::Null, _) if let Some(members) = as_block(keys, new) => {
-            for (key, member) in members {
-                merge(&below(keys, key), &Json::Null, member, edits);
+        (Tree::Null, _) if is_block(keys, new) => {
+            for (key, member) in new.members() {
+                merge(&below(keys, key), &Tree::Null, member, edits);
             }
         }
         _ => edits.push(edit(keys, new.clone())),
     }
 }
 
-fn edit(keys: &[String], value: Json) -> Edit {
+fn edit(keys: &[String], value: Tree) -> Edit {
     Edit {
         keys: keys.to_vec(),
         value,
@@ -75,13 +79,13 @@ fn edit(keys: &[String], value: Json) -> Edit {
     }
 }
 
-fn below(keys: &[String], key: &str) -> Vec<String> {
+pub(super) fn below(keys: &[String], key: &str) -> Vec<String> {
     [keys, &[key.to_owned()]].concat()
 }
 
-fn expanded(keys: &[String], value: &Json) -> Json {
+pub(super) fn expanded(keys: &[String], value: &Tree) -> Tree {
     match shorthand(keys) {
-        Some(key) if value.is_string() => json!({key: value}),
+        Some(key) if value.as_str().is_some() => object(key, value.clone()),
         _ => value.clone(),
     }
 }
@@ -95,13 +99,13 @@ fn is_key_among(keys: &[String], words: &str) -> bool {
     }
 }
 
-fn is_collection(keys: &[String]) -> bool {
+pub(super) fn is_collection(keys: &[String]) -> bool {
     is_key_among(keys, COLLECTIONS) || keys.first().is_some_and(|section| section == "declined")
 }
 
 /// The settings of one operation do not fit another.
-fn is_merged(keys: &[String], old: &Map<String, Json>, new: &Map<String, Json>) -> bool {
-    let operation = |request: &Map<String, Json>| {
+pub(super) fn is_merged(keys: &[String], old: &Tree, new: &Tree) -> bool {
+    let operation = |request: &Tree| {
         let mut named = ["call", "list"].into_iter();
         named.find_map(|key| Some((key, request.get(key)?.clone())))
     };
@@ -111,48 +115,49 @@ fn is_merged(keys: &[String], old: &Map<String, Json>, new: &Map<String, Json>) 
     !is_other && !is_key_among(keys, WHOLE_VALUES)
 }
 
-/// The members of a new value that get lines of their own: those of sections, entries and `attributes`.
-fn as_block<'a>(keys: &[String], value: &'a Json) -> Option<&'a Map<String, Json>> {
+/// Whether the members of a new value get lines of their own, as those of sections, entries and `attributes` do.
+fn is_block(keys: &[String], value: &Tree) -> bool {
     let is_outer = keys.len() <= 2 || is_key_among(keys, "attributes");
-    value
-        .as_object()
-        .filter(|members| is_outer && !members.is_empty())
+    is_outer && !value.members().is_empty()
 }
 
-fn append(keys: &[String], old: &Json, elements: &[Json], edits: &mut Vec<Edit>) {
+fn append(keys: &[String], old: &Tree, elements: &[Tree], edits: &mut Vec<Edit>) {
     let known = match old {
-        Json::Null => &[],
-        Json::Array(known) => &known[..],
+        Tree::Null => &[],
+        Tree::Array(known) => &known[..],
         single => std::slice::from_ref(single),
     };
-    let mut added = Vec::new();
+    let mut added: Vec<Tree> = Vec::new();
     for element in elements {
-        if !known.contains(element) && !added.contains(element) {
+        if !known
+            .iter()
+            .chain(&added)
+            .any(|one| one.says_the_same(element))
+        {
             added.push(element.clone());
         }
     }
-    // A short list of words reads best on one line.
-    let is_short = old.is_null() && keys.len() > 1 && added.iter().all(Json::is_string);
-    if (old.is_null() || old.is_array()) && !is_short {
-        edits.extend(
-            added
-                .into_iter()
-                .map(|element| edit(&below(keys, ITEM), element)),
-        );
+    let gets_items = match old {
+        // A short list of words reads best on one line.
+        Tree::Null => keys.len() == 1 || added.iter().any(|one| one.as_str().is_none()),
+        other => matches!(other, Tree::Array(_)),
+    };
+    if gets_items {
+        let item = below(keys, ITEM);
+        edits.extend(added.into_iter().map(|element| edit(&item, element)));
     } else if !added.is_empty() {
-        edits.push(edit(keys, [known, &added].concat().into()));
+        edits.push(edit(keys, Tree::Array([known, &added].concat())));
     }
 }
 
 /// A line about `read` means the first of several reads. `None` if that says the same already.
-fn with_first_merged(keys: &[String], reads: &[Json], new: &Json) -> Option<Json> {
+fn with_first_merged(keys: &[String], reads: &[Tree], new: &Tree) -> Option<Tree> {
     let mut own = Vec::new();
     merge(keys, &reads[0], new, &mut own);
-    let mut file = super::nested(keys, &reads[0]);
+    let mut file = nested(keys, &reads[0]);
     for edit in &own {
         edit.set_in(&mut file)?;
     }
-    let first = keys.iter().fold(&file, |outer, key| &outer[key]);
-    let all = std::iter::once(first).chain(&reads[1..]);
-    (!own.is_empty()).then(|| all.cloned().collect())
+    let all = std::iter::once(value_at(&file, keys)?).chain(&reads[1..]);
+    (!own.is_empty()).then(|| Tree::Array(all.cloned().collect()))
 }

@@ -1,19 +1,31 @@
 //! Sets values in the text of a mapping, or of another YAML file of the user. Comments and all other values stay.
 //!
-//! `merge` turns a line such as `resources: {pet: {skip: [update]}}` into [`Edit`]s, `text` makes one edit in the style
-//! that surrounds it, and `flow` reads and writes YAML's flow style.
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which [`Edit`]s does a line such as `resources: {pet: {skip: [update]}}` need? | `merge` |
+//! | Which does a file need that someone else has changed meanwhile? | `rebase` |
+//! | Where is each value in the text? | `layout` |
+//! | How is one edit made, in the style that surrounds it? | `text`, `anchors`, `removal` |
+//! | How is a value written? | `flow`, `block` |
 
+mod anchors;
+mod block;
 mod flow;
+mod layout;
 mod merge;
+mod rebase;
+mod removal;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use flow::{flow, suggested};
+pub use flow::{flow, ordered, suggested};
 pub use merge::{edits, parse_line};
+pub use rebase::rebase;
 
-use crate::source;
-use serde_json::{Value as Json, json};
+use crate::source::{Sources, Tree};
+use serde_json::Value as Json;
+use std::path::Path;
 
 /// The last key of an edit that appends to a list.
 pub const ITEM: &str = "-";
@@ -22,42 +34,72 @@ pub const ITEM: &str = "-";
 #[derive(Clone, Debug, PartialEq)]
 pub struct Edit {
     pub keys: Vec<String>,
-    pub value: Json,
-    /// On one line, without `#`.
-    pub comment: Option<String>,
+    pub value: Tree,
+    pub comment: Option<Comment>,
+}
+
+/// Its text is on one line, without `#`.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Comment {
+    /// Stays on the value's line however long it is, so that it is deleted with the value.
+    Evidence(String),
+    /// Is wrapped above the value if it does not fit beside it.
+    Reason(String),
 }
 
 impl Edit {
     /// Sets the value in the parsed file, and returns the one that was there: null if there was none.
-    pub fn set_in(&self, mut file: &mut Json) -> Option<Json> {
+    pub fn set_in(&self, mut file: &mut Tree) -> Option<Tree> {
         for (depth, key) in self.keys.iter().enumerate() {
             match &*file {
-                Json::Null => *file = if key == ITEM { json!([]) } else { json!({}) },
-                Json::String(_) => *file = json!({shorthand(&self.keys[..depth])?: file.take()}),
+                Tree::Null if key == ITEM => *file = Tree::Array(Vec::new()),
+                Tree::Null => *file = Tree::Object(Vec::new()),
+                Tree::String(_) => *file = object(shorthand(&self.keys[..depth])?, file.clone()),
                 _ => {}
             }
-            file = if key == ITEM {
-                let all = file.as_array_mut()?;
-                all.push(Json::Null);
-                all.last_mut()?
-            } else {
-                file.as_object_mut()?.entry(key).or_insert(Json::Null)
-            };
+            file = child_mut(file, key)?;
         }
         Some(std::mem::replace(file, self.value.clone()))
     }
 }
 
-/// `value` below `keys`.
-pub fn nested(keys: &[String], value: &Json) -> Json {
-    let wrap = |value, key: &String| {
-        if key == ITEM {
-            json!([value])
-        } else {
-            json!({key: value})
+/// The member `key`, which is null if it is new, or a new last element.
+fn child_mut<'a>(outer: &'a mut Tree, key: &str) -> Option<&'a mut Tree> {
+    match outer {
+        Tree::Array(elements) if key == ITEM => {
+            elements.push(Tree::Null);
+            elements.last_mut()
         }
+        Tree::Object(members) if key != ITEM => {
+            if members.iter().all(|(name, _)| &**name != key) {
+                members.push((key.into(), Tree::Null));
+            }
+            let member = members.iter_mut().find(|(name, _)| &**name == key);
+            member.map(|(_, value)| value)
+        }
+        _ => None,
+    }
+}
+
+fn object(key: &str, value: Tree) -> Tree {
+    Tree::Object(vec![(key.into(), value)])
+}
+
+/// `value` below `keys`.
+pub fn nested(keys: &[String], value: &Tree) -> Tree {
+    let wrap = |value, key: &String| match key == ITEM {
+        true => Tree::Array(vec![value]),
+        false => object(key, value),
     };
     keys.iter().rev().fold(value.clone(), wrap)
+}
+
+/// The value at `keys`, where [`ITEM`] is the last element.
+fn value_at<'a>(file: &'a Tree, keys: &[String]) -> Option<&'a Tree> {
+    keys.iter().try_fold(file, |outer, key| match key == ITEM {
+        true => outer.elements().last(),
+        false => outer.get(key),
+    })
 }
 
 /// The key that a plain string at `keys` abbreviates: `read: GET /x` means `read: {call: GET /x}`.
@@ -72,45 +114,69 @@ fn shorthand(keys: &[String]) -> Option<&'static str> {
     }
 }
 
-/// Null for a file that has only comments.
-pub fn parse(file: &str) -> Option<Json> {
-    match file.lines().any(text::is_content) {
-        true => source::from_yaml(file).ok(),
-        false => Some(Json::Null),
+/// Reads the text as every input is read: within the limits, and with its aliases and merge keys resolved. Null for a
+/// file that has only comments.
+///
+/// # Errors
+/// Why the text cannot be read, or which key it has twice.
+pub fn read(file: &str) -> Result<Tree, String> {
+    if !file.lines().any(is_content) {
+        return Ok(Tree::Null);
+    }
+    let sources = Sources::default();
+    let added = sources.add(Path::new("the text"), file.to_owned());
+    let file = sources.file(added.map_err(|fault| fault.message)?);
+    match file.repeated.first() {
+        Some(key) => Err(format!("the key `{key}` is duplicated")),
+        None => Ok(file.tree.clone()),
     }
 }
 
-/// Returns the file with the edits. `None` if that would change anything else, as it would below a YAML anchor.
+fn is_content(line: &str) -> bool {
+    let line = line.trim();
+    !line.is_empty() && !line.starts_with('#') && line != "---"
+}
+
+/// Like [`read`], as JSON.
+pub fn parse(file: &str) -> Option<Json> {
+    read(file).ok().map(|tree| tree.to_value())
+}
+
+/// Returns the file with the edits. `None` if that would change anything else.
 pub fn apply(file: &str, edits: &[Edit]) -> Option<String> {
-    let mut edited = file.replace("\r\n", "\n");
-    if !edited.is_empty() && !edited.ends_with('\n') {
-        edited.push('\n');
-    }
-    let mut expected = parse(&edited)?;
-    for edit in edits {
-        edit.set_in(&mut expected)?;
-        text::set(&mut edited, edit)?;
-    }
-    (parse(&edited)? == expected).then(|| {
-        if file.contains("\r\n") {
-            edited.replace('\n', "\r\n")
-        } else {
-            edited
-        }
+    checked(file, |text, expected| {
+        edits.iter().try_for_each(|edit| {
+            edit.set_in(expected)?;
+            text::set(text, edit, expected)
+        })
     })
 }
 
-/// Returns the file without the entry `name` of the top-level `section`. `None` as for [`apply`].
-pub fn remove(file: &str, section: &str, name: &str) -> Option<String> {
-    let mut expected = parse(file)?;
-    let entries = expected.get_mut(section)?;
-    entries.as_object_mut()?.remove(name)?;
-    let rewritten = Edit {
-        keys: vec![section.to_owned()],
-        value: entries.clone(),
-        comment: None,
-    };
-    let without_lines = text::without_entry(file, section, name);
-    let without_lines = without_lines.filter(|edited| parse(edited).as_ref() == Some(&expected));
-    without_lines.or_else(|| apply(file, &[rewritten]))
+/// Returns the file without the member at `keys`, of which the last may be the index of an element. `None` as for
+/// [`apply`].
+pub fn remove(file: &str, keys: &[String]) -> Option<String> {
+    checked(file, |text, expected| {
+        let root = crate::source::Pointer::root();
+        let pointer = keys.iter().fold(root, |outer, key| outer.child(key));
+        expected.remove(&pointer).then_some(())?;
+        removal::remove(text, keys)
+    })
+}
+
+/// Lets `change` edit the text and the parsed file alike, and checks that the two still agree.
+fn checked(
+    file: &str,
+    change: impl FnOnce(&mut String, &mut Tree) -> Option<()>,
+) -> Option<String> {
+    let mut text = file.replace("\r\n", "\n").replace('\r', "\n");
+    if !text.is_empty() && !text.ends_with('\n') {
+        text.push('\n');
+    }
+    let mut expected = read(&text).ok()?;
+    change(&mut text, &mut expected)?;
+    let is_as_expected = read(&text).ok()?.says_the_same(&expected);
+    is_as_expected.then(|| match file.contains("\r\n") {
+        true => text.replace('\n', "\r\n"),
+        false => text,
+    })
 }

@@ -1,207 +1,295 @@
 //! Makes one edit in the text of a YAML file: in block style within a block, and in flow style within brackets.
+//!
+//! A value on the way to the edited one may first have to be rewritten, so that it has keys of its own:
+//!
+//! | The file has | It becomes |
+//! | --- | --- |
+//! | `pet: /pets` | `pet: {at: /pets}` |
+//! | `cat: *usual` | `cat: {<<: *usual}` |
+//! | `pet: &usual {id: name}`, which an alias shares | `pet: {<<: &usual {id: name}}` |
+//! | Brackets whose line would get too long | A block |
+//!
+//! A merge key is shallow, so a key that was inherited is written with all of its inherited value.
 
-use super::{Edit, ITEM, flow, nested, shorthand};
-use crate::source::quote;
-use std::ops::Range;
+use super::block::{self, WIDTH};
+use super::layout::{self, Entry, Form, Node, column, line_end, line_start, next_line};
+use super::{Edit, ITEM, anchors, flow, shorthand, value_at};
+use crate::source::Tree;
 
-/// `text` ends with a line break, or is empty. The caller checks the result.
-pub(super) fn set(text: &mut String, edit: &Edit) -> Option<()> {
-    set_in_block(text, 0..text.len(), 0, edit, 0)
-}
+const MERGE_KEY: &str = "<<";
 
-/// `text` without the lines of the entry `name`, if the top-level `section` is in block style.
-pub(super) fn without_entry(text: &str, section: &str, name: &str) -> Option<String> {
-    let mut lines = Vec::from_iter(text.split_inclusive('\n'));
-    let block_of = |lines: &[&str], key: &str| {
-        let indent = indentation(lines.iter().find(|line| is_content(line))?);
-        let is_entry = |line: &&str| is_content(line) && indentation(line) == indent;
-        let has_key = |line: &&str| flow::key(line).is_some_and(|(own, _)| own == key);
-        let start = lines
-            .iter()
-            .position(|line| is_entry(line) && has_key(line))?;
-        let inner = Vec::from_iter(lines[start + 1..].iter().take_while(|line| !is_entry(line)));
-        let length = inner
-            .iter()
-            .rposition(|line| !line.trim().is_empty() && indentation(line) > indent);
-        Some(start..start + 1 + length.map_or(0, |last| last + 1))
-    };
-    let outer = block_of(&lines, section)?;
-    let first = outer.start + 1;
-    let entry = block_of(&lines[first..outer.end], name)?;
-    lines.drain(first + entry.start..first + entry.end);
-    Some(lines.concat())
-}
-
-pub(super) fn is_content(line: &str) -> bool {
-    let line = line.trim();
-    !line.is_empty() && !line.starts_with('#') && line != "---"
-}
-
-fn indentation(line: &str) -> usize {
-    line.len() - line.trim_start().len()
-}
-
-/// Adds the keys from `depth` on to the block in `range`, which is indented by `indent` if it is empty.
-fn set_in_block(
-    text: &mut String,
-    range: Range<usize>,
-    indent: usize,
-    edit: &Edit,
-    depth: usize,
-) -> Option<()> {
-    let mut offset = range.start;
-    let lines = text[range.clone()].split_inclusive('\n').map(|line| {
-        offset += line.len();
-        (offset - line.len(), line.to_owned())
-    });
-    let lines: Vec<_> = lines.filter(|(_, line)| is_content(line)).collect();
-    let indent = lines.first().map_or(indent, |(_, line)| indentation(line));
-    if let Some((start, _)) = lines
-        .first()
-        .filter(|(_, line)| line.trim_start().starts_with('{'))
-    {
-        return set_in_flow_line(text, *start, start + indent, edit, depth);
-    }
-    let is_entry = |line: &str| indentation(line) == indent && !line.trim_start().starts_with('-');
-    let wanted = edit.keys.get(depth)?;
-    let found = lines.iter().position(|(_, line)| {
-        is_entry(line) && flow::key(line).is_some_and(|(key, _)| key == wanted)
-    });
-    let Some(index) = found else {
-        let end = lines
-            .last()
-            .map_or(range.end, |(start, line)| start + line.len());
-        // Comments that are indented further belong to the last entry.
-        let trailing = text[end..].split_inclusive('\n');
-        let trailing = trailing
-            .take_while(|line| line.trim_start().starts_with('#') && indentation(line) > indent);
-        let end = end + trailing.map(str::len).sum::<usize>();
-        text.insert_str(end, &block(edit, depth, indent));
-        return Some(());
-    };
-    let (start, line) = &lines[index];
-    let colon = flow::key(line)?.1;
-    let value = flow::before_comment(line[colon..].trim_end());
-    let value_start = start + colon + indentation(value);
-    let children = start + line.len();
-    let inner = lines[index + 1..]
-        .iter()
-        .take_while(|(_, line)| !is_entry(line));
-    let end = inner
-        .last()
-        .map_or(children, |(start, line)| start + line.len());
-    match value.trim() {
-        inline if depth + 1 == edit.keys.len() => {
-            let mut old = start + colon..start + colon + value.trim_end().len();
-            match inline.starts_with(['{', '[']) {
-                true => old.end = value_start + flow::value_length(&text[value_start..])?,
-                false => text.replace_range(children..end, ""),
+/// `expected` is the parsed file with the edit. `text` ends with a line break, or is empty. The caller checks the result.
+pub(super) fn set(text: &mut String, edit: &Edit, expected: &Tree) -> Option<()> {
+    loop {
+        let root = layout::of(text)?;
+        let editor = Editor {
+            text,
+            root: &root,
+            edit,
+            expected,
+        };
+        match editor.step()? {
+            Step::Prepared(prepared) if prepared == *text => return None,
+            Step::Prepared(prepared) => *text = prepared,
+            Step::Done(edited) => {
+                *text = edited;
+                return Some(());
             }
-            text.replace_range(old, &format!(" {}", flow::flow(&edit.value)));
-            comment_above(text, *start, edit);
-            Some(())
-        }
-        "" => set_in_block(text, children..end, indent + 2, edit, depth + 1),
-        inline if inline.starts_with(['{', '[']) => {
-            set_in_flow_line(text, *start, value_start, edit, depth + 1)
-        }
-        scalar => {
-            let long = format!(
-                "{:1$}{2}: {scalar}\n",
-                "",
-                indent + 2,
-                shorthand(&edit.keys[..=depth])?
-            );
-            text.insert_str(children, &(long + &block(edit, depth + 1, indent + 2)));
-            text.replace_range(start + colon..start + colon + value.trim_end().len(), "");
-            Some(())
         }
     }
 }
 
-fn block(edit: &Edit, depth: usize, indent: usize) -> String {
-    let lines = edit.keys[depth..].iter().enumerate().map(|(level, key)| {
-        let start = if key == ITEM {
-            key.clone()
-        } else {
-            format!("{}:", quote::scalar(key))
-        };
-        format!("{:1$}{start}", "", indent + 2 * level)
-    });
-    let comment = String::from_iter(edit.comment.iter().map(|comment| format!("  # {comment}")));
-    format!(
-        "{} {}{comment}\n",
-        lines.collect::<Vec<_>>().join("\n"),
-        flow::flow(&edit.value)
-    )
+/// The next text.
+enum Step {
+    /// It says the same as before.
+    Prepared(String),
+    Done(String),
 }
 
-fn set_in_flow_line(
-    text: &mut String,
-    line: usize,
-    open: usize,
-    edit: &Edit,
+/// A node on the way to the edited value.
+#[derive(Clone, Copy)]
+struct Place<'a> {
+    node: &'a Node,
+    /// How many keys lead to it.
     depth: usize,
-) -> Option<()> {
-    set_in_flow(text, open, edit, depth)?;
-    comment_above(text, line, edit);
-    Some(())
+    /// The innermost entry of a block that contains it.
+    line: Option<&'a Entry>,
+    is_in_flow: bool,
 }
 
-/// The line at the offset `line` may have a comment of its own.
-fn comment_above(text: &mut String, line: usize, edit: &Edit) {
-    let Some(comment) = &edit.comment else { return };
-    let comment = format!("# {comment}");
-    if !text[..line].trim_end().ends_with(&comment) {
-        let indent = indentation(&text[line..]);
-        text.insert_str(line, &format!("{:indent$}{comment}\n", ""));
-    }
+struct Editor<'a> {
+    text: &'a str,
+    root: &'a Node,
+    edit: &'a Edit,
+    expected: &'a Tree,
 }
 
-/// Adds the keys from `depth` on to the flow-style map or list whose bracket is at the offset `open`.
-fn set_in_flow(text: &mut String, open: usize, edit: &Edit, depth: usize) -> Option<()> {
-    let entries = flow::entries(&text[open..])?;
-    let wanted = edit.keys.get(depth)?;
-    for entry in entries
-        .iter()
-        .map(|range| open + range.start..open + range.end)
-    {
-        let Some((_, colon)) = flow::key(&text[entry.clone()]).filter(|(key, _)| key == wanted)
-        else {
-            continue;
+pub(super) fn replaced(text: &str, range: std::ops::Range<usize>, new: &str) -> String {
+    [&text[..range.start], new, &text[range.end..]].concat()
+}
+
+impl Editor<'_> {
+    fn step(&self) -> Option<Step> {
+        let mut place = Place {
+            node: self.root,
+            depth: 0,
+            line: None,
+            is_in_flow: false,
         };
-        let value = &text[entry.start + colon..entry.end];
-        let (start, value) = (
-            entry.start + colon + indentation(value),
-            value.trim().to_owned(),
+        for key in &self.edit.keys {
+            if key != ITEM && self.is_shared_object(place.node) {
+                return self.nest(place, MERGE_KEY);
+            }
+            if let Some(text) = anchors::hand_over_own(self.text, self.root, place.node) {
+                return Some(Step::Prepared(text));
+            }
+            let Some(entry) = place.node.member(key) else {
+                return self.add(place);
+            };
+            let is_in_flow = place.node.form == Form::Flow;
+            place = Place {
+                node: &entry.value,
+                depth: place.depth + 1,
+                line: if is_in_flow { place.line } else { Some(entry) },
+                is_in_flow,
+            };
+        }
+        self.replace(place)
+    }
+
+    fn is_shared_object(&self, node: &Node) -> bool {
+        node.entries.iter().any(|entry| entry.key.is_some())
+            && anchors::is_shared(self.text, self.root, node)
+    }
+
+    /// Adds the next key to a node that does not have it in its text.
+    fn add(&self, place: Place<'_>) -> Option<Step> {
+        let keys = &self.edit.keys[..place.depth];
+        let is_element = self.edit.keys[place.depth] == ITEM;
+        let written = match place.node.form {
+            Form::Block => return self.append_to_block(place),
+            Form::Flow => return self.append_to_flow(place),
+            Form::Empty if place.line.is_none() && !place.is_in_flow => {
+                let lines = self.new_lines(place, 0)?;
+                return Some(Step::Done(self.text.to_owned() + &lines));
+            }
+            Form::Empty => return self.replace(place),
+            Form::Alias => anchors::target(self.text, self.root, place.node)?,
+            Form::Scalar => place.node,
+        };
+        match written.form {
+            Form::Block | Form::Flow if !is_element => self.nest(place, MERGE_KEY),
+            Form::Scalar if anchors::scalar(self.text, written)? != Tree::Null => {
+                self.nest(place, shorthand(keys)?)
+            }
+            _ => self.replace(place),
+        }
+    }
+
+    /// Makes the node the only member of a new object.
+    fn nest(&self, place: Place<'_>, key: &str) -> Option<Step> {
+        let (text, node) = (self.text, place.node);
+        if place.is_in_flow {
+            let object = format!("{{{key}: {}}}", &text[node.start..node.end]);
+            return Some(Step::Prepared(replaced(
+                text,
+                node.start..node.end,
+                &object,
+            )));
+        }
+        let entry = place.line?;
+        let value = &text[entry.head_end..node.end];
+        let indent = match node.entries.first().filter(|_| node.form == Form::Block) {
+            Some(first) => column(text, first.start),
+            None => column(text, entry.start) + 2,
+        };
+        let head = format!("\n{:indent$}{key}:", "");
+        let end = line_end(text, node.end);
+        let comment = &text[node.end..end];
+        let lines = match value.contains('\n') {
+            true => [&head, &shifted(value), comment].concat(),
+            false => [comment, &head, value].concat(),
+        };
+        Some(Step::Prepared(replaced(text, entry.head_end..end, &lines)))
+    }
+
+    /// Writes the node's expected value in its place.
+    fn replace(&self, place: Place<'_>) -> Option<Step> {
+        let (text, node) = (self.text, place.node);
+        if let Some(text) = anchors::hand_over_any(text, self.root, node) {
+            return Some(Step::Prepared(text));
+        }
+        let (keys, way) = self.edit.keys.split_at(place.depth);
+        let value = value_at(self.expected, keys)?;
+        if place.is_in_flow {
+            let gap = if node.form == Form::Empty { " " } else { "" };
+            let new = format!("{gap}{}", flow::flow(value));
+            return self.finish_flow(place, replaced(text, node.start..node.end, &new));
+        }
+        let entry = place.line?;
+        let (member, indent) = ((entry.key.as_deref(), value), column(text, entry.start));
+        let comment = self.edit.comment.as_ref().filter(|_| !way.is_empty());
+        let lines = block::entry(member, indent, way, comment);
+        let lines = lines.replacen('\n', &format!("{}\n", layout::comment_of(text, entry)), 1);
+        let range = line_start(text, entry.start)..next_line(text, node.end);
+        let edited = replaced(text, range, &lines);
+        Some(Step::Done(match way {
+            [] => self.with_comment_above(&edited, entry.start),
+            _ => edited,
+        }))
+    }
+
+    fn append_to_block(&self, place: Place<'_>) -> Option<Step> {
+        let last = place.node.entries.last()?;
+        let lines = self.new_lines(place, column(self.text, last.start))?;
+        let end = layout::after_entry(self.text, last);
+        Some(Step::Done(replaced(self.text, end..end, &lines)))
+    }
+
+    /// The key and the value that the node at `place` lacks.
+    fn new_child(&self, place: Place<'_>) -> Option<(Option<&str>, &Tree)> {
+        let keys = &self.edit.keys[..=place.depth];
+        let key = keys.last().map(String::as_str).filter(|key| *key != ITEM);
+        Some((key, value_at(self.expected, keys)?))
+    }
+
+    fn new_lines(&self, place: Place<'_>, indent: usize) -> Option<String> {
+        let (way, comment) = (
+            &self.edit.keys[place.depth + 1..],
+            self.edit.comment.as_ref(),
         );
-        if depth + 1 == edit.keys.len() {
-            text.replace_range(
-                start..start + flow::value_length(&value)?,
-                &flow::flow(&edit.value),
-            );
-            return Some(());
-        }
-        if !value.starts_with(['{', '[']) {
-            let long = format!("{{{}: {value}}}", shorthand(&edit.keys[..=depth])?);
-            text.replace_range(start..start + value.len(), &long);
-        }
-        return set_in_flow(text, start, edit, depth + 1);
+        Some(block::entry(self.new_child(place)?, indent, way, comment))
     }
-    let value = flow::flow(&nested(&edit.keys[depth + 1..], &edit.value));
-    let entry = if wanted == ITEM {
-        value
-    } else {
-        format!("{}: {value}", quote::flow(wanted))
-    };
-    let inside = text[open + 1..open + entries.last()?.end].trim_end();
-    match inside {
-        "" => text.insert_str(open + 1, &entry),
-        // The end of a longer map may lie in a comment.
-        _ if inside.contains('\n') || inside.ends_with(',') => {
-            text.insert_str(open + 1, &format!("{entry}, "))
+
+    fn append_to_flow(&self, place: Place<'_>) -> Option<Step> {
+        let (text, node) = (self.text, place.node);
+        let (key, value) = self.new_child(place)?;
+        let new = flow::head(key) + &flow::flow(value);
+        let Some(last) = node.entries.last() else {
+            let inside = node.body + 1;
+            return self.finish_flow(place, replaced(text, inside..inside, &new));
+        };
+        let end = last.value.end;
+        let is_wrapped = text[node.body..last.start].contains('\n');
+        let is_full = column(text, line_end(text, end)) + new.len() + ", ".len() > WIDTH;
+        if !is_wrapped || !is_full && !layout::begins_line(text, last.start) {
+            return self.finish_flow(place, replaced(text, end..end, &format!(", {new}")));
         }
-        _ => text.insert_str(open + 1 + inside.len(), &format!(", {entry}")),
+        let indent = layout::indentation(text, last.start);
+        let comment = self.edit.comment.iter();
+        let comment = String::from_iter(comment.map(|one| block::comment_lines(one, indent)));
+        let line = format!(
+            "\n{comment}{:indent$}{}",
+            "",
+            flow::wrapped(key, value, indent)
+        );
+        if line_end(text, end) >= node.end {
+            return Some(Step::Done(replaced(text, end..end, &format!(",{line}"))));
+        }
+        // The last entry keeps its comment, and a list with a comma at its end keeps that.
+        let rest = &text[end..line_end(text, end)];
+        let lines = match rest.trim_start().starts_with(',') {
+            true => format!("{rest}{line},"),
+            false => format!(",{rest}{line}"),
+        };
+        Some(Step::Done(replaced(text, end..end + rest.len(), &lines)))
     }
-    Some(())
+
+    /// Accepts a change within brackets, unless their line has become too long.
+    fn finish_flow(&self, place: Place<'_>, edited: String) -> Option<Step> {
+        let Some(line) = place.line else {
+            return Some(Step::Done(
+                self.with_comment_above(&edited, self.root.start),
+            ));
+        };
+        let outer = &line.value;
+        let is_one_line = !self.text[line.start..outer.end].contains('\n');
+        let length = (column(self.text, outer.end) + edited.len()).saturating_sub(self.text.len());
+        Some(match is_one_line && length > WIDTH {
+            true => Step::Prepared(self.unfolded(line)),
+            false => Step::Done(self.with_comment_above(&edited, line.start)),
+        })
+    }
+
+    /// The text in which each entry within the brackets of `line` has a line of its own.
+    fn unfolded(&self, line: &Entry) -> String {
+        let (text, outer) = (self.text, &line.value);
+        let margin = " ".repeat(column(text, line.start) + 2);
+        let is_list = text[outer.body..].starts_with('[');
+        let entries = outer.entries.iter().map(|entry| {
+            let head = &text[entry.start..entry.head_end];
+            let value = &text[entry.value.start..entry.value.end];
+            let own = format!("{head} {value}");
+            format!(
+                "\n{margin}{}{}",
+                if is_list { "- " } else { "" },
+                own.trim()
+            )
+        });
+        let (start, end) = (
+            text[..outer.body].trim_end().len(),
+            line_end(text, outer.end),
+        );
+        let lines = text[outer.end..end].to_owned() + &String::from_iter(entries);
+        replaced(text, start..end, &lines)
+    }
+
+    /// The line at the offset may have a comment of its own.
+    fn with_comment_above(&self, text: &str, at: usize) -> String {
+        let start = line_start(text, at);
+        let comment = self.edit.comment.as_ref();
+        let lines = comment.map(|one| block::comment_lines(one, layout::indentation(text, at)));
+        let lines = lines.filter(|lines| !text[..start].ends_with(lines));
+        replaced(text, start..start, &lines.unwrap_or_default())
+    }
+}
+
+/// Indents all lines but the first.
+fn shifted(text: &str) -> String {
+    let lines = text.split('\n').enumerate();
+    let lines = lines.map(|(index, line)| match index == 0 || line.is_empty() {
+        true => line.to_owned(),
+        false => format!("  {line}"),
+    });
+    Vec::from_iter(lines).join("\n")
 }

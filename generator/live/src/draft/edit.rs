@@ -2,8 +2,9 @@
 
 pub use gen_input::yaml_edit::parse;
 
-use gen_input::yaml_edit::{self, Edit, nested, suggested};
+use gen_input::yaml_edit::{self, Comment, Edit, nested, ordered, suggested};
 use gen_lower::report::one_line;
+use gen_model::source::Tree;
 use serde_json::Value as Json;
 use tfsdk_conventions::suggestion::Suggestion;
 
@@ -18,26 +19,28 @@ pub struct Addition {
 
 impl Addition {
     pub fn suggestion(&self) -> Suggestion {
-        let value = suggested(&nested(&self.keys[1..], &self.value));
+        let value = suggested(&nested(&self.keys[1..], &ordered(&self.value)));
         Suggestion::at::<&str>([]).set(&self.keys[0], value)
     }
 
     fn edit(&self) -> Edit {
         Edit {
             keys: self.keys.clone(),
-            value: self.value.clone(),
-            comment: Some(format!("live: {}", one_line(&self.evidence))),
+            value: ordered(&self.value),
+            comment: Some(Comment::Evidence(format!(
+                "live: {}",
+                one_line(&self.evidence)
+            ))),
         }
     }
 }
 
-/// Returns the mapping with the additions. `None` if a key has a value already, or the edit would change anything else,
-/// as it would below a YAML anchor.
+/// Returns the mapping with the additions. `None` if a key has a value already, or the edit would change anything else.
 pub fn apply(mapping: &str, additions: &[Addition]) -> Option<String> {
     let edits = Vec::from_iter(additions.iter().map(Addition::edit));
-    let mut parsed = parse(mapping)?;
+    let mut parsed = yaml_edit::read(mapping).ok()?;
     for edit in &edits {
-        edit.set_in(&mut parsed).filter(Json::is_null)?;
+        edit.set_in(&mut parsed).filter(|old| *old == Tree::Null)?;
     }
     yaml_edit::apply(mapping, &edits)
 }
@@ -49,18 +52,18 @@ pub fn line(additions: &[Addition]) -> String {
         .unwrap_or_default();
     let all = all.as_object().into_iter().flatten();
     let line = all.fold(Suggestion::at::<&str>([]), |line, (key, value)| {
-        line.set(key, suggested(value))
+        line.set(key, suggested(&ordered(value)))
     });
     line.line()
 }
 
 /// The mapping as JSON, with the additions in place of the values that it has.
 pub fn overrule(mapping: &str, additions: &[Addition]) -> Option<String> {
-    let mut all = parse(mapping)?;
+    let mut all = yaml_edit::read(mapping).ok()?;
     for addition in additions {
         addition.edit().set_in(&mut all)?;
     }
-    Some(all.to_string())
+    Some(all.to_json())
 }
 
 #[cfg(test)]
@@ -113,14 +116,17 @@ mod tests {
     }
 
     #[test]
-    fn existing_values_and_anchors_are_left_alone() {
+    fn existing_and_inherited_values_are_left_alone() {
         let keys = "resources pet update body";
         assert_eq!(
             added("resources: {pet: {update: {body: echo}}}", keys),
             None
         );
         assert_eq!(
-            added("resources:\n  pet: &all {lock: a}\n  cat: *all\n", keys),
+            added(
+                "resources:\n  cat: &all {update: {body: echo}}\n  pet: {<<: *all}\n",
+                keys
+            ),
             None
         );
     }

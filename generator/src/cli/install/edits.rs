@@ -22,15 +22,17 @@ pub struct Edits<'a> {
     pub former_lock: Option<PathBuf>,
     /// Why no lock can be written.
     pub obstacle: Option<std::io::Error>,
-    requirements: Option<(&'a Requirements, String)>,
+    /// The file of `--out`, if it lacks the entry.
+    requirements: Option<(&'a Requirements, Entry<'a>)>,
+    history: &'a History,
 }
 
 impl<'a> Edits<'a> {
     /// Works out which files must change for `version`, without writing any.
     pub fn of(
         history: &'a History,
-        model: &Provider,
-        address: &Address,
+        model: &'a Provider,
+        address: &'a Address,
         package: &Package,
         version: Version,
     ) -> Result<Self, Problem> {
@@ -48,7 +50,7 @@ impl<'a> Edits<'a> {
         let mut requirements = None;
         if let Some(file) = &history.requirements {
             let text = file.with(&entry, |other| history.has_lock(other))?;
-            requirements = text.map(|text| (file, text));
+            requirements = text.map(|_| (file, entry));
         }
         let obstacle = history.obstacle(address);
         Ok(Self {
@@ -60,6 +62,7 @@ impl<'a> Edits<'a> {
             lock_path,
             existing_lock,
             requirements,
+            history,
         })
     }
 
@@ -93,19 +96,18 @@ impl<'a> Edits<'a> {
 
     pub fn write(&self) -> Result<(), Problem> {
         if let Some(lock) = self.lock.as_ref().filter(|_| self.obstacle.is_none()) {
-            let written = lock.write(&self.lock_path);
-            written
-                .and_then(|()| self.former_lock.iter().try_for_each(std::fs::remove_file))
-                .map_err(|error| Problem {
-                    sentence: format!(
-                        "the provider is installed, but `{}` cannot be written: {error}",
-                        self.lock_path.display()
-                    ),
+            let remove = |former: &PathBuf| {
+                std::fs::remove_file(former)
+                    .map_err(|error| format!("`{}` cannot be removed: {error}", former.display()))
+            };
+            lock.write(&self.lock_path)
+                .and_then(|()| self.former_lock.iter().try_for_each(remove))
+                .map_err(|why| Problem {
+                    sentence: format!("the provider is installed, but {why}"),
                     help: "run `gen install` in a writable folder of the project".to_owned(),
                 })?;
         }
-        self.requirements
-            .as_ref()
-            .map_or(Ok(()), |(file, text)| file.write(text))
+        let mut files = self.requirements.iter();
+        files.try_for_each(|(file, entry)| file.write(entry, |other| self.history.has_lock(other)))
     }
 }

@@ -3,11 +3,12 @@
 
 use super::address::Address;
 use super::version::Version;
+use crate::cli::whole_file;
 use crate::diagnostic::Sink;
 use crate::files::Problem;
 use crate::replay;
 use crate::source::{self, Sources};
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 
 const NOTICE: &str = "# Written by `gen install`. Commit it, and do not edit it.\n";
@@ -121,15 +122,8 @@ impl LockFile {
         format!("{line}, CRC-32 {:08x}", checksum(&line, &self.model))
     }
 
-    /// Replaces the file in one step.
-    pub fn write(&self, path: &Path) -> io::Result<()> {
-        use std::os::unix::fs::PermissionsExt as _;
-        let folder = path.parent().filter(|one| !one.as_os_str().is_empty());
-        let mut builder = tempfile::Builder::new();
-        let builder = builder.permissions(std::fs::Permissions::from_mode(0o666));
-        let mut file = builder.tempfile_in(folder.unwrap_or(Path::new(".")))?;
-        write!(file, "{NOTICE}{}\n{}", self.header(), self.model)?;
-        file.persist(path).map(drop).map_err(|failed| failed.error)
+    pub fn write(&self, path: &Path) -> Result<(), String> {
+        whole_file::write(path, format!("{NOTICE}{}\n{}", self.header(), self.model))
     }
 }
 

@@ -4,6 +4,7 @@
 
 use super::address::{Address, HOSTS};
 use super::version::Version;
+use crate::cli::whole_file;
 use crate::files::Problem;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
@@ -204,12 +205,18 @@ impl Requirements {
         Ok(edits)
     }
 
-    pub fn write(&self, text: &str) -> Result<(), Problem> {
-        fs::write(&self.path, text).map_err(|error| Problem {
-            sentence: format!(
-                "the provider is installed, but `{}` cannot be written: {error}",
-                self.path.display()
-            ),
+    /// Writes the entry into the file as it is now, which may have changed during the install.
+    pub fn write(
+        &self,
+        entry: &Entry<'_>,
+        is_ours: impl Fn(&Address) -> bool,
+    ) -> Result<(), Problem> {
+        let _turn = whole_file::take_turn(&self.path);
+        let Some(text) = Self::read(&self.path)?.with(entry, is_ours)? else {
+            return Ok(());
+        };
+        whole_file::write(&self.path, text).map_err(|why| Problem {
+            sentence: format!("the provider is installed, but {why}"),
             help: "check its folder and permissions, or omit `--out`".to_owned(),
         })
     }

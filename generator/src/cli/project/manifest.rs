@@ -63,10 +63,11 @@ impl Manifest {
     /// Sets `lock` in the file, and keeps its comments.
     pub fn set_lock(folder: &Path, lock: &Path) -> Result<(), String> {
         let path = folder.join(FILE);
+        let _turn = whole_file::take_turn(&path);
         let file = yaml_file::read(&path, HELP).map_err(|problem| problem.sentence)?;
         let edit = Edit {
             keys: vec!["lock".to_owned()],
-            value: lock.to_string_lossy().into(),
+            value: source::Tree::String(lock.to_string_lossy().into()),
             comment: None,
         };
         let text = yaml_edit::apply(&file.text, &[edit]);

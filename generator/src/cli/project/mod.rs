@@ -7,12 +7,14 @@
 //! | --- | --- |
 //! | Which project is meant, and what does it name? | `search`, `manifest`, `remember` |
 //! | Where are the mapping, the overrides and the records? | `files`; `outline` for a mapping's first keys; `unread` for mappings that a run leaves out |
+//! | Which files stay out of Git? | `ignored` |
 //! | Where are earlier generations? | `crates`, `locks` |
 //! | Which lock does a command use? | `choice`; `shared` for the copies of the crate and of an install |
 
 mod choice;
 mod crates;
 mod files;
+mod ignored;
 mod locks;
 mod manifest;
 mod outline;

@@ -1,7 +1,7 @@
 //! Notes the inputs of `gen init` in the project's manifest.
 
 use super::manifest::{self, Manifest};
-use super::{Project, files, quoted, search};
+use super::{Project, files, ignored, quoted, search};
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{beside, report, sdk};
 use crate::files::Problem;
@@ -76,7 +76,11 @@ fn write(input: &InputArguments, mapping: &Path, has_replaced: bool) -> Result<P
         use_lock,
         ..earlier
     };
+    let is_new = !root.join(manifest::FILE).exists();
     manifest.write(&root)?;
+    if is_new && let Err(why) = ignored::write(&root) {
+        report::note(&why, input.format);
+    }
     Ok(Project::new(root, manifest))
 }
 

@@ -3,20 +3,21 @@
 use crate::cli::{whole_file, yaml_file};
 use crate::files::Problem;
 use crate::report::one_line;
-use gen_input::yaml_edit::{self, Edit, ITEM, flow};
-use serde::Serialize;
+use crate::source::{Pointer, Tree};
+use gen_input::yaml_edit::{self, Comment, Edit, ITEM, flow};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use tfsdk_conventions::text::Encoding;
 
 /// What a printed dismissal has in place of the user's reason.
 const REASON: &str = "REASON";
+/// How many characters of a wrong line its error repeats.
+const LONGEST_QUOTE: usize = 200;
 const RESOURCES: &str = "resources";
 
 /// The parsed lines of one command.
 pub struct Lines {
-    all: Vec<Json>,
+    all: Vec<Tree>,
     comment: Option<String>,
 }
 
@@ -26,9 +27,9 @@ impl Lines {
         let mut all = Vec::new();
         let mut comment = because.clone();
         for text in texts {
-            let mut line = yaml_edit::parse_line(text).ok_or_else(|| not_a_line(text))?;
+            let mut line = yaml_edit::parse_line(text).map_err(|why| not_a_line(text, &why))?;
             for reason in missing_reasons(&mut line) {
-                *reason = because.clone().ok_or_else(no_reason)?.into();
+                *reason = Tree::String(because.as_deref().ok_or_else(no_reason)?.into());
                 comment = None;
             }
             all.push(line);
@@ -37,19 +38,25 @@ impl Lines {
     }
 }
 
-fn missing_reasons(line: &mut Json) -> impl Iterator<Item = &mut Json> {
-    let by_name = line.get_mut("declined").and_then(Json::as_object_mut);
-    let lists = by_name.into_iter().flat_map(|all| all.values_mut());
-    let dismissals = lists.filter_map(Json::as_array_mut).flatten();
-    let reasons = dismissals
-        .filter_map(Json::as_object_mut)
-        .flat_map(|one| one.values_mut());
-    reasons.filter(|reason| **reason == *REASON)
+fn missing_reasons(line: &mut Tree) -> impl Iterator<Item = &mut Tree> {
+    let by_name = line.at_mut(&Pointer::root().child("declined"));
+    let dismissals = by_name.into_iter().flat_map(children).flat_map(children);
+    let reasons = dismissals.flat_map(children);
+    reasons.filter(|reason| reason.as_str() == Some(REASON))
 }
 
-fn not_a_line(text: &str) -> Problem {
+fn children(tree: &mut Tree) -> Vec<&mut Tree> {
+    match tree {
+        Tree::Array(elements) => elements.iter_mut().collect(),
+        Tree::Object(members) => members.iter_mut().map(|(_, value)| value).collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn not_a_line(text: &str, why: &str) -> Problem {
+    let start = String::from_iter(text.chars().take(LONGEST_QUOTE));
     Problem {
-        sentence: format!("`{}` is not YAML with keys", one_line(text)),
+        sentence: one_line(&format!("`{start}` is not YAML with keys: {why}")),
         help: "pass the whole line in single quotes, as in `gen set 'resources: {pet: {skip: [update]}}'`".to_owned(),
     }
 }
@@ -62,11 +69,10 @@ fn no_reason() -> Problem {
 }
 
 /// One value that a line has set.
-#[derive(Serialize)]
 struct Change {
     keys: Vec<String>,
-    before: Json,
-    now: Json,
+    before: Tree,
+    now: Tree,
 }
 
 /// A file with the lines, before it is written.
@@ -84,25 +90,25 @@ impl Merged {
             text: read(path)?,
             changes: Vec::new(),
         };
+        let mut comment = lines.comment.clone().map(Comment::Reason);
         for line in &lines.all {
-            merged.add(line, lines.comment.as_ref()).ok_or_else(|| Problem {
+            merged.add(line, &mut comment).ok_or_else(|| Problem {
                 sentence: format!(
                     "the line cannot be merged into `{}` without changing anything else, so nothing was written",
                     path.display()
                 ),
-                help: "its place may have a YAML anchor, an alias or a value of another type; edit the file by hand".to_owned(),
+                help: "its place may have a value of another type; edit the file by hand".to_owned(),
             })?;
         }
         Ok(merged)
     }
 
-    fn add(&mut self, line: &Json, comment: Option<&String>) -> Option<()> {
-        let mut parsed = yaml_edit::parse(&self.text)?;
+    /// The first edit takes the comment.
+    fn add(&mut self, line: &Tree, comment: &mut Option<Comment>) -> Option<()> {
+        let mut parsed = yaml_edit::read(&self.text).ok()?;
         let mut edits = yaml_edit::edits(&parsed, line);
-        for edit in &mut edits {
-            edit.comment = comment.cloned();
-        }
-        if !edits.is_empty() {
+        if let Some(first) = edits.first_mut() {
+            first.comment = comment.take();
             self.text = yaml_edit::apply(&self.text, &edits)?;
         }
         for edit in edits {
@@ -116,16 +122,14 @@ impl Merged {
     }
 
     /// A resource cannot be both listed and ignored, so `ignore: [pet]` takes the place of the entry `pet`.
-    fn remove_ignored(&mut self, line: &Json, file: &Json) -> Option<()> {
-        let ignored = line["ignore"].as_array().into_iter().flatten();
-        for name in BTreeSet::from_iter(ignored.filter_map(Json::as_str)) {
-            if let Some(entry) = file[RESOURCES].get(name) {
-                self.text = yaml_edit::remove(&self.text, RESOURCES, name)?;
-                self.changes.push(Change {
-                    keys: vec![RESOURCES.to_owned(), name.to_owned()],
-                    before: entry.clone(),
-                    now: Json::Null,
-                });
+    fn remove_ignored(&mut self, line: &Tree, file: &Tree) -> Option<()> {
+        let ignored = line.list("ignore").iter().filter_map(Tree::as_str);
+        for name in BTreeSet::from_iter(ignored) {
+            if let Some(entry) = file.get(RESOURCES).and_then(|all| all.get(name)) {
+                let keys = vec![RESOURCES.to_owned(), name.to_owned()];
+                self.text = yaml_edit::remove(&self.text, &keys)?;
+                let (before, now) = (entry.clone(), Tree::Null);
+                self.changes.push(Change { keys, before, now });
             }
         }
         Some(())
@@ -135,13 +139,9 @@ impl Merged {
         self.changes.is_empty()
     }
 
-    /// Keeps the file's encoding.
     pub fn write(&self) -> Result<(), Problem> {
-        let encoding = Encoding::of(&std::fs::read(&self.path).unwrap_or_default());
-        whole_file::write(&self.path, encoding.encode(&self.text)).map_err(|sentence| Problem {
-            sentence,
-            help: "make the file and its folder writable".to_owned(),
-        })
+        let failed = whole_file::with_help("make the file and its folder writable");
+        whole_file::rewrite(&self.path, &self.text).map_err(failed)
     }
 
     pub fn describe(&self, is_written: bool) -> String {
@@ -162,19 +162,23 @@ impl Merged {
         json!({
             "file": self.path.display().to_string(),
             "written": is_written && !self.is_unchanged(),
-            "edits": self.changes,
+            "edits": Vec::from_iter(self.changes.iter().map(Change::to_json)),
         })
     }
 }
 
 impl Change {
+    fn to_json(&self) -> Json {
+        json!({"keys": self.keys, "before": self.before.to_value(), "now": self.now.to_value()})
+    }
+
     /// `resources.pet.update.body: echo (was full)`
     fn describe(&self) -> String {
         let now = flow(&self.now);
         match (&self.keys[..], &self.before) {
             ([list @ .., last], _) if last == ITEM => format!("{}: + {now}", list.join(".")),
-            (keys, Json::Null) => format!("{}: {now}", keys.join(".")),
-            (keys, before) if self.now.is_null() => {
+            (keys, Tree::Null) => format!("{}: {now}", keys.join(".")),
+            (keys, before) if self.now == Tree::Null => {
                 format!("{}: nothing (was {})", keys.join("."), flow(before))
             }
             (keys, before) => format!("{}: {now} (was {})", keys.join("."), flow(before)),

@@ -5,6 +5,7 @@ mod drafts;
 mod files;
 mod progress;
 mod record;
+mod shared_mapping;
 mod values;
 mod written;
 
@@ -18,7 +19,7 @@ use crate::evolve::{self, Change};
 use crate::files::Problem;
 use crate::report::Analysis;
 use crate::source;
-use files::{read_journal, read_mapping, save_mapping, store, write};
+use files::{read_journal, read_mapping, store, write};
 use gen_live::{
     self as live, Comparison, Draft, Environment, Files, Log, Options, Rebuild, Report, Round,
     Searches, Selection,
@@ -26,6 +27,7 @@ use gen_live::{
 use gen_model::model::Provider;
 use progress::Progress;
 use record::RecordFile;
+use shared_mapping::SharedMapping;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -144,17 +146,19 @@ pub fn run(
     let drafts = drafts::Drafts::new(input, &mapping);
     let analyse = |draft: &Draft| drafts.analyse(draft);
     let analysis = gen_lower::with_references(analysis);
-    let save = |files: &Files| save_mapping(&mapping, files);
     let text = match read_mapping(input, &mapping) {
         Err(problem) if live_arguments.fix => return Err(problem),
         text => text.ok(),
     };
+    let overlay = source::read_text(&mapping.with_file_name(live::OVERLAY)).ok();
+    let shared = SharedMapping::new(&mapping, text.as_deref(), overlay.as_deref());
+    let save = |files: &Files| shared.save(files, |draft| analyse(draft).is_some());
     let environment = Environment {
         journal: store(live_arguments.journal.clone()),
         progress: &show,
         rebuild: text.map(|text| Rebuild {
             mapping: text,
-            overlay: source::read_text(&mapping.with_file_name(live::OVERLAY)).ok(),
+            overlay,
             analyse: &analyse,
             save: live_arguments.fix.then_some(&save),
         }),

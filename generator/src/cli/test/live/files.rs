@@ -1,34 +1,38 @@
-//! Reads and writes the files of a live test: the mapping, its overlay, and the journal of objects to clean up.
+//! Reads the mapping of a live test, and keeps the journal of objects to clean up.
 
 pub use crate::cli::whole_file::write;
 
 use super::problem;
 use crate::cli::arguments::InputArguments;
+use crate::cli::whole_file;
 use crate::files::Problem;
 use crate::source;
-use gen_live::{self as live, Files, Journal, Store};
+use gen_live::{Journal, Store};
 use std::path::{Path, PathBuf};
-use tfsdk_conventions::text::Encoding;
+use std::sync::{Mutex, PoisonError};
 
-pub fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> {
-    if let Some(overlay) = overlay {
-        rewrite(&path.with_file_name(live::OVERLAY), overlay)?;
-    }
-    rewrite(path, text)
-}
-
-/// Replaces a user's file, in the encoding that it has.
-fn rewrite(path: &Path, text: &str) -> Result<(), String> {
-    let encoding = Encoding::of(&std::fs::read(path).unwrap_or_default());
-    write(path, encoding.encode(text))
-}
-
+/// Keeps the journal, and never replaces or removes that of another run.
 pub fn store(path: PathBuf) -> Store {
-    Box::new(move |text| match text {
-        Some(text) => write(&path, text),
-        None if path.is_file() => std::fs::remove_file(&path)
-            .map_err(|error| format!("`{}` cannot be removed: {error}", path.display())),
-        None => Ok(()),
+    let read = |path: &Path| path.is_file().then(|| std::fs::read(path).ok()).flatten();
+    let own = Mutex::new(read(&path));
+    Box::new(move |text| {
+        let _turn = whole_file::take_turn(&path);
+        let mut own = own.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_foreign = read(&path).is_some_and(|present| Some(present) != *own);
+        match text {
+            Some(_) if is_foreign => {
+                return Err(format!(
+                    "another run uses `{}`; give each run its own `--journal`",
+                    path.display()
+                ));
+            }
+            Some(text) => write(&path, text)?,
+            None if is_foreign || !path.is_file() => {}
+            None => std::fs::remove_file(&path)
+                .map_err(|error| format!("`{}` cannot be removed: {error}", path.display()))?,
+        }
+        *own = text.map(|text| text.as_bytes().to_vec());
+        Ok(())
     })
 }
 

@@ -1,12 +1,11 @@
 //! Reads and writes `live.record.yaml`, and decides by it whether a live test has succeeded.
 
-use super::{Arguments, files, problem};
-use crate::cli::{project, proofs, report};
+use super::{Arguments, problem};
+use crate::cli::{project, proofs, report, whole_file};
 use crate::files::Problem;
 use gen_live::{Comparison, Record, Report, Selection};
 use gen_model::model::Provider;
 use serde_json::{Value as Json, json};
-use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 
 pub struct RecordFile<'a> {
@@ -14,8 +13,6 @@ pub struct RecordFile<'a> {
     path: PathBuf,
     /// Absent if there is no file, or if the command tests nothing.
     pub record: Option<Record>,
-    /// With the results of this run so far.
-    updated: RefCell<Record>,
 }
 
 impl<'a> RecordFile<'a> {
@@ -29,7 +26,6 @@ impl<'a> RecordFile<'a> {
         Ok(Self {
             arguments,
             path,
-            updated: record.clone().unwrap_or_default().into(),
             record,
         })
     }
@@ -88,16 +84,27 @@ impl<'a> RecordFile<'a> {
             return Ok(());
         }
         let folder = project::crate_folder(&self.arguments.input, model);
-        let mut record = self.updated.borrow_mut();
-        record.update(report, false);
         // Hooks that did not run have proven nothing.
         let hooks = |name: &str| match tfsdk_rest::hooks::remote::is_connected() {
             true => proofs::hook_code(model, &folder, name),
             false => None,
         };
-        record.note_tested_with(report, model, &hooks);
-        self.note_inputs(&mut record);
-        files::write(&self.path, record.to_string())
+        self.edit(|record| {
+            record.update(report, false);
+            record.note_tested_with(report, model, &hooks);
+            self.note_inputs(record);
+        })
+    }
+
+    /// Changes the file as it is now, which may have the results of another run.
+    fn edit(&self, change: impl FnOnce(&mut Record)) -> Result<(), String> {
+        let _turn = whole_file::take_turn(&self.path);
+        let mut record = match self.path.exists() {
+            true => proofs::read_record(&self.path).map_err(|problem| problem.sentence)?,
+            false => Record::default(),
+        };
+        change(&mut record);
+        whole_file::write(&self.path, record.to_string())
     }
 
     /// Notes the inputs of this run, for the command that renews a stale proof. A path outside the record's folder is
@@ -148,9 +155,7 @@ impl<'a> RecordFile<'a> {
         if !self.arguments.record {
             return Ok(comparison.map_or(report.is_success(), |one| is_clean && !one.is_worse()));
         }
-        let mut record = self.updated.take();
-        record.update(report, self.is_whole());
-        files::write(&self.path, record.to_string())
+        self.edit(|record| record.update(report, self.is_whole()))
             .map_err(|why| problem(why, "check the folder and its permissions"))?;
         Ok(is_clean)
     }

@@ -1,7 +1,8 @@
 //! Keeps `live.fixes.yaml`, the lines that `--fix` has written. A line that the user then removes from the mapping is
 //! not written again.
 
-use super::{files, problem};
+use super::problem;
+use crate::cli::whole_file;
 use crate::files::Problem;
 use crate::source;
 use std::cell::RefCell;
@@ -19,7 +20,8 @@ pub struct Written {
     path: PathBuf,
     /// Those of earlier runs.
     pub earlier: Vec<String>,
-    all: RefCell<Vec<String>>,
+    /// Those of an earlier mapping, which the next write drops.
+    outdated: RefCell<Vec<String>>,
 }
 
 impl Written {
@@ -36,20 +38,31 @@ impl Written {
             false => Vec::new(),
         };
         let has_any = source::read_text(mapping).is_ok_and(|text| text.contains(COMMENT));
+        let outdated = RefCell::default();
         if !has_any && (earlier.len() > MOST_REJECTED || !has_record) {
-            earlier.clear();
+            outdated.replace(std::mem::take(&mut earlier));
         }
-        let all = earlier.clone().into();
-        Ok(Self { path, earlier, all })
+        Ok(Self {
+            path,
+            earlier,
+            outdated,
+        })
     }
 
     pub fn add(&self, lines: &[String]) -> Result<(), String> {
-        let mut all = self.all.borrow_mut();
+        let _turn = whole_file::take_turn(&self.path);
+        let mut all = if self.path.exists() {
+            read(&self.path)?
+        } else {
+            Vec::new()
+        };
+        let outdated = self.outdated.take();
+        all.retain(|line| !outdated.contains(line));
         all.extend_from_slice(lines);
         let entries = all
             .iter()
             .map(|line| format!("- {}\n", serde_json::json!(line)));
-        files::write(&self.path, HEADER.to_owned() + &String::from_iter(entries))
+        whole_file::write(&self.path, HEADER.to_owned() + &String::from_iter(entries))
     }
 }
 
