@@ -74,6 +74,12 @@ const UNUSED: &[(&str, &str)] = &[
         "Style::Tabs",
         "only documents of 2.0 can ask for it, and the kiosk is one of 3.1",
     ),
+    ("Style::Cookie", "only documents of 3.2 can ask for it"),
+    (
+        "Style::CookieCommas",
+        "only documents of 3.2 can ask for it",
+    ),
+    ("Wait::outcome", "see `api_quirks::applies::task_outcomes`"),
     ("Clear::ByBody", "the default, which is left out"),
     ("OnDestroy::Delete", "the default, which is left out"),
     ("OnConflict::AsAnswered", "the default, which is left out"),
@@ -327,7 +333,7 @@ const LEVELS: &[(usize, usize)] = &[
     (9, 512),
     (10, 516),
     (11, 535),
-    (12, 530),
+    (12, 533),
 ];
 
 #[test]

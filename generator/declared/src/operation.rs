@@ -97,7 +97,7 @@ fn arguments(
 
 fn style(style: model::Style) -> declared::Style {
     same_variant!(style, Style => Style:
-        Commas Spaces Pipes Tabs Members Json Reserved)
+        Commas Spaces Pipes Tabs Members Json Reserved Cookie CookieCommas)
 }
 
 fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declared::Part)] {

@@ -39,6 +39,8 @@ pub(crate) fn wait(wait: &model::Wait) -> declared::Wait {
         field: text(&wait.field),
         done: texts(&wait.done),
         fail: texts(&wait.fail),
+        outcome: text(&wait.outcome),
+        success: texts(&wait.success),
         message: text(&wait.message),
         error: text(&wait.error),
         result: text(&wait.result),

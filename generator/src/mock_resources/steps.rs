@@ -321,6 +321,10 @@ pub fn task(wait: &Wait) -> Option<Task> {
             at: property_path::pointer(&wait.field),
             values: wait.done.clone(),
         },
+        outcome: (!wait.outcome.is_empty()).then(|| State {
+            at: property_path::pointer(&wait.outcome),
+            values: wait.success.clone(),
+        }),
         error: property_path::pointer(&wait.error),
         result: property_path::pointer(&wait.result),
     })

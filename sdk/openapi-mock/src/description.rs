@@ -257,6 +257,9 @@ pub struct Task {
     pub url: Location,
     /// Without a pointer, the status code shows that it is done.
     pub done: State,
+    /// The second status of a task that is done, with its values for success.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<State>,
     /// The pointer to a property that only a failed task has.
     #[serde(default, skip_serializing_if = "is_default")]
     pub error: String,

@@ -7,15 +7,17 @@
 //!
 //! The states come from the document and not from the mapping, so a wait that takes one of them for success is noticed.
 
-use crate::pointer;
 use crate::respond::Reply;
 use crate::sample::{self, Sampler};
 use crate::schema::Schema;
 use crate::store;
 use crate::words::{self, among};
+use crate::{codec, pointer};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
-use tfsdk_conventions::status::{Progress, of_task};
+use tfsdk_conventions::status::{
+    Progress, is_error_name, is_exit_status, is_good_outcome, is_outcome, of_task,
+};
 
 const PLAIN_FAILURES: &str = "failed failure error errored";
 
@@ -47,7 +49,7 @@ type Edit = (String, Value);
 #[derive(Default)]
 pub struct States {
     running: VecDeque<Edit>,
-    success: Option<Edit>,
+    success: Vec<Edit>,
     failure: Option<Edit>,
     /// The pointer to what only a successful task has.
     result: String,
@@ -81,8 +83,12 @@ impl States {
             true => sample_error(&task.property("error")).map(|value| edit("error", value)),
             false => None,
         };
+        let outcomes = task.names().into_iter().filter(|name| *name != status);
         Self {
             running: running.into_iter().map(|one| edit(status, one)).collect(),
+            success: outcomes
+                .filter_map(|name| Some(edit(name, good_outcome(task, name)?)))
+                .collect(),
             failure: failed.map(|state| edit(status, state)).or(error),
             ..Self::default()
         }
@@ -97,10 +103,29 @@ impl States {
         let mut states = property.values().iter();
         let success =
             states.find(|state| state.as_str().and_then(of_task) == Some(Progress::Succeeded));
-        Self {
-            success: success.map(|state| (format!("{at}/{status}"), state.clone())),
-            ..Self::of(task, at, status, &[])
-        }
+        let mut states = Self::of(task, at, status, &[]);
+        states
+            .success
+            .extend(success.map(|state| (format!("{at}/{status}"), state.clone())));
+        states
+    }
+
+    /// Shows the outcome by the property at `at`, in which only the values in `success` are successes.
+    pub fn with_outcome(mut self, at: &str, property: &Schema, success: &[String]) -> Self {
+        let is_success =
+            |value: &Value| codec::text(value).is_some_and(|text| success.contains(&text));
+        let usual = [json!("failed"), json!(1), json!(false)];
+        let mut values = property.values().iter().chain(&usual);
+        let failure = values.find(|value| property.allows_scalar(value) && !is_success(value));
+        self.failure = failure
+            .map(|value| (at.to_owned(), value.clone()))
+            .or(self.failure);
+        let value = success
+            .first()
+            .map(|text| codec::typed(property, json!(text)));
+        self.success
+            .extend(value.map(|value| (at.to_owned(), value)));
+        self
     }
 
     /// Shows a failure by the property at `at`, for a task whose states are not documented.
@@ -160,6 +185,26 @@ impl Tasks {
         self.by_path.insert(path.to_owned(), states);
     }
 
+    /// Shows the task at `path` as unfinished in the `reply` to its write. A client would not poll a finished one.
+    pub fn announce(&self, path: &str, reply: &mut Reply) {
+        let first = self
+            .by_path
+            .get(path)
+            .and_then(|states| states.running.front());
+        let (Some((at, state)), Ok(mut body)) = (first, serde_json::from_str::<Value>(&reply.body))
+        else {
+            return;
+        };
+        let path = codec::decode(path);
+        let holder = body.pointer(at.rsplit_once('/').unwrap_or_default().0);
+        let members = holder.and_then(Value::as_object).into_iter().flatten();
+        let mut texts = members.filter_map(|(_, value)| codec::text(value));
+        if texts.any(|id| path.ends_with(&format!("/{id}"))) && body.pointer(at).is_some() {
+            pointer::set(&mut body, at, state.clone());
+            reply.body = body.to_string();
+        }
+    }
+
     /// The response to a `GET` of `path`, which is `finished` unless that is a task in another state.
     pub fn poll(&mut self, path: &str, finished: Reply) -> Reply {
         let mut all = self.by_path.iter_mut();
@@ -182,6 +227,22 @@ fn status_of<'a>(task: &Schema<'a>) -> Option<&'a str> {
         let is_open = task.property(name).values().is_empty() && !is_flag(name);
         (!among(name, "status state phase done"), is_open)
     })
+}
+
+/// The value for success, if the property `name` of `task` shows the outcome, as `exit_code` and `is_error` do.
+fn good_outcome(task: &Schema, name: &str) -> Option<Value> {
+    let property = task.property(name);
+    if is_error_name(name) && name != "error" {
+        let mut blanks = [json!(false), json!(0), json!("")].into_iter();
+        let empty = (property.kind() == "array").then(|| json!([]));
+        return empty.or_else(|| blanks.find(|value| property.allows_scalar(value)));
+    }
+    let is_good = |value: &&Value| codec::text(value).is_some_and(|text| is_good_outcome(&text));
+    if let Some(listed) = property.values().iter().find(is_good) {
+        return is_outcome(name).then(|| listed.clone());
+    }
+    let mut usual = [json!("OK"), json!(0), json!(true)].into_iter();
+    usual.find(|value| is_exit_status(name) && property.allows_scalar(value))
 }
 
 fn sample_error(error: &Schema) -> Option<Value> {

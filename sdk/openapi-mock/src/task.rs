@@ -41,7 +41,9 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
         let mut reply = with_object();
         let mentioned = polls().filter(|poll| mentions(&body, poll, written.schema));
         if let Some(poll) = mentioned.min_by_key(|poll| (poll.parameters.len(), poll.shape.len())) {
-            Task::start(request, store, poll, written).describe(&body, &mut reply, false);
+            let task = Task::start(request, store, poll, written);
+            task.describe(&body, &mut reply, false);
+            store.progress.announce(&task.path, &mut reply);
         }
         let locates = is_new || status == 202 && request.route.verb != Verb::Delete;
         return match locates && may_locate {
@@ -56,6 +58,7 @@ pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply 
         false => with_object(),
     };
     task.describe(&body, &mut reply, is_task);
+    store.progress.announce(&task.path, &mut reply);
     match header.or(may_locate.then_some("location")) {
         Some(name) => reply.with(name, request.url(&task.path)),
         None => reply,

@@ -23,6 +23,10 @@ const QUEUED: &str = "accepted enqueued new pending queued submitted";
 const RUNNING: &str =
     "notstarted scheduled waiting started executing inprogress processing running";
 const SUCCEEDED: &str = "success succeeded successful done complete completed finished";
+/// With the nouns of tasks, the words that may stand beside a final one.
+const WHOLE: &str = "state status processing work request execution run all has is successfully";
+const OUTCOMES: &str =
+    "result outcome verdict resultstatus resultstate completionstatus finalstatus";
 const WORKING: &str = "building creating deploying inprogress initializing processing provisioning \
     starting updating";
 
@@ -69,7 +73,8 @@ pub fn of_task(status: &str) -> Option<Progress> {
     match words.last()?.as_str() {
         // An enum may begin with these, but a task may also end in one.
         "created" | "unknown" | "unspecified" | "warning" if !is_failed(&words[0]) => None,
-        _ if has("no without") => None,
+        _ if has("no without") || ends_stage(status) => None,
+        _ if is_retried(&words) => Some(Progress::Running),
         _ if has("fail faulted killed terminated abandoned crashed") => Some(Progress::Failed),
         "errors" | "failures" => Some(Progress::Failed),
         "initialized" | "initiated" | "received" | "retry" => Some(Progress::Running),
@@ -78,14 +83,72 @@ pub fn of_task(status: &str) -> Option<Progress> {
     }
 }
 
-/// The part of [`of_task`] by which inference reads an enum, and which is therefore frozen. The last word decides, as
-/// in `TASK_STATE_DONE`, unless one means failure, as in `completed_with_error`.
+/// Whether a status such as `ValidationCompleted` reports the success of only a part. `TASK_STATE_DONE` is about the whole.
+#[doc(hidden)]
+pub fn ends_stage(status: &str) -> bool {
+    let is_about_whole = |word: &String| {
+        is_succeeded(word) || TASK_NOUNS.contains(&word.as_str()) || is_listed(word, WHOLE)
+    };
+    let words = words(status);
+    words.last().is_some_and(|last| is_succeeded(last)) && !words.iter().all(is_about_whole)
+}
+
+/// `RetryingAfterTimeout` and `FAILED_WILL_RETRY`, but not `retry_failed` or `failed_no_retry`.
+fn is_retried(words: &[String]) -> bool {
+    let has = |list| words.iter().any(|word| is_listed(word, list));
+    let is_announced = has("retry")
+        && (has("will pending scheduled waiting awaiting")
+            || words.ends_with(&["retry".to_owned()]));
+    (has("retrying recovering") || is_announced) && !has("no not without")
+}
+
+/// Whether a task has stopped, and only another property says with which outcome.
+#[doc(hidden)]
+pub fn is_stopped(status: &str) -> bool {
+    is_listed(&fold(status), "stopped ended exited terminated")
+}
+
+/// Whether every value but a success in the property `name` of a task means failure, as in `exit_code`.
+#[doc(hidden)]
+pub fn is_exit_status(name: &str) -> bool {
+    is_listed(
+        &fold(name),
+        "exitstatus exitcode returncode conclusion success succeeded successful",
+    )
+}
+
+/// Whether the property `name` of a task may have its outcome. `result` may as well have an id.
+#[doc(hidden)]
+pub fn is_outcome(name: &str) -> bool {
+    is_exit_status(name) || is_listed(&fold(name), OUTCOMES)
+}
+
+/// Whether the property `name` of a task has a value only after a failure. `errors` may also list the rows that an import
+/// has skipped.
+#[doc(hidden)]
+pub fn is_error_name(name: &str) -> bool {
+    is_listed(
+        &fold(name),
+        "error errors errormessage iserror haserrors exception failed failure failures failurereason",
+    )
+}
+
+/// Whether the value of a property with the outcome is a success.
+#[doc(hidden)]
+pub fn is_good_outcome(value: &str) -> bool {
+    value == "0" || is_listed(&fold(value), "ok true passed") || is_succeeded(value)
+}
+
+/// The part of [`of_task`] by which inference reads an enum. The last word decides, as in `TASK_STATE_DONE`, unless one
+/// means failure, as in `completed_with_error`.
 #[doc(hidden)]
 pub fn of_documented_task(status: &str) -> Option<Progress> {
     let words = words(status);
     let last = words.last().map_or("", String::as_str);
     let is_failure = |word: &String| is_failed(word) || is_listed(word, "expired rejected timeout");
-    if is_failed(status) || words.iter().any(is_failure) {
+    if is_retried(&words) {
+        Some(Progress::Running)
+    } else if is_failed(status) || words.iter().any(is_failure) {
         Some(Progress::Failed)
     } else if is_pending(status) || is_pending(last) {
         Some(Progress::Running)
@@ -220,7 +283,7 @@ mod tests {
     fn only_a_known_word_ends_a_task() {
         for (statuses, progress) in [
             (
-                "NotStarted processing-in-progress Verifying received",
+                "NotStarted processing-in-progress Verifying received RetryingAfterTimeout FAILED_WILL_RETRY",
                 Some(Progress::Running),
             ),
             (
@@ -228,10 +291,13 @@ mod tests {
                 Some(Progress::Succeeded),
             ),
             (
-                "Cancelled CANCELED TimedOut HTTPError completed_with_errors",
+                "Cancelled CANCELED TimedOut HTTPError completed_with_errors retry_failed",
                 Some(Progress::Failed),
             ),
-            ("parked created partially_done not_ok no_error 7", None),
+            (
+                "parked created partially_done not_ok no_error 7 ValidationCompleted step_1_done ROLLBACK_COMPLETE",
+                None,
+            ),
         ] {
             for status in statuses.split(' ') {
                 assert_eq!(of_task(status), progress, "{status}");

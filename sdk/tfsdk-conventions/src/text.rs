@@ -1,8 +1,9 @@
-//! The encodings and limits of the files that users write, for `gen` and for the tests of a generated crate.
+//! The encodings of the files that users write and of responses, and the limits of those files.
 //!
-//! UTF-8, UTF-16 and UTF-32 are detected as in section 5.2 of YAML 1.2. Legacy code pages are refused, because the
-//! bytes do not identify which one was used.
+//! Text is UTF-8, or UTF-16 with a byte order mark. Other encodings are refused, because the bytes do not identify them.
 
+use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
+use std::borrow::Cow;
 use std::fmt;
 
 /// The size of the largest file.
@@ -10,73 +11,52 @@ pub const BYTES: u64 = 256 << 20;
 
 const YAML_BRACKETS: usize = 5_000;
 
-const MARK: char = '\u{feff}';
-
+/// The encoding that a byte order mark names; `None` for UTF-8 without one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Encoding {
-    bits: u8,
-    is_big_endian: bool,
-    /// Whether the file starts with a byte order mark.
-    is_marked: bool,
-}
+pub struct Encoding(Option<&'static encoding_rs::Encoding>);
 
 impl Encoding {
     pub fn of(bytes: &[u8]) -> Self {
-        let (bits, is_big_endian) = match bytes {
-            [0xff, 0xfe, 0, 0, ..] | [1..=0x7f, 0, 0, 0, ..] => (32, false),
-            [0, 0, 0xfe, 0xff, ..] | [0, 0, 0, 1..=0x7f, ..] => (32, true),
-            [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => (16, false),
-            [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => (16, true),
-            _ => (8, false),
-        };
-        let marked = Self {
-            bits,
-            is_big_endian,
-            is_marked: true,
-        };
-        Self {
-            is_marked: bytes.starts_with(&marked.encode("")),
-            ..marked
-        }
+        Self(encoding_rs::Encoding::for_bom(bytes).map(|(encoding, _)| encoding))
     }
 
-    /// The text, with its byte order mark.
-    ///
-    /// # Errors
-    /// Its valid beginning.
-    pub fn decode(self, bytes: Vec<u8>) -> Result<String, String> {
-        match (self.bits, self.is_big_endian) {
-            (32, false) => utf_32(&bytes, u32::from_le_bytes),
-            (32, true) => utf_32(&bytes, u32::from_be_bytes),
-            (16, false) => utf_16(&bytes, u16::from_le_bytes),
-            (16, true) => utf_16(&bytes, u16::from_be_bytes),
-            _ => utf_8(bytes),
-        }
-    }
-
-    /// The bytes of `text`, which has no byte order mark.
+    /// The bytes of `text`, which has no byte order mark. `encoding_rs` writes no UTF-16.
     pub fn encode(self, text: &str) -> Vec<u8> {
-        let text = String::from_iter(
-            self.is_marked
-                .then_some(MARK)
-                .into_iter()
-                .chain(text.chars()),
-        );
-        let points = text.chars().map(u32::from);
-        match (self.bits, self.is_big_endian) {
-            (32, false) => points.flat_map(u32::to_le_bytes).collect(),
-            (32, true) => points.flat_map(u32::to_be_bytes).collect(),
-            (16, false) => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-            (16, true) => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-            _ => text.as_bytes().to_vec(),
+        let marked = format!("\u{feff}{text}");
+        let units = marked.encode_utf16();
+        match self.0 {
+            None => text.into(),
+            Some(own) if own == UTF_16LE => units.flat_map(u16::to_le_bytes).collect(),
+            Some(own) if own == UTF_16BE => units.flat_map(u16::to_be_bytes).collect(),
+            Some(_) => marked.into(),
         }
     }
 }
 
 impl fmt::Display for Encoding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "UTF-{}", self.bits)
+        f.write_str(self.0.unwrap_or(UTF_8).name())
     }
+}
+
+/// The text in `bytes`, without a byte order mark.
+///
+/// # Errors
+/// Its valid beginning.
+pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    // UTF-32, and UTF-16 without a mark, decode to text with a NUL after or before each letter.
+    let is_wider = text.chars().take(2).any(|sign| sign == '\0');
+    if !is_malformed && !is_wider {
+        return Ok(text);
+    }
+    let mut valid = text.split(['\0', char::REPLACEMENT_CHARACTER]);
+    Err(valid.next().unwrap_or_default().to_owned())
+}
+
+/// Like [`decode`], with a replacement character for each invalid byte.
+pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
+    UTF_8.decode(bytes).0
 }
 
 /// The text of a YAML file, for a reader without diagnostics of its own.
@@ -89,7 +69,7 @@ pub fn of_yaml(bytes: Vec<u8>) -> Result<String, String> {
     }
     let line = |before: &str| before.matches('\n').count() + 1;
     let encoding = Encoding::of(&bytes);
-    let text = encoding.decode(bytes).map_err(|valid| {
+    let text = decode(&bytes).map_err(|valid| {
         format!(
             "line {} is not {encoding}; save the file as UTF-8",
             line(&valid)
@@ -100,7 +80,7 @@ pub fn of_yaml(bytes: Vec<u8>) -> Result<String, String> {
             "more than {YAML_BRACKETS} brackets are open in line {}; close them",
             line(&text[..offset])
         )),
-        None => Ok(text.trim_start_matches(MARK).to_owned()),
+        None => Ok(text.into_owned()),
     }
 }
 
@@ -116,39 +96,6 @@ pub fn excess_yaml_bracket(text: &str) -> Option<usize> {
         }
         depth > YAML_BRACKETS
     })
-}
-
-/// The text, or its valid beginning.
-type Decoded = Result<String, String>;
-
-fn utf_8(bytes: Vec<u8>) -> Decoded {
-    String::from_utf8(bytes).map_err(|error| {
-        String::from_utf8_lossy(&error.as_bytes()[..error.utf8_error().valid_up_to()]).into_owned()
-    })
-}
-
-fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Decoded {
-    let (units, rest) = bytes.as_chunks();
-    collect(
-        char::decode_utf16(units.iter().copied().map(unit)).map(Result::ok),
-        rest,
-    )
-}
-
-fn utf_32(bytes: &[u8], unit: fn([u8; 4]) -> u32) -> Decoded {
-    let (units, rest) = bytes.as_chunks();
-    collect(units.iter().copied().map(unit).map(char::from_u32), rest)
-}
-
-fn collect(characters: impl Iterator<Item = Option<char>>, rest: &[u8]) -> Decoded {
-    let mut text = String::new();
-    for character in characters {
-        match character {
-            Some(character) => text.push(character),
-            None => return Err(text),
-        }
-    }
-    if rest.is_empty() { Ok(text) } else { Err(text) }
 }
 
 #[cfg(test)]

@@ -224,7 +224,7 @@ fn texts(argument: &Argument, scope: &Scope) -> Option<Vec<String>> {
         value => vec![text(value)],
     };
     let separator = match style {
-        Some(Style::Commas) => ",",
+        Some(Style::Commas | Style::CookieCommas) => ",",
         Some(Style::Spaces) => " ",
         Some(Style::Pipes) => "|",
         Some(Style::Tabs) => "\t",

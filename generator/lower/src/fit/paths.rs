@@ -63,9 +63,15 @@ pub fn in_wait(api: &Api, wait: &Wait) -> Option<String> {
     };
     let mut operations = api.operations.iter();
     let poll = operations.find(|one| one.method == Method::Get && key(&one.path) == key(url))?;
-    let path = [&wait.field, &wait.message, &wait.error, &wait.result]
-        .into_iter()
-        .find(|path| response_lacks(api, poll, &property_path::pointer(path)))?;
+    let path = [
+        &wait.field,
+        &wait.outcome,
+        &wait.message,
+        &wait.error,
+        &wait.result,
+    ]
+    .into_iter()
+    .find(|path| response_lacks(api, poll, &property_path::pointer(path)))?;
     Some(format!("`{}` has no `{path}`", poll.call()))
 }
 

@@ -10,8 +10,45 @@ mod outcomes;
 mod target;
 pub mod tasks;
 
-use super::key;
+use super::{flat, key};
+use crate::naming::fold;
 use crate::openapi::{Api, Method, Operation};
+use tfsdk_conventions::is_listed;
+use tfsdk_conventions::status::TASK_COLLECTIONS;
+
+/// Whether a response of `call` may have a task that needs no declaration: it is a 202 or a 303, has a header of
+/// Microsoft's guidelines, is an operation of Google's, or has a link such as `status_url`.
+pub fn may_return_task(api: &Api, call: &Operation) -> bool {
+    let is_header = |name: &String| {
+        is_listed(
+            &fold(name),
+            "operationlocation azureasyncoperation operationid",
+        )
+    };
+    let mut responses = call.responses.iter();
+    if responses
+        .any(|one| matches!(&*one.status, "202" | "303") || one.headers.iter().any(is_header))
+    {
+        return true;
+    }
+    let Some(body) = call.success().map(|schema| flat(api, schema)) else {
+        return false;
+    };
+    let is_link = |name: &str| {
+        let mut rests = TASK_COLLECTIONS
+            .iter()
+            .filter_map(|word| name.strip_prefix(word));
+        rests.any(|rest| is_listed(rest, "url uri href link location"))
+    };
+    let is_operation = ["name", "done", "response"]
+        .into_iter()
+        .all(|name| body.property(name).is_some());
+    is_operation
+        || body
+            .properties()
+            .iter()
+            .any(|one| is_link(&fold(&one.name)))
+}
 
 /// Who makes the objects of a collection that is named like tasks. Those of users are another resource.
 #[derive(Clone, Copy, PartialEq, Eq)]

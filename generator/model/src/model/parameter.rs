@@ -59,6 +59,10 @@ pub enum Style {
     Json,
     /// Reserved characters stay as they are.
     Reserved,
+    /// Cookies without percent-encoding, one for each element.
+    Cookie,
+    /// One such cookie, with commas between the elements.
+    CookieCommas,
 }
 
 /// How a field of a form is written.

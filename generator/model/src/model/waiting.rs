@@ -60,6 +60,12 @@ pub struct Wait {
     pub done: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub fail: Vec<String>,
+    /// The property that says whether a task that is `done` has succeeded.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub outcome: String,
+    /// Its values for success.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub success: Vec<String>,
     /// The property with the reason for a failure.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub message: String,

@@ -394,8 +394,7 @@ impl Sources {
 /// # Errors
 /// A file that is missing, too large or not Unicode.
 pub fn read_text(path: &Path) -> Result<String, Box<Diagnostic>> {
-    let text = decode(bytes::of_file(path)?, &path.to_string_lossy())?;
-    Ok(text.trim_start_matches('\u{feff}').to_owned())
+    decode(bytes::of_file(path)?, &path.to_string_lossy())
 }
 
 fn unreadable(message: String, help: &str) -> Box<Diagnostic> {

@@ -285,7 +285,17 @@ pub fn wait(wait: &Wait) -> Decided<'_> {
     if !wait.field.is_empty() {
         details.push(format!("its status is in {}", word(&wait.field)));
     }
-    for (outcome, states) in [("succeeds on", &wait.done), ("fails on", &wait.fail)] {
+    let done = if wait.outcome.is_empty() {
+        "succeeds on"
+    } else {
+        "ends on"
+    };
+    let success = format!("then succeeds only if {} is", word(&wait.outcome));
+    for (outcome, states) in [
+        (done, &wait.done),
+        (&success, &wait.success),
+        ("fails on", &wait.fail),
+    ] {
         if !states.is_empty() {
             let named = |state: &String| {
                 if state.is_empty() {
@@ -301,6 +311,7 @@ pub fn wait(wait: &Wait) -> Decided<'_> {
     let mut decision = wait.clone();
     decision.done.sort();
     decision.fail.sort();
+    decision.success.sort();
     let row = Row::new(
         Label::Wait,
         &steps,

@@ -1,13 +1,16 @@
 //! Asks about the tasks that writes return and nothing polls. They are one fact about the API, so all resources share
-//! the question and its repair, `defaults.wait`.
+//! the question and its repair, `defaults.wait`. A 202 whose task is not recognised has a question without a repair.
 
 use super::question::{Question, Topic};
 use crate::audit::subject::{Step, Subject};
 use crate::audit::{Finding, Kind, Repair};
 use crate::fit::Role;
 use crate::model::{LifeStep, Sign, Wait};
+use crate::openapi::{Method, Response};
 use gen_lower::for_review::tasks::{self, Task};
+use tfsdk_conventions::status::TASK_NOUNS;
 use tfsdk_conventions::suggestion::Value;
+use tfsdk_conventions::{fold, is_listed};
 
 const SUBJECT: &str = "task";
 
@@ -17,7 +20,7 @@ pub fn add(subject: &Subject<'_>, own: &mut Vec<Question>) {
     let mut unpolled = writes.filter(|step| !is_polled(subject, step.role));
     let Some((step, task)) = unpolled.find_map(|step| Some((*step, task_of(subject, *step)?)))
     else {
-        return;
+        return add_unfollowed(subject, own);
     };
     let finding = finding(step, &task);
     let mut question = Question::of_finding(subject.audit.provider, subject.type_name, finding);
@@ -42,6 +45,105 @@ pub fn add(subject: &Subject<'_>, own: &mut Vec<Question>) {
     own.push(question);
 }
 
+/// Asks about the first write that may return a 202 whose end nothing shows, unless another question already does.
+fn add_unfollowed(subject: &Subject<'_>, own: &mut Vec<Question>) {
+    let is_asked = |step: Step<'_>| {
+        let name = if step.role == Role::Create {
+            ""
+        } else {
+            step.key()
+        };
+        own.iter().any(|one| match one.topic {
+            Topic::Fault(Kind::StateUnawaited) => one.subject() == name,
+            Topic::Fault(Kind::RequestSkipped) => {
+                step.role == Role::Delete && one.subject() == "wait"
+            }
+            _ => false,
+        })
+    };
+    let mut writes = subject.steps.iter().copied().chain(follow_ups(subject));
+    let Some(step) = writes.find(|step| is_unfollowed(subject, *step) && !is_asked(*step)) else {
+        return;
+    };
+    let message = format!(
+        "`{}` may return 202 Accepted, and the provider knows no task to poll. What shows that it has succeeded?",
+        step.documented.call()
+    );
+    let finding = Finding::new(
+        Kind::StateUnawaited,
+        step.key(),
+        &step.documented.position,
+        message,
+    )
+    .suspected_if(true);
+    own.push(Question::of_finding(
+        subject.audit.provider,
+        subject.type_name,
+        finding,
+    ));
+}
+
+fn follow_ups<'a>(subject: &Subject<'a>) -> impl Iterator<Item = Step<'a>> {
+    let (api, resource) = (subject.api, subject.resource);
+    resource.operations.then.iter().filter_map(move |then| {
+        let call = &then.call;
+        let mut all = api.operations.iter();
+        let documented =
+            all.find(|one| one.method.as_str() == call.method.as_str() && one.path == call.path)?;
+        Some(Step {
+            role: Role::Then,
+            call,
+            documented,
+        })
+    })
+}
+
+fn is_unfollowed(subject: &Subject<'_>, step: Step<'_>) -> bool {
+    let mut responses = step.documented.responses.iter();
+    let Some(accepted) = responses.find(|one| one.status == "202") else {
+        return false;
+    };
+    let is_followed = |name: &String| {
+        is_listed(
+            &fold(name),
+            "location operationlocation azureasyncoperation",
+        )
+    };
+    if step.documented.method == Method::Get
+        || is_polled(subject, step.role)
+        || accepted.headers.iter().any(is_followed)
+    {
+        return false;
+    }
+    let life_step = life_step(step.role);
+    let mut waits = subject.resource.waiting.waits.iter();
+    let awaits_object = waits.any(|wait| wait.after.contains(&life_step));
+    // An object whose update has failed may be as ready as it was before.
+    !awaits_object || life_step == LifeStep::Update && names_task(subject, accepted)
+}
+
+/// Whether a header, or a property that the object lacks, is named like a task.
+fn names_task(subject: &Subject<'_>, accepted: &Response) -> bool {
+    let schemas = accepted
+        .content
+        .iter()
+        .filter_map(|one| one.schema.as_ref());
+    let schemas = Vec::from_iter(schemas.map(|schema| subject.api.schema(schema)));
+    let properties = schemas
+        .iter()
+        .flat_map(|schema| schema.properties())
+        .map(|one| &one.name);
+    let is_foreign = |name: &&String| {
+        subject
+            .read
+            .schemas
+            .iter()
+            .all(|object| object.property(name).is_none())
+    };
+    let mut names = properties.filter(is_foreign).chain(&accepted.headers);
+    names.any(|name| TASK_NOUNS.iter().any(|noun| fold(name).contains(noun)))
+}
+
 fn task_of(subject: &Subject<'_>, step: Step<'_>) -> Option<Task> {
     // Where nothing reads the object, the request describes it.
     let mut objects = subject.read.schemas.iter().chain(&subject.sent.schemas);
@@ -51,12 +153,16 @@ fn task_of(subject: &Subject<'_>, step: Step<'_>) -> Option<Task> {
         .next()
 }
 
-fn is_polled(subject: &Subject<'_>, role: Role) -> bool {
-    let step = match role {
+fn life_step(role: Role) -> LifeStep {
+    match role {
         Role::Create => LifeStep::Create,
         Role::Delete => LifeStep::Delete,
         _ => LifeStep::Update,
-    };
+    }
+}
+
+fn is_polled(subject: &Subject<'_>, role: Role) -> bool {
+    let step = life_step(role);
     let mut waits = subject.resource.waiting.waits.iter();
     waits.any(|wait| {
         wait.after.contains(&step) && !matches!(wait.sign, Sign::Attribute(_) | Sign::Gone)
@@ -111,6 +217,8 @@ fn spelled(wait: &Wait, url: &str) -> Value {
         ("field", text(&wait.field)),
         ("done", list(&wait.done)),
         ("fail", list(&wait.fail)),
+        ("outcome", text(&wait.outcome)),
+        ("success", list(&wait.success)),
         ("message", text(&wait.message)),
         ("error", text(&wait.error)),
         ("result", text(&wait.result)),

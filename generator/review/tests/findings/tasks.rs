@@ -245,3 +245,41 @@ fn the_id_of_a_nested_task_is_not_that_of_the_object() {
         assert_eq!(told, json!({"answer": "/task/target/id"}));
     }
 }
+
+#[test]
+fn a_stage_is_no_success_and_a_second_enum_may_have_the_outcome() {
+    let task = |properties: &str| {
+        let patch = format!("{{components: {{schemas: {{Task: {{properties: {properties}}}}}}}}}");
+        waits(&draft(&api(&patch), "{}").0)[0].clone()
+    };
+    let staged = task("{state: {enum: [pending, validation_completed, completed, failed]}}");
+    assert_eq!(staged["done"], json!(["completed"]));
+    let graded =
+        task("{state: {enum: [running, stopped]}, grade: {type: string, enum: [ok, error]}}");
+    assert_eq!(
+        [&graded["done"], &graded["outcome"], &graded["success"]],
+        [&json!(["stopped"]), &json!("grade"), &json!(["ok"])]
+    );
+}
+
+#[test]
+fn a_202_gives_timeouts_and_is_a_question_unless_its_task_is_followed() {
+    for (header, is_asked) in [("X-Ticket", true), ("Operation-Location", false)] {
+        let accepted =
+            json!({"description": "Accepted", "headers": {header: {"schema": {"type": "string"}}}});
+        let mut document = super::table().document;
+        document["paths"]["/kilns/{id}"]["put"]["responses"]["202"] = accepted;
+        let analysis = try_analyse(&document, &line("{}")).unwrap();
+        assert!(
+            !analysis.model.resources["acme_kiln"]
+                .waiting
+                .timeouts
+                .is_empty()
+        );
+        let questions = Findings::new(&analysis).entries();
+        assert_eq!(
+            ids(&questions),
+            &["state.unawaited/update"][..usize::from(is_asked)]
+        );
+    }
+}

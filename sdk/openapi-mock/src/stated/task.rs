@@ -60,6 +60,7 @@ impl Exchange<'_> {
         };
         let finished = self.finished(task, &schema, written, serial);
         store.progress.start(&path, self.states(task, &schema));
+        store.progress.announce(&path, &mut reply);
         store.tasks.insert(path, finished);
         reply
     }
@@ -76,6 +77,9 @@ impl Exchange<'_> {
         };
         if !task.error.is_empty() && schema_at(&task.done.at).values().is_empty() {
             states = states.with_error(&task.error, &schema_at(&task.error));
+        }
+        if let Some(outcome) = &task.outcome {
+            states = states.with_outcome(&outcome.at, &schema_at(&outcome.at), &outcome.values);
         }
         states.with_result(&task.result)
     }

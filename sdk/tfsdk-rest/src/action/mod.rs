@@ -7,7 +7,7 @@ mod tests;
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
 use crate::exchange::poll::find::Finder;
-use crate::exchange::poll::{Tracker, WaitFailure};
+use crate::exchange::poll::{Tracker, WaitFailure, unfollowed, without_task};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::hooks::Checked;
@@ -156,16 +156,36 @@ impl RestAction {
     ) -> Result<Option<Failure>, Failure> {
         let (declaration, is_strict) = (self.declaration, exchange.is_strict());
         let finder = Finder::new(declaration.waits, accepted, is_strict);
-        let mut tasks = finder.declared(arguments, |_| true);
+        let mut tasks = finder.declared((declaration.call.path, arguments), |_| true);
         if tasks.is_empty() {
-            tasks.extend(finder.announced());
+            tasks.extend(finder.announced().or_else(|| finder.nameless()));
         }
         if tasks.is_empty() && is_strict && declaration.waits.is_empty() {
             tasks.extend(finder.unannounced(declaration.call.path, |_, _| false));
         }
+        let entry = ("actions", declaration.type_name);
+        if tasks.is_empty() {
+            let is_expected = accepted.response.status == 202 && !declaration.waits.is_empty();
+            if is_expected || finder.has_lost_task(|_| true) {
+                let unknown = without_task(
+                    entry,
+                    &format!("the response to {} has no task.", accepted.call),
+                );
+                return if is_strict {
+                    Err(unknown)
+                } else {
+                    Ok(Some(unknown))
+                };
+            }
+            let place = finder.named_task(|_| false).filter(|_| is_strict);
+            return Ok(
+                place.map(|place| unfollowed(&accepted.call, exchange.shown_text(&place).as_str()))
+            );
+        }
+        tasks.iter_mut().for_each(|task| finder.describe(task, ""));
         let tracker = Tracker {
             exchange,
-            entry: ("actions", declaration.type_name),
+            entry,
             declared: declaration.waits,
             call: &declaration.call,
             item: "",
@@ -175,9 +195,12 @@ impl RestAction {
                 polls: self.polls,
             },
             arguments,
+            needs_result: false,
             progress: Some(progress),
         };
-        let tracked = tracker.track(&tasks, accepted.response.asked_pause()).await;
+        let tracked = tracker
+            .track(&mut tasks, accepted.response.asked_pause())
+            .await;
         match tracked.map(|finished| finished.unknown) {
             Ok(Some(unknown)) if is_strict => Err(unknown),
             Ok(unknown) => Ok(unknown),

@@ -273,19 +273,26 @@ impl Client {
             .map_err(|failure| SendError::permanent(failure.clone()))?;
         let mut url = endpoint.join(&request.path);
         append_query(&mut url, request, credentials);
-        let headers = self.headers(request, credentials);
-        log.sending(&headers, credentials);
-        let sender = attempt::Sender {
-            client: self,
-            http: http.as_reqwest(),
-            endpoint: &endpoint,
-            request,
-            headers: &headers,
-            secrets,
-        };
         let mut has_seen_303 = false;
         for redirects in 0..=MAX_REDIRECTS {
+            let headers = self
+                .headers(request, credentials, &url)
+                .map_err(SendError::unsent)?;
+            if redirects == 0 {
+                log.sending(&headers, credentials);
+            }
+            let sender = attempt::Sender {
+                client: self,
+                http: http.as_reqwest(),
+                endpoint: &endpoint,
+                request,
+                headers: &headers,
+                secrets,
+            };
             let response = sender.send(&url, credentials).await?;
+            if let Some(session) = &credentials.session {
+                session.receive(&url, response.headers());
+            }
             // A redirect to a login page is the response.
             let mut expired = credentials.expired.iter();
             let target = match expired.any(|one| one.status == response.status().as_u16()) {
@@ -332,7 +339,12 @@ impl Client {
         })
     }
 
-    fn headers(&self, request: &Request, credentials: &Credentials) -> HeaderMap {
+    fn headers(
+        &self,
+        request: &Request,
+        credentials: &Credentials,
+        url: &Url,
+    ) -> Result<HeaderMap, Failure> {
         let json = HeaderValue::from_static("application/json");
         let mut headers = HeaderMap::new();
         headers.insert(header::ACCEPT, json);
@@ -341,7 +353,13 @@ impl Client {
         for (name, value) in self.settings.headers.iter().chain(extra) {
             headers.insert(name, value.clone());
         }
-        for (name, value) in request.headers.iter().chain(&credentials.headers) {
+        let session = credentials.session.as_ref();
+        let of_session = session
+            .map(|one| one.credentials(url))
+            .transpose()?
+            .unwrap_or_default();
+        let own = request.headers.iter().chain(&credentials.headers);
+        for (name, value) in own.chain(&of_session.headers) {
             let value = match (name, headers.get(name)) {
                 (&header::COOKIE, Some(other)) => join_cookies(other, value),
                 _ => value.clone(),
@@ -356,7 +374,7 @@ impl Client {
         if expects_body && request.body.as_ref().is_none_or(bytes::Bytes::is_empty) {
             headers.insert(header::CONTENT_LENGTH, HeaderValue::from_static("0"));
         }
-        headers
+        Ok(headers)
     }
 }
 

@@ -1,6 +1,7 @@
-//! Ends the sessions that logins have begun.
+//! Describes and ends the sessions that logins have begun.
 
 use super::Client;
+use super::authentication::Reception;
 use std::pin::Pin;
 use std::time::Duration;
 
@@ -10,6 +11,12 @@ const LOGOUT_LIMIT: Duration = Duration::from_secs(5);
 impl Client {
     pub(crate) fn has_login(&self) -> bool {
         self.settings.authenticator.logins().next().is_some()
+    }
+
+    /// How the server has received the latest login, if its session is a cookie.
+    pub(crate) fn reception(&self) -> Option<Reception> {
+        let mut logins = self.settings.authenticator.logins();
+        logins.find_map(|source| source.reception())
     }
 
     /// Makes the next request log in again.

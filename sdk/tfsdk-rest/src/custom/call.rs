@@ -154,7 +154,7 @@ impl Call {
         }
         Ok(Reply {
             status: answer.status,
-            body: Json::parse_bytes(&answer.body).ok(),
+            body: crate::wire::response::parse_quietly(&answer.body),
             headers: answer.headers,
         })
     }

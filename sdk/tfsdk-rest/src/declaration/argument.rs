@@ -39,6 +39,10 @@ pub enum Style {
     Json,
     /// Reserved characters stay unencoded unless they would end the value: `path=/a/b`.
     Reserved,
+    /// OpenAPI's `cookie`, without percent-encoding: `rows=a/1; rows=b`.
+    Cookie,
+    /// The same, comma-separated: `rows=a/1,b`.
+    CookieCommas,
 }
 
 /// The value of attribute `name`.

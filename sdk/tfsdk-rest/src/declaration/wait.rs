@@ -61,6 +61,10 @@ pub struct Wait {
     pub done: &'static [&'static str],
     /// Status values that mean failure.
     pub fail: &'static [&'static str],
+    /// The path of a second status, which says whether an operation that is `done` has succeeded.
+    pub outcome: &'static str,
+    /// The values of `outcome` that mean success. Any other means failure.
+    pub success: &'static [&'static str],
     /// The attribute, or path in the operation, that holds the failure message.
     pub message: &'static str,
     /// The path in the operation that is set only on failure.
@@ -80,6 +84,8 @@ const fn new(sign: Sign, after: &'static [Step]) -> Wait {
         field: "",
         done: &[],
         fail: &[],
+        outcome: "",
+        success: &[],
         message: "",
         error: "",
         result: "",
@@ -138,6 +144,12 @@ impl Wait {
     /// Status values that mean failure.
     pub const fn fail(mut self, states: &'static [&'static str]) -> Self {
         self.fail = states;
+        self
+    }
+
+    /// Makes `done` mean only that the operation has ended. It has succeeded if `place` has a `success` value.
+    pub const fn outcome(mut self, place: &'static str, success: &'static [&'static str]) -> Self {
+        (self.outcome, self.success) = (place, success);
         self
     }
 

@@ -37,6 +37,8 @@ pub(crate) struct Record {
     pub is_half_made: bool,
     /// The unconfigured secrets that an update has already left out, after a warning.
     pub left_out: BTreeSet<String>,
+    /// A digest of how the server received the login, at the same times as `endpoint`. Only for a session cookie.
+    pub login: Option<String>,
     /// How the server has rewritten this object's values in earlier writes.
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
@@ -77,6 +79,7 @@ impl Record {
             untracked: strings("untracked"),
             created: json("created").is_some(),
             endpoint: string("endpoint"),
+            login: string("login"),
             etag: string("etag"),
             findings: json("findings").map(findings::decode).unwrap_or_default(),
             imported: json("imported").is_some(),
@@ -124,6 +127,9 @@ impl Record {
         }
         if self.endpoint != loaded.endpoint {
             set("endpoint", self.endpoint.as_deref().map(string));
+        }
+        if self.login != loaded.login {
+            set("login", self.login.as_deref().map(string));
         }
         if self.etag != loaded.etag {
             let etag = self.etag.as_deref().map_or(Json::Null, string);

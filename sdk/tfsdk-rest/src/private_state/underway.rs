@@ -20,6 +20,10 @@ pub(crate) struct Task {
     pub wait: usize,
     /// The URL, and other readings of a relative one.
     pub urls: Vec<String>,
+    /// The write's `Location`, which returns the result once the task has succeeded.
+    pub result: Option<String>,
+    /// The write's response, if that is the ended task. Not saved.
+    pub last_report: Option<Json>,
     /// Where the response had the URL, as a mapping's `url` spells that. Not saved.
     pub place: Option<String>,
     /// Whether the URL may be that of something else, as the `Location` of a 201 may. Not saved.
@@ -112,6 +116,8 @@ impl Task {
         Self {
             wait,
             urls,
+            result: None,
+            last_report: None,
             place: None,
             is_guess: false,
         }
@@ -124,13 +130,21 @@ impl Task {
         if self.urls.len() > 1 {
             members.push(("others", urls.collect()));
         }
+        members.extend(
+            self.result
+                .as_deref()
+                .map(|url| ("result", Json::from(url))),
+        );
         Json::from_iter(members)
     }
 
     fn decode(json: &Json) -> Option<Self> {
         let mut urls = vec![json.get("address")?.as_str()?.to_owned()];
         urls.extend(json.get("others").into_iter().flat_map(strings));
-        Some(Self::new(json.get("wait")?.as_str()?.parse().ok()?, urls))
+        Some(Self {
+            result: json.get("result").and_then(Json::scalar_text),
+            ..Self::new(json.get("wait")?.as_str()?.parse().ok()?, urls)
+        })
     }
 }
 

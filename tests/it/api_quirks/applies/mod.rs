@@ -5,6 +5,7 @@ mod guidelines;
 mod imports;
 mod planned;
 mod retries;
+mod task_outcomes;
 mod tasks;
 
 use super::widgets::{self, body, parameters};

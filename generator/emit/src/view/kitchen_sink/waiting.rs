@@ -19,6 +19,8 @@ pub fn waiting(text: &str) -> Waiting {
         field: place(),
         done: vec![place()],
         fail: vec![place()],
+        outcome: place(),
+        success: vec![place()],
         message: place(),
         error: place(),
         result: place(),

@@ -60,6 +60,10 @@ pub fn wait(wait: &Wait) -> Expression {
             chain = chain.method(method, [slice(states)]);
         }
     }
+    if !wait.outcome.is_empty() {
+        let success = wait.success.iter().map(|value| string(value)).collect();
+        chain = chain.method("outcome", [string(&wait.outcome), slice(success)]);
+    }
     for (method, place) in [("error", &wait.error), ("result", &wait.result)] {
         if !place.is_empty() {
             chain = chain.method(method, [string(place)]);

@@ -166,6 +166,12 @@ resources:
     wait:
       operation: {url: "header:Location", field: state, done: [done], fail: [failed], message: detail, error: error, result: target}
 ---
+# `state` says that the job has ended, and `verdict` whether it has succeeded.
+resources:
+  widget:
+    wait:
+      operation: {url: "header:Location", field: state, done: [stopped], outcome: verdict, success: [OK]}
+---
 # Default timeouts, which users can change in a `timeouts` block.
 resources:
   widget:

@@ -84,6 +84,8 @@ blocks! {
         "field": Text => "The property that holds the job's status. If you omit `field`, the provider looks for a usual status, and without one the job is done when polling no longer returns HTTP 202.";
         "done": List(&Any) => "The status values that mean the job is done. List `null` to accept an absent or empty status.";
         "fail": List(&Scalar) => "The status values that mean the job has failed.";
+        "outcome": Text => "A second property, which says whether a job that is `done` has succeeded, such as `exitstatus`.";
+        "success": List(&Any) => "The values of `outcome` that mean success. Any other means that the job has failed. List `null` to accept an absent or empty value.";
         "message": Text => "The property that explains a failure.";
         "error": Text => "A property that has a value only after a failure.";
         "result": Text => "The property with the finished object, its URL or its id.";

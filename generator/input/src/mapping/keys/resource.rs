@@ -72,7 +72,7 @@ blocks! {
     SPLIT ["split"]: "Generates a separate resource type for each alternative of a `oneOf`." {
         "split": Map(&Value::Name) => "The resource name for each alternative of the `oneOf`, as in `{http: http_monitor}`. The default joins the resource's and the alternative's names, as in `monitor_http`.";
     }
-    TIMEOUTS: "The default timeouts of a resource. Each is a duration such as `45m`, with no fraction of a second. A step in which the provider polls for completion (`wait`) has `20m` by default." {
+    TIMEOUTS: "The default timeouts of a resource. Each is a duration such as `45m`, with no fraction of a second. A resource with a `wait`, or whose writes may start a task, has `20m` by default." {
         "create": Value::Duration => "The create timeout.";
         "read": Value::Duration => "The read timeout.";
         "update": Value::Duration => "The update timeout.";

@@ -77,6 +77,8 @@ impl Reader<'_> {
             field: String::new(),
             done: Vec::new(),
             fail: Vec::new(),
+            outcome: String::new(),
+            success: Vec::new(),
             message: String::new(),
             error: String::new(),
             result: String::new(),
@@ -172,6 +174,8 @@ impl Reader<'_> {
                 "field" => wait.field = self.path_in_job(value, &place),
                 "done" => wait.done = self.final_states(value, &place),
                 "fail" => wait.fail = self.states(value, &place),
+                "outcome" => wait.outcome = self.path_in_job(value, &place),
+                "success" => wait.success = self.final_states(value, &place),
                 "message" => wait.message = self.path_in_job(value, &place),
                 "error" => wait.error = self.path_in_job(value, &place),
                 _ => wait.result = self.path_in_job(value, &place),
@@ -190,6 +194,13 @@ impl Reader<'_> {
                 "an object with both `field` and `done`, or with neither; add \
              the missing key, or remove the other to poll until the HTTP status is no longer 202",
             );
+        } else if wait.outcome.is_empty() != wait.success.is_empty() {
+            let wanted =
+                "an object with both `outcome` and `success`, or with neither; add the missing key";
+            self.reject(at, tree, wanted);
+        } else if !wait.outcome.is_empty() && wait.field.is_empty() {
+            let wanted = "an object with `field` and `done` beside `outcome`; name the status that ends the job";
+            self.reject(at, tree, wanted);
         }
         found
     }

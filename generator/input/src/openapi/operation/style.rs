@@ -37,6 +37,10 @@ pub fn of(api: &Api, node: &Tree, location: &str) -> (Option<Style>, Written) {
             // Exploded unless stated otherwise where the style is `form`; headers are `simple`.
             let exploded = flag("explode");
             match text("style") {
+                Some("cookie") if location == "cookie" => Some(match exploded {
+                    Some(false) => Style::CookieCommas,
+                    _ => Style::Cookie,
+                }),
                 Some("deepObject") => Some(Style::Members),
                 Some("spaceDelimited") if exploded != Some(true) => Some(Style::Spaces),
                 Some("pipeDelimited") if exploded != Some(true) => Some(Style::Pipes),
@@ -68,11 +72,11 @@ pub fn separator(api: &Api, form: &Position, field: &Property) -> Option<&'stati
         ),
     };
     match of(api, api.sources.file(file).at(&pointer)?, "query").0? {
-        Style::Commas => Some(","),
+        Style::Commas | Style::CookieCommas => Some(","),
         Style::Spaces => Some(" "),
         Style::Pipes => Some("|"),
         Style::Tabs => Some("\t"),
-        Style::Members | Style::Json | Style::Reserved => None,
+        Style::Members | Style::Json | Style::Reserved | Style::Cookie => None,
     }
 }
 

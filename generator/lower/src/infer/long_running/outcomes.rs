@@ -13,6 +13,9 @@ pub struct Outcomes {
     /// Empty if the document does not list the states.
     pub done: Vec<String>,
     pub fail: Vec<String>,
+    /// A second property that says whether an ended task has succeeded, and its values for that.
+    pub outcome: Option<String>,
+    pub success: Vec<String>,
     /// The states that are neither an outcome nor evidently work.
     unclear: Vec<String>,
     /// The property path that explains a failure.
@@ -29,6 +32,8 @@ impl Outcomes {
             field,
             done: Vec::new(),
             fail: Vec::new(),
+            outcome: None,
+            success: Vec::new(),
             unclear: Vec::new(),
             message: message(api, task),
             error: None,
@@ -41,12 +46,50 @@ impl Outcomes {
                 None => outcomes.unclear.push(value),
             }
         }
+        outcomes.drop_stages();
+        if outcomes.fail.is_empty() {
+            outcomes.add_outcome(api, task);
+        }
         if outcomes.done.is_empty() {
             outcomes.fail.clear();
         } else if outcomes.fail.is_empty() {
             outcomes.error = task.property("error").map(|one| one.name.clone());
         }
         Some(outcomes)
+    }
+
+    /// Beside `completed`, `validation_completed` is work in progress. Of several such states alone, any may be.
+    fn drop_stages(&mut self) {
+        if self.done.len() > 1 {
+            self.done.retain(|state| !status::ends_stage(state));
+        }
+    }
+
+    /// Takes a second enum with both a success and a failure, as in `state: [running, stopped]` and `grade: [ok, error]`.
+    fn add_outcome(&mut self, api: &Api, task: &Schema) {
+        let others = task
+            .properties()
+            .iter()
+            .filter(|one| one.name != self.field);
+        let enums = others.map(|one| (&one.name, keywords::enum_values(api, &one.schema)));
+        let has_both = |values: &[String]| {
+            let is_failure = |value: &String| status::of_task(value) == Some(Progress::Failed);
+            values.iter().any(|value| status::is_good_outcome(value))
+                && values.iter().any(is_failure)
+        };
+        let candidates = enums.filter(|(_, values)| has_both(values));
+        let Some((name, mut values)) = candidates.min_by_key(|(name, _)| !status::is_outcome(name))
+        else {
+            return;
+        };
+        self.done.extend(
+            self.unclear
+                .extract_if(.., |state| status::is_stopped(state)),
+        );
+        if !self.done.is_empty() {
+            values.retain(|value| status::is_good_outcome(value));
+            (self.outcome, self.success) = (Some(name.clone()), values);
+        }
     }
 
     /// What the document leaves open.

@@ -450,6 +450,8 @@ fn task(
         },
         done: outcomes.done.clone(),
         fail: outcomes.fail.clone(),
+        outcome: outcomes.outcome.as_deref().map(inside).unwrap_or_default(),
+        success: outcomes.success.clone(),
         message: outcomes.message.as_deref().map(inside).unwrap_or_default(),
         error: outcomes.error.as_deref().map(inside).unwrap_or_default(),
         result: result.as_deref().map(inside).unwrap_or_default(),

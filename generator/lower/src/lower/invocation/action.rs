@@ -136,7 +136,9 @@ fn lower(
         ));
     }
     let limit = entry.and_then(|entry| entry.timeout);
-    let limit = limit.or((!waits.is_empty()).then_some(DEFAULT_TIMEOUT));
+    let may_wait =
+        !waits.is_empty() || crate::infer::long_running::may_return_task(context.api, operation);
+    let limit = limit.or(may_wait.then_some(DEFAULT_TIMEOUT));
     let tells = match entry.and_then(|entry| entry.tell.as_ref()) {
         Some(places) => {
             for place in places {

@@ -9,6 +9,7 @@ use crate::lower::reference::response_property::{self, Found, Wanted};
 use crate::mapping::Placed;
 use crate::model::{AttributeMap, Sign, Wait};
 use crate::openapi::{Api, Method, Operation};
+use crate::source::Position;
 
 /// The operations that may start the asynchronous one, and the attributes that its URL may use.
 #[derive(Clone, Copy)]
@@ -116,6 +117,7 @@ impl Polling<'_> {
         let keys = &wait.value;
         for (key, text, wanted) in [
             ("field", &keys.field, Wanted::Single),
+            ("outcome", &keys.outcome, Wanted::Single),
             ("message", &keys.message, Wanted::Anything),
             ("error", &keys.error, Wanted::Anything),
             ("result", &keys.result, Wanted::Anything),
@@ -137,12 +139,23 @@ impl Polling<'_> {
             let location = (pointer.as_str(), &place);
             response_property::report(self.api, (call, Some(response)), location, wanted, sink);
         }
-        self.check_statuses(call, wait, sink);
+        for (key, field, values) in [
+            ("done", &keys.field, &keys.done),
+            ("fail", &keys.field, &keys.fail),
+            ("success", &keys.outcome, &keys.success),
+        ] {
+            self.check_statuses(call, field, (values, &place.child(key)), sink);
+        }
     }
 
-    /// Validates `done` and `fail` against the enum of the status field.
-    fn check_statuses(&self, call: &Operation, wait: &Placed<Wait>, sink: &mut Sink) {
-        let field = &wait.value.field;
+    /// Validates the `statuses` that the mapping lists at `place` against the enum of `field`.
+    fn check_statuses(
+        &self,
+        call: &Operation,
+        field: &str,
+        (statuses, place): (&[String], &Position),
+        sink: &mut Sink,
+    ) {
         let Some(response) = call.success().filter(|_| !field.is_empty()) else {
             return;
         };
@@ -155,18 +168,15 @@ impl Polling<'_> {
         if values.is_empty() {
             return;
         }
-        let place = wait.position.child("operation");
-        for (key, statuses) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
-            for (index, state) in statuses.iter().enumerate() {
-                if !values.contains(state) {
-                    let text = format!(
-                        "the document does not allow the value `{state}` for `{field}` in the \
+        for (index, state) in statuses.iter().enumerate() {
+            if !state.is_empty() && !values.contains(state) {
+                let text = format!(
+                    "the document does not allow the value `{state}` for `{field}` in the \
                          response of `{}`",
-                        call.call()
-                    );
-                    let place = place.child(key).child(&index.to_string());
-                    unmatched(sink, &place, text, state, values.clone());
-                }
+                    call.call()
+                );
+                let place = place.child(&index.to_string());
+                unmatched(sink, &place, text, state, values.clone());
             }
         }
     }

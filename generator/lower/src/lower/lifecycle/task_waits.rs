@@ -4,7 +4,7 @@ use super::polling::Polling;
 use super::wait::Facts;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
-use crate::infer::long_running::tasks;
+use crate::infer::long_running::{may_return_task, tasks};
 use crate::lower::operation::tasks::{names_parent, started_by};
 use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, LifeStep, Reason, Sign, Then, Wait};
@@ -19,6 +19,18 @@ pub fn decide(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         }
     }
     waits
+}
+
+/// Whether the document shows a task that the runtime polls without a declaration, or Azure's `provisioningState`.
+pub fn may_start_task(facts: Facts<'_>) -> bool {
+    let api = facts.context.api;
+    let properties = facts
+        .read_schema
+        .property("properties")
+        .map(|one| infer::flat(api, &one.schema));
+    let mut calls = writes(facts).into_iter().chain(further_writes(facts));
+    calls.any(|(_, call)| may_return_task(api, call))
+        || properties.is_some_and(|inner| inner.property("provisioningState").is_some())
 }
 
 /// No request inherits the wait of another step. So a wait that the mapping has not limited

@@ -58,7 +58,8 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
-    let default = (!waits.is_empty()).then_some(DEFAULT_TIMEOUT);
+    let may_wait = !waits.is_empty() || task_waits::may_start_task(facts);
+    let default = may_wait.then_some(DEFAULT_TIMEOUT);
     let timeouts = timeouts(facts, mapping, entry, default, reasons, sink);
     let named = (facts.name, facts.attributes);
     Waiting {
@@ -362,6 +363,8 @@ pub(super) fn gone() -> Wait {
         field: String::new(),
         done: Vec::new(),
         fail: Vec::new(),
+        outcome: String::new(),
+        success: Vec::new(),
         message: String::new(),
         error: String::new(),
         result: String::new(),

@@ -88,7 +88,7 @@ fn limit(keys: &[&str]) -> Option<&'static Limit> {
         [
             "wait",
             "operation",
-            "url" | "field" | "message" | "error" | "result",
+            "url" | "field" | "outcome" | "message" | "error" | "result",
         ] => &NO_ATTRIBUTES,
         ["members", _, "key"] => &ONE_KEY,
         ["element", "key"] | ["tell"] => &PROPERTIES,

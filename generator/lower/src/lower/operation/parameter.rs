@@ -82,7 +82,7 @@ pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
 pub fn argument(parameter: &Parameter, attribute: &str, kind: &Kind) -> Argument {
     let single = kind.is_scalar();
     let style = parameter.style.filter(|style| match style {
-        Style::Json | Style::Reserved => true,
+        Style::Json | Style::Reserved | Style::Cookie | Style::CookieCommas => true,
         _ => !single,
     });
     Argument::of(attribute.to_owned(), style)

@@ -3,7 +3,7 @@
 use super::unreadable;
 use crate::diagnostic::Diagnostic;
 use crate::source::FileType;
-use tfsdk_conventions::text::Encoding;
+use tfsdk_conventions::text::{self, Encoding};
 
 /// The text of the file `shown`.
 pub fn decode(bytes: Vec<u8>, shown: &str) -> Result<String, Box<Diagnostic>> {
@@ -14,7 +14,7 @@ pub fn decode(bytes: Vec<u8>, shown: &str) -> Result<String, Box<Diagnostic>> {
         ));
     }
     let encoding = Encoding::of(&bytes);
-    encoding.decode(bytes).map_err(|valid| {
+    text::decode(&bytes).map(String::from).map_err(|valid| {
         let (line, column) = crate::diagnostic::line_and_column(&valid, valid.len());
         unreadable(
             format!("`{shown}` is not {encoding}: invalid byte at line {line}, column {column}"),
@@ -35,9 +35,10 @@ mod tests {
                 &b"a: 1\nb: caf\xe9\n"[..],
                 "not UTF-8: invalid byte at line 2, column 7",
             ),
-            (b"a\0\n\0b", "not UTF-16: invalid byte at line 2, column 1"),
+            (b"a\0\n\0", "not UTF-8: invalid byte at line 1, column 2"),
             (b"\xfe\xff\xd8\0\0a", "not UTF-16"),
-            (b"a\0\0\0\xff\xff\xff\xff", "not UTF-32"),
+            (b"\xff\xfe\0\0a\0\0\0", "not UTF-16"),
+            (b"\0\0\xfe\xff\0\0\0a", "not UTF-8"),
             (b"%PDF-1.7", "PDF"),
             (b"PK\x03\x04", "ZIP"),
             (b"\x1f\x8b\x08", "gzip"),
@@ -51,17 +52,16 @@ mod tests {
         #![proptest_config(crate::source::tests::seeded())]
 
         #[test]
-        fn every_unicode_encoding_round_trips(text in "\u{feff}?[a#]\\PC*") {
-            let encoded: [Vec<u8>; 5] = [
+        fn each_encoding_round_trips(text in "[a#]\\PC*") {
+            let marked = format!("\u{feff}{text}");
+            let encoded: [Vec<u8>; 4] = [
                 text.clone().into_bytes(),
-                text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-                text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-                text.chars().map(u32::from).flat_map(u32::to_le_bytes).collect(),
-                text.chars().map(u32::from).flat_map(u32::to_be_bytes).collect(),
+                marked.clone().into_bytes(),
+                marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+                marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
             ];
             for bytes in encoded {
-                let written = super::Encoding::of(&bytes).encode(text.trim_start_matches('\u{feff}'));
-                prop_assert_eq!(&written, &bytes);
+                prop_assert_eq!(&super::Encoding::of(&bytes).encode(&text), &bytes);
                 prop_assert_eq!(decode(bytes, "f"), Ok(text.clone()));
             }
         }

@@ -72,7 +72,7 @@ pub(super) async fn run(
     if printed.len() as u64 > LIMIT {
         return Err(format!("{program:?} printed too much to be a token"));
     }
-    let Ok(printed) = String::from_utf8(printed) else {
+    let Ok(printed) = tfsdk_conventions::text::decode(&printed) else {
         return Err(format!("{program:?} printed invalid UTF-8"));
     };
     match printed.trim() {

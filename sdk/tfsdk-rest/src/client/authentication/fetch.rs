@@ -7,7 +7,7 @@ use super::token::{Denied, TokenSource};
 use crate::client::endpoint::Endpoint;
 use crate::client::{Settings, transport};
 use crate::failure::Failure;
-use crate::wire::response::Response;
+use crate::wire::response::{Response, as_utf_8};
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, USER_AGENT};
 use http::{HeaderMap, Method};
 use reqwest::Url;
@@ -85,8 +85,15 @@ impl TokenSource {
     }
 
     /// Tries once to end a session. Terraform no longer takes diagnostics by then.
-    pub(crate) async fn log_out(&self, (address, request): &Logout, settings: &Settings) {
-        self.attempt(address, Some((request, "")), settings).await;
+    pub(crate) async fn log_out(&self, logout: &Logout, settings: &Settings) {
+        let Ok(credentials) = logout.session.credentials(&logout.url) else {
+            return;
+        };
+        let mut request = logout.request.clone();
+        add_missing(&mut request.headers, credentials.headers);
+        add_missing(&mut request.query, credentials.query);
+        self.attempt(&logout.url, Some((&request, "")), settings)
+            .await;
     }
 
     /// Fetches the metadata of an issuer. The request has no client credentials and follows no redirect.
@@ -167,7 +174,10 @@ impl TokenSource {
                     return Outcome::Permanent("returned more than 1 MiB".to_owned());
                 }
                 Ok(Some(chunk)) => response.body.extend_from_slice(&chunk),
-                Ok(None) => return Outcome::Received(Box::new(response)),
+                Ok(None) => {
+                    response.body = as_utf_8(&response.body).into_owned();
+                    return Outcome::Received(Box::new(response));
+                }
                 Err(error) => return Outcome::Transient(failed(&error)),
             }
         }
@@ -255,6 +265,14 @@ impl TokenSource {
             text: format!("The token request {place} returned {status}{said}"),
             transient,
             error: error.or_else(|| refused.then(|| "refused".to_owned())),
+        }
+    }
+}
+
+fn add_missing<Name: PartialEq, Value>(own: &mut Vec<(Name, Value)>, others: Vec<(Name, Value)>) {
+    for (name, value) in others {
+        if !own.iter().any(|(known, _)| *known == name) {
+            own.push((name, value));
         }
     }
 }

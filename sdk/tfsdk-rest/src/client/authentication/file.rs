@@ -1,7 +1,7 @@
 //! Reads a token from a file.
 
 use std::io::Read;
-use tfsdk_conventions::text::Encoding;
+use tfsdk_conventions::text;
 
 /// The size limit of a token.
 pub(super) const LIMIT: u64 = 64 << 10;
@@ -24,10 +24,9 @@ pub(super) fn read(path: &str) -> Result<String, String> {
     if bytes.len() as u64 > LIMIT {
         return Err(format!("the file {path:?} is too long to be a token"));
     }
-    // PowerShell writes UTF-16 with a byte order mark.
-    let text = Encoding::of(&bytes).decode(bytes);
-    let text = text.map_err(|_| format!("the file {path:?} cannot be read as text"))?;
-    match text.trim_start_matches('\u{feff}').trim() {
+    let text = text::decode(&bytes)
+        .map_err(|_| format!("the file {path:?} cannot be read as text; save it as UTF-8"))?;
+    match text.trim() {
         "" => Err(format!("the file {path:?} is empty")),
         token => Ok(token.to_owned()),
     }

@@ -6,12 +6,14 @@
 //! | Which schemes authenticate a request? | `schemes` |
 //! | How are credentials applied? | `fixed` for keys, basic and bearer; `digest`; `hook` for hand-written code |
 //! | Where does a token come from? | `command`, `file`, or a `grant`, which `placeholders` completes and `fetch` sends to the endpoint that `discovery` may find |
+//! | What does a failed token request advise? | `denial` |
 //! | What does a login send, and what does it return? | `login` |
 //! | What proves the client's identity in place of a secret? | `assertion`, `oidc` |
 //! | When is a token renewed? | `token` caches it, and `jwt` reads its lifetime |
 
 mod assertion;
 mod command;
+mod denial;
 #[cfg(feature = "digest")]
 mod digest;
 mod discovery;
@@ -30,6 +32,7 @@ mod schemes;
 mod token;
 mod unsent;
 
+pub(crate) use login::{Reception, Session};
 pub(crate) use parameters::{
     Parameter, Secrecy, Shape, hook_parameters, oidc_parameters, parameters,
 };
@@ -49,8 +52,10 @@ pub(crate) struct Credentials {
     pub headers: Vec<(HeaderName, HeaderValue)>,
     pub query: Vec<(String, String)>,
     pub secrets: Secrets,
-    /// The responses besides a 401 that reject a session among them as expired.
+    /// The responses besides a 401 that reject a token among them as expired.
     pub expired: &'static [Gone],
+    /// Has further headers, which depend on the URL and on earlier responses.
+    pub session: Option<std::sync::Arc<Session>>,
     #[cfg(feature = "digest")]
     pub digest: Option<std::sync::Arc<digest::Digest>>,
 }
@@ -66,6 +71,7 @@ impl Credentials {
         self.headers.extend(other.headers.iter().cloned());
         self.query.extend(other.query.iter().cloned());
         self.secrets.extend(&other.secrets);
+        self.session = other.session.clone().or(self.session.take());
         if !other.expired.is_empty() {
             self.expired = other.expired;
         }

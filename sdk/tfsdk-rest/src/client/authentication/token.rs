@@ -6,11 +6,11 @@ use super::discovery::TokenEndpoint;
 use super::grant::{self, Inputs, Logout, TokenRequest, TokenResponse};
 use super::oidc::{self, Identity};
 use super::placeholders::Placeholders;
-use super::{Credentials, command, file, fixed, jwt, login};
+use super::{Credentials, Reception, command, file, fixed, jwt, login};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
 use crate::client::transport::HttpClient;
-use crate::declaration::{Extensions, Flow, Grant, Login, OidcFlow, Placement};
+use crate::declaration::{Extensions, Flow, Grant, Login, OidcFlow, Placement, gone};
 use crate::failure::Failure;
 use crate::value::secrets::{Learned, Secrets};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -25,18 +25,19 @@ pub(crate) struct TokenSource {
     grant: &'static Grant,
     /// The arguments' values, in the order of the scheme's parameters; empty if not set.
     values: Vec<Vec<String>>,
-    origins: String,
+    pub(super) origins: String,
     address: Result<TokenAddress, Failure>,
     discovered: OnceCell<TokenEndpoint>,
     /// For `private_key_jwt`.
     pub(super) key: Option<ClientKey>,
-    identity: Option<Identity>,
+    pub(super) identity: Option<Identity>,
     /// The request of a login that has only its grant, which is the same each time.
     login_request: Option<TokenRequest>,
     /// A login with its own requests, and its inputs.
     login: Option<(Login, Placeholders)>,
     /// One for each session so far.
     logouts: std::sync::Mutex<Vec<Logout>>,
+    reception: std::sync::Mutex<Option<Reception>>,
     /// The audience of the assertions that the server has accepted.
     pub(super) audience: OnceCell<String>,
     secrets: Secrets,
@@ -133,6 +134,7 @@ impl TokenSource {
             login_request: None,
             login: None,
             logouts: Default::default(),
+            reception: Default::default(),
             secrets,
             learned,
             http: OnceCell::new(),
@@ -273,6 +275,11 @@ impl TokenSource {
         self.refused.fetch_max(latest, Ordering::Relaxed);
     }
 
+    /// How the latest login with a session cookie was received.
+    pub(crate) fn reception(&self) -> Option<Reception> {
+        self.reception.lock().ok()?.clone()
+    }
+
     pub(crate) fn take_logouts(&self) -> Vec<Logout> {
         let logouts = self.logouts.lock();
         logouts.map_or_else(|_| Vec::new(), |mut all| std::mem::take(&mut *all))
@@ -281,7 +288,8 @@ impl TokenSource {
     fn is_good(&self, kept: &CachedToken) -> bool {
         let refused = self.refused.load(Ordering::Relaxed) >= kept.number;
         let ends = kept.renewed_at.is_some_and(|end| Instant::now() >= end);
-        !refused && !ends
+        let session = kept.credentials.session.as_ref();
+        !refused && !ends && !session.is_some_and(|one| one.has_ended())
     }
 
     async fn renew(
@@ -306,6 +314,9 @@ impl TokenSource {
             state.refresh = refresh;
         }
         let lifetime = lifetime.or_else(|| jwt::lifetime(&token, SystemTime::now()));
+        if let (Ok(mut latest), Some(session)) = (self.reception.lock(), &credentials.session) {
+            latest.clone_from(&session.reception);
+        }
         if let Ok(mut logouts) = self.logouts.lock() {
             logouts.extend(obtained.logout);
         }
@@ -318,13 +329,17 @@ impl TokenSource {
     }
 
     fn placed(&self, token: &str) -> Result<Credentials, Failure> {
-        fixed::placed(self.grant.first.0, self.grant.placement, token).map_err(|_| {
-            Failure::new(format!(
-                "The token obtained with {} contains characters that cannot be sent in an HTTP \
+        let placed = fixed::placed(self.grant.first.0, self.grant.placement, token);
+        let expired = const { &[gone(403)] };
+        placed
+            .map(|one| Credentials { expired, ..one })
+            .map_err(|_| {
+                Failure::new(format!(
+                    "The token obtained with {} contains characters that cannot be sent in an HTTP \
                  header. Check that the source returns only the token.",
-                self.origins
-            ))
-        })
+                    self.origins
+                ))
+            })
     }
 
     async fn obtain(
@@ -461,37 +476,7 @@ impl TokenSource {
         }
     }
 
-    fn failure(&self, text: &str) -> Failure {
+    pub(super) fn failure(&self, text: &str) -> Failure {
         Failure::new(self.secrets.mask(text))
-    }
-
-    pub(super) fn denied(&self, denied: &Denied) -> Failure {
-        let failure = self.failure(&denied.text);
-        match denied.error.as_deref() {
-            None if denied.transient => failure
-                .or_advise(
-                    "Check that the token URL is correct and its server is available, then run \
-                 Terraform again.",
-                )
-                .transient(),
-            None => failure
-                .or_advise("Check the token URL or `endpoint` in the provider configuration."),
-            Some("invalid_scope") => failure.and(&format!(
-                "The provider requested the scopes {:?}. Check that the client is allowed to use \
-                 them.",
-                self.grant.scopes
-            )),
-            Some("invalid_grant") if self.grant.flow == Flow::RefreshToken && self.identity.is_none() => failure.and(&format!(
-                "The request used {}. Check that the refresh token is still valid. One that the server accepts only \
-                 once cannot work: Terraform starts the provider again for the plan and for the apply, and each \
-                 start sends the configured token. Use another credential then.", self.origins)),
-            Some(_) if self.identity.is_some() => failure.and(&format!(
-                "The request used {}. Check that the identity token has not expired, that the server trusts its issuer, \
-                 subject and audience, and whether the server needs a client ID.", self.origins)),
-            Some(_) => failure.and(&format!(
-                "The request used {}. Check that the credentials are correct and still valid.",
-                self.origins
-            )),
-        }
     }
 }

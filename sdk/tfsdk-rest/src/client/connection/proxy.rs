@@ -8,6 +8,7 @@
 //! | `10.1.2.3`, `[fd00::1]:443`, `10.0.0.0/8` | Hosts that are written as such an address |
 
 use crate::client::authentication::Environment;
+use ipnet::IpNet;
 use reqwest::Url;
 use std::net::IpAddr;
 
@@ -38,7 +39,11 @@ impl Proxy {
             true => Url::parse(&text),
             false => Url::parse(&format!("http://{text}")),
         };
-        let url = url.ok().filter(Url::has_host)?;
+        let mut url = url.ok().filter(Url::has_host)?;
+        // Go lets a SOCKS 5 proxy resolve the host, for which reqwest has a scheme of its own.
+        if url.scheme() == "socks5" {
+            url.set_scheme("socks5h").ok()?;
+        }
         Some(Self { url, variable })
     }
 
@@ -67,12 +72,12 @@ fn read(name: &str, environment: Environment<'_>) -> Option<(String, String)> {
 }
 
 fn exempts(entry: &str, host: &str, port: u16) -> bool {
-    let address = host.parse::<IpAddr>().ok();
+    let address = host.parse::<IpAddr>().ok().map(|one| one.to_canonical());
     if entry == "*" {
         return true;
     }
-    if let Some((network, length)) = entry.split_once('/') {
-        return address.and_then(|address| is_in_network(address, network, length)) == Some(true);
+    if let Ok(network) = entry.parse::<IpNet>() {
+        return address.is_some_and(|address| network.contains(&address));
     }
     let (name, only_port) = match entry.rsplit_once(':') {
         Some((name, port)) if entry.parse::<IpAddr>().is_err() && !entry.ends_with(']') => {
@@ -90,19 +95,6 @@ fn exempts(entry: &str, host: &str, port: u16) -> bool {
         Some(domain) => host.ends_with(&format!(".{domain}")),
         None => !name.is_empty() && (host == name || host.ends_with(&format!(".{name}"))),
     }
-}
-
-/// `None` if the network is invalid, or of another IP version.
-fn is_in_network(address: IpAddr, network: &str, length: &str) -> Option<bool> {
-    let (difference, width) = match (address, network.parse().ok()?) {
-        (IpAddr::V4(address), IpAddr::V4(network)) => {
-            ((address.to_bits() ^ network.to_bits()).into(), 32_u32)
-        }
-        (IpAddr::V6(address), IpAddr::V6(network)) => (address.to_bits() ^ network.to_bits(), 128),
-        _ => return None,
-    };
-    let host_bits = width.checked_sub(length.parse().ok()?)?;
-    Some(u128::checked_shr(difference, host_bits).unwrap_or(0) == 0)
 }
 
 #[cfg(test)]
@@ -138,6 +130,7 @@ mod tests {
             ("https://192.0.2.7:8443", "192.0.2.7:8443", true),
             ("https://192.0.2.7", "2.7", false),
             ("https://192.0.2.7", "192.0.2.0/24", true),
+            ("https://[::ffff:192.0.2.7]", "192.0.2.0/24", true),
             ("https://192.0.3.7", "192.0.2.0/24", false),
             ("https://192.0.2.7", "192.0.2.7/33", false),
             ("https://[2001:db8::1]", "2001:db8::1", true),
@@ -166,7 +159,9 @@ mod tests {
         ];
         assert_eq!(url(&lower).as_deref(), Some("http://a.example:3128/"));
         let socks = "socks5h://b.example:1080";
-        assert_eq!(url(&[("all_proxy", socks)]).as_deref(), Some(socks));
+        for given in [socks, "socks5://b.example:1080"] {
+            assert_eq!(url(&[("all_proxy", given)]).as_deref(), Some(socks));
+        }
         assert_eq!(
             url(&[("HTTPS_PROXY", socks), ("NO_PROXY", ""), ("no_proxy", "*")]),
             None

@@ -33,6 +33,16 @@ pub(crate) fn without_task(entry: Entry, cause: &str) -> Failure {
     unknown(cause, &fix)
 }
 
+/// For a 202 with the id of a task at `place`, for which no wait has a URL.
+pub(crate) fn unfollowed(call: &str, place: &str) -> Failure {
+    unknown(
+        &format!(
+            "{call} returned 202 Accepted with a task in `{place}`, which the provider cannot poll."
+        ),
+        "describe the task, or the object's status, under `wait` in the mapping.",
+    )
+}
+
 /// For the `report` that `call` has returned, whose `status` is unclassified or missing. `place` is where the write's
 /// response had the task's URL, if its wait is not declared.
 pub(super) fn undecided(
@@ -56,7 +66,8 @@ pub(super) fn undecided(
     };
     let fix = format!(
         "if `{status}` means success, add {} to the mapping. Otherwise list the statuses of success \
-         under `done`, and those of failure under `fail`.",
+         under `done`, and those of failure under `fail`. If it only means that the task has ended, also name \
+         the property that shows its success, as in `outcome: PROPERTY, success: [VALUE]`.",
         line(&report.field, status)
     );
     unknown(&format!("{call} reports `{status}`."), &fix)
@@ -73,6 +84,10 @@ fn spelled(wait: &Wait, place: Option<&str>, field: &str, status: &str) -> Value
     let mut keys = vec![("url", url.into()), ("field", field.into()), ("done", done)];
     if !wait.fail.is_empty() {
         keys.push(("fail", Value::list(wait.fail.iter().copied())));
+    }
+    if !wait.success.is_empty() {
+        keys.push(("outcome", wait.outcome.into()));
+        keys.push(("success", Value::list(wait.success.iter().copied())));
     }
     for (key, path) in [
         ("message", wait.message),

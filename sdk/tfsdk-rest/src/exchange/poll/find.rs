@@ -10,17 +10,17 @@
 //!
 //! `is_strict` is the safeguard `KnownOutcomes`. Without it, only a 202 links to a task.
 
-use super::verdict::at;
+use super::template::{Object, task_urls};
+use super::verdict::{AZURE_HEADER, PROVISIONING_STATE, Report, at, with_azure_statuses};
 use crate::declaration::{Sign, Wait, operation_in_answer, operation_in_header};
 use crate::exchange::Accepted;
 use crate::private_state::Task;
-use crate::value::look_up;
-use crate::wire::request::{argument, path};
+use crate::wire::request::path;
 use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::status::TASK_COLLECTIONS;
-use tfsdk_conventions::{Template, is_listed};
+use tfsdk_conventions::status::{TASK_COLLECTIONS, TASK_NOUNS};
+use tfsdk_conventions::{Template, fold, is_listed};
 
 /// The waits that need no declaration. Private states have their indexes.
 static BUILT_IN: [Wait; 5] = [
@@ -32,16 +32,12 @@ static BUILT_IN: [Wait; 5] = [
         .done(&["true"])
         .error("error")
         .result("response"),
-    operation_in_answer("id")
-        .field(PROVISIONING_STATE)
-        .done(&["Succeeded"])
-        .fail(&["Failed", "Canceled"]),
+    with_azure_statuses(operation_in_answer("id").field(PROVISIONING_STATE)),
 ];
-const MICROSOFT_HEADERS: [&str; 2] = ["Azure-AsyncOperation", "Operation-Location"];
+const MICROSOFT_HEADERS: [&str; 2] = [AZURE_HEADER, "Operation-Location"];
 const LINKED: usize = 2;
 const GOOGLE: usize = 3;
 const PROVISIONING: usize = 4;
-const PROVISIONING_STATE: &str = "properties.provisioningState";
 
 /// The wait that polls `task`.
 pub(crate) fn wait_of(declared: &'static [Wait], task: &Task) -> Option<&'static Wait> {
@@ -103,13 +99,17 @@ impl<'a> Finder<'a> {
         }
     }
 
-    /// The tasks of the declared waits for which `applies` holds. `known` fills the parameters that the body lacks.
-    pub(crate) fn declared(&self, known: &Value, applies: impl Fn(&Wait) -> bool) -> Vec<Task> {
+    /// The tasks of the declared waits for which `applies` holds. `known` is the state of the object at the path `item`.
+    pub(crate) fn declared(
+        &self,
+        (item, known): (&str, &Value),
+        applies: impl Fn(&Wait) -> bool,
+    ) -> Vec<Task> {
         let waits = self.declared.iter().enumerate();
         let mut tasks = Vec::new();
         for (index, wait) in waits.filter(|(_, wait)| applies(wait)) {
             let header = |name: &str| self.accepted.response.header(name);
-            for url in task_urls(wait, header, self.body.as_ref(), known) {
+            for url in task_urls(wait, header, self.body.as_ref(), Object { item, known }) {
                 let readings = match wait.sign {
                     // A value such as `operations/9` may stand for several segments.
                     Sign::Path(_) => unique([url.clone(), url.replace("%2F", "/")]),
@@ -162,6 +162,92 @@ impl<'a> Finder<'a> {
         })
     }
 
+    /// An operation of Google's guidelines that has ended at once, and so needs no name.
+    pub(crate) fn nameless(&self) -> Option<Task> {
+        let body = self.body.as_ref().filter(|body| is_google_shaped(body))?;
+        let has_outcome = body.get("response").or(body.get("error")).is_some();
+        let has_ended = body.get("done") == Some(&Json::Bool(true));
+        (has_outcome && has_ended).then(|| Task {
+            last_report: Some(body.clone()),
+            ..Task::new(self.declared.len() + GOOGLE, vec![String::new()])
+        })
+    }
+
+    /// Adds what else the response says about `task`: that it has ended already, and where its result will be.
+    pub(crate) fn describe(&self, task: &mut Task, item: &str) {
+        let Some(wait) = wait_of(self.declared, task) else {
+            return;
+        };
+        if self.is_last_report(wait, task, item) {
+            task.last_report.clone_from(&self.body);
+        }
+        if matches!(wait.sign, Sign::Header(_)) {
+            let location = self.accepted.response.location.clone();
+            let url = location.and_then(|url| self.readings(url).into_iter().next());
+            task.result = url.filter(|url| !task.urls.contains(url));
+        }
+    }
+
+    /// Whether the body is the ended `task` itself, and neither an object nor an envelope with a status of its own.
+    fn is_last_report(&self, wait: &Wait, task: &Task, item: &str) -> bool {
+        let Some(body) = self.body.as_ref().filter(|_| !wait.field.is_empty()) else {
+            return false;
+        };
+        let report = Report::new(wait, body, "");
+        let may_be_envelope =
+            wait.field == "status" && matches!(report.status.as_deref(), Some("ok" | "success"));
+        let is_own = report.is_about(&task.urls) && is_named_like_task(&task.urls[0], item);
+        is_own && !may_be_envelope && report.has_ended(self.is_strict)
+    }
+
+    /// The URLs to which the response to a poll moves the monitor of `wait`. Only a 202 does so by its `Location`.
+    pub(crate) fn moved(&self, wait: &Wait, item: &str) -> Option<Vec<String>> {
+        let (response, Sign::Header(name)) = (&self.accepted.response, wait.sign) else {
+            return None;
+        };
+        let url = response.header(name).filter(|url| !is_item(url, item))?;
+        (response.status == 202 || !is_ambiguous(wait)).then(|| self.readings(url))
+    }
+
+    /// Whether the response should have had a task of a wait for which `applies` holds, if none was found. A body that has
+    /// not arrived whole may have had one.
+    pub(crate) fn has_lost_task(&self, applies: impl Fn(&Wait) -> bool) -> bool {
+        let response = &self.accepted.response;
+        let is_broken = self.body.is_none() && response.body.trim_ascii().starts_with(b"{");
+        let is_in_body = |wait: &Wait| matches!(wait.sign, Sign::Answer(_) | Sign::Path(_));
+        (response.cut_off.is_some() || is_broken)
+            && self
+                .declared
+                .iter()
+                .any(|wait| is_in_body(wait) && applies(wait))
+    }
+
+    /// The header or the property of a 202 that is named like a task or its id, such as `X-Job-Id`.
+    pub(crate) fn named_task(&self, is_attribute: impl Fn(&str) -> bool) -> Option<String> {
+        let response = &self.accepted.response;
+        let bodies = self
+            .body
+            .iter()
+            .flat_map(|body| [Some(body), body.get("data")])
+            .flatten();
+        let members = bodies.filter_map(Json::as_object).flatten();
+        let properties = members.filter(|(name, value)| !value.is_null() && !is_attribute(name));
+        let headers = response.headers.keys().map(|name| name.as_str());
+        let mut names = properties.map(|(name, _)| name.as_str()).chain(headers);
+        let is_task = |name: &&str| {
+            let name = fold(name);
+            let noun = name.trim_end_matches("uuid").trim_end_matches("id");
+            let is_verb = name == "action" || name == "operation";
+            !is_verb
+                && !noun.ends_with("transaction")
+                && TASK_NOUNS.iter().any(|word| noun.ends_with(word))
+        };
+        names
+            .find(is_task)
+            .filter(|_| response.status == 202)
+            .map(str::to_owned)
+    }
+
     /// The object at `item` as its own task, while Azure's `provisioningState` shows no success.
     pub(crate) fn provisioning(&self, item: &str) -> Option<Task> {
         let state = at(self.body.as_ref()?, PROVISIONING_STATE)
@@ -211,10 +297,7 @@ impl<'a> Finder<'a> {
         let has_operations = |path: &str| path.split('/').any(|segment| segment == "operations");
         let is_named =
             is_relative(name) && has_operations(name.rsplit_once('/')?.0) && !has_operations(item);
-        let mut members = body.as_object()?.iter();
-        let is_shaped =
-            members.all(|(name, _)| is_listed(name, "name metadata done error response"));
-        (is_named && is_shaped).then(|| self.below_root(name))
+        (is_named && is_google_shaped(body)).then(|| self.below_root(name))
     }
 
     /// The `Location`, and the URLs in properties that are named like links or tasks. Each has its place.
@@ -299,6 +382,11 @@ impl<'a> Finder<'a> {
 
 const LOCATION: &str = "header:Location";
 
+fn is_google_shaped(body: &Json) -> bool {
+    let mut members = body.as_object().into_iter().flatten();
+    members.all(|(name, _)| is_listed(name, "name metadata done error response"))
+}
+
 fn is_relative(url: &str) -> bool {
     !url.starts_with('/') && !url.contains("://")
 }
@@ -307,97 +395,4 @@ fn unique(urls: impl IntoIterator<Item = String>) -> Vec<String> {
     let mut all = Vec::from_iter(urls);
     all.dedup();
     all
-}
-
-/// The URLs that `wait` gives; none if the response is final. A template gives one for each value of its parameters.
-fn task_urls(
-    wait: &Wait,
-    header: impl Fn(&str) -> Option<String>,
-    response: Option<&Json>,
-    known: &Value,
-) -> Vec<String> {
-    let texts = |place: &str| -> Vec<String> {
-        let found = response.map(|json| at(json, place)).unwrap_or_default();
-        let texts = found.into_iter().filter_map(Json::scalar_text);
-        texts.filter(|text| !text.trim().is_empty()).collect()
-    };
-    match wait.sign {
-        Sign::Attribute(_) | Sign::Gone => Vec::new(),
-        Sign::Header(name) => header(name).into_iter().collect(),
-        Sign::Answer(place) => texts(place),
-        Sign::Path(template) => {
-            let mut paths = vec![String::new()];
-            let mut rest = template;
-            while let Some((before, parameter, after)) = Template::new(rest).split_first() {
-                let mut values = texts(parameter);
-                if values.is_empty() {
-                    values.extend(look_up(known, parameter).and_then(argument));
-                }
-                // Several parameters with `*` refer to the same elements; a single value applies to each.
-                let count = paths.len().max(values.len());
-                let pairs = paths.iter().cycle().zip(values.iter().cycle()).take(count);
-                let several =
-                    pairs.map(|(path, value)| format!("{path}{before}{}", path::encode(value)));
-                paths = several.collect();
-                rest = after;
-            }
-            // Relative to the endpoint, not to the host.
-            Vec::from_iter(paths.into_iter().map(|path| format!(".{path}{rest}")))
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::declaration::operation_at;
-
-    fn of(wait: &Wait, body: &str) -> Vec<String> {
-        let json = Json::parse(body).ok();
-        let header =
-            |name: &str| (name == "Operation-Location").then(|| "/operations/1".to_owned());
-        let known = Value::object([("project_id", Value::string("a b"))]);
-        task_urls(wait, header, json.as_ref(), &known)
-    }
-
-    #[test]
-    fn operations_are_found_where_apis_put_them() {
-        let header = operation_in_header("Operation-Location");
-        assert_eq!(of(&header, ""), ["/operations/1"]);
-        assert_eq!(of(&operation_in_header("Location"), ""), [""; 0]);
-        let lxd = operation_in_answer("operation");
-        assert_eq!(
-            of(&lxd, r#"{"operation": "/1.0/operations/x"}"#),
-            ["/1.0/operations/x"]
-        );
-        assert_eq!(of(&lxd, r#"{"operation": ""}"#), [""; 0]);
-        assert_eq!(of(&lxd, "{}"), [""; 0]);
-        let hetzner = operation_at("/actions/{action.id}");
-        assert_eq!(of(&hetzner, r#"{"action": {"id": 7}}"#), ["./actions/7"]);
-        assert_eq!(of(&hetzner, r#"{"action": null}"#), [""; 0]);
-        let neon = operation_at("/projects/{project_id}/operations/{operations.*.id}");
-        assert_eq!(
-            of(&neon, r#"{"operations": [{"id": "x"}, {"id": "y/z"}]}"#),
-            [
-                "./projects/a%20b/operations/x",
-                "./projects/a%20b/operations/y%2Fz"
-            ]
-        );
-        let zoned = operation_at("/{*.zone}/{*.id}");
-        assert_eq!(
-            of(
-                &zoned,
-                r#"[{"zone": "a", "id": 1}, {"zone": "b", "id": 2}]"#
-            ),
-            ["./a/1", "./b/2"]
-        );
-        let digital_ocean = operation_in_answer("links.actions.*.href");
-        assert_eq!(
-            of(
-                &digital_ocean,
-                r#"{"links": {"actions": [{"href": "https://h/a/1"}]}}"#
-            ),
-            ["https://h/a/1"]
-        );
-    }
 }

@@ -5,17 +5,22 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | Which tasks does a response name? | `find` |
+//! | Which tasks does a response name? | `find`, with `template` for a declared URL |
 //! | What does a body say about the progress? | `verdict` |
+//! | Is the response to a poll the task, or its result? | `response` |
 //! | When do the polls of a task end? | `track` |
 //! | Which mapping line would settle an unknown outcome? | `advice` |
 
 mod advice;
 pub(crate) mod find;
+mod response;
+mod template;
 mod track;
 pub(crate) mod verdict;
+#[cfg(test)]
+mod verdict_tests;
 
-pub(crate) use advice::without_task;
+pub(crate) use advice::{unfollowed, without_task};
 pub(crate) use track::{Finished, Tracker};
 pub(crate) use verdict::at;
 
@@ -151,17 +156,25 @@ pub(crate) async fn until<T, F: Future<Output = Polled<T>>>(
             what,
             limit,
             last: Some(last),
-            ..
+            attribute,
         }) if is_unreadable.load(Ordering::Relaxed) => {
             let limit = tfsdk::custom::Duration::from(limit);
             let text = format!("The provider waited {limit} for {what}, and at the end {last}");
-            Failure::new(text).or_advise(RETRY)
+            let limit = attribute.map(|name| format!(" The limit is that of {name}."));
+            Failure::new(text).or_advise(&format!("{RETRY}{}", limit.unwrap_or_default()))
         }
         Err(error) => {
             let messages = Diagnostics::from(error);
             let details = Vec::from_iter(messages.iter().map(|one| one.detail.as_str()));
             Failure::new(details.join(" "))
         }
+    };
+    let failure = match exchange.context.time_left() {
+        Some(_) => failure,
+        None => failure.for_maintainer(
+            "to let users raise this limit, add `timeouts: {create: 20m, update: 20m, delete: 20m}` to the resource in \
+             the mapping, or `timeout: 20m` to the action.",
+        ),
     };
     Err(WaitFailure::Late(failure.with_summary("Timed out")))
 }

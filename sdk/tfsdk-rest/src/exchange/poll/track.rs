@@ -3,16 +3,16 @@
 //! | Response to a poll | Result |
 //! | --- | --- |
 //! | A body with a status or an error | Its `verdict`. A failure counts under any HTTP status |
-//! | 202 | Running |
-//! | A 303, the object, or a 200 after a 202 | Succeeded |
+//! | 202 | Running. Its `Location` moves the monitor |
+//! | A 303, the object, or a 200 after a 202 | Succeeded, unless the object's own status shows a failure or work |
 //! | 409 or 422, if no `field` is declared | Failed |
 //! | 429 or 5xx | Polling continues |
 //! | 403, 404 four times, or for some time a status that nobody has classified | Unknown |
 
-use super::find::{is_item, is_named_like_task, is_unannounced, wait_of};
+use super::find::{Finder, is_item, is_unannounced, wait_of};
 use super::verdict::{self, Report, Verdict};
 use super::{Polled, WaitFailure, advice, until, waiter};
-use crate::declaration::{Attribute, Operation, Sign, Wait};
+use crate::declaration::{Operation, Wait};
 use crate::exchange::{Accepted, Exchange, Reply, Shared};
 use crate::failure::Failure;
 use crate::private_state::Task;
@@ -22,7 +22,6 @@ use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::action::Progress;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::status::{self, State};
 
 /// How many 404s a task may return before it counts as forgotten.
 const MAX_NOT_FOUND: u32 = 3;
@@ -39,6 +38,8 @@ pub(crate) struct Tracker<'a> {
     pub scopes: Scopes,
     /// The values of the scopes.
     pub arguments: &'a Value,
+    /// Whether only the tasks can supply the object's id.
+    pub needs_result: bool,
     /// Receives each new status.
     pub progress: Option<&'a Progress>,
 }
@@ -56,28 +57,30 @@ pub(crate) struct Finished {
 
 /// What the polls of a task have shown so far.
 #[derive(Default)]
-struct History {
+pub(super) struct History {
+    /// The URLs of the task, which a poll may have replaced.
+    urls: Vec<String>,
     /// Which of the task's URLs has responded.
     url: Option<usize>,
-    has_returned_202: bool,
+    pub has_returned_202: bool,
     misses: u32,
     last_progress: String,
     /// Why the last poll has left the outcome unknown, and since when that is so.
     unknown: Option<(Failure, Instant)>,
 }
 
-struct Polling<'a> {
-    tracker: &'a Tracker<'a>,
+pub(super) struct Polling<'a> {
+    pub tracker: &'a Tracker<'a>,
     task: &'a Task,
-    wait: &'static Wait,
-    history: Shared<History>,
+    pub wait: &'static Wait,
+    pub history: Shared<History>,
 }
 
 impl Tracker<'_> {
-    /// Polls `tasks` in turn. `asked` is the pause before the first poll.
+    /// Polls `tasks` in turn, and updates the URL of one that moves. `asked` is the pause before the first poll.
     pub(crate) async fn track(
         &self,
-        tasks: &[Task],
+        tasks: &mut [Task],
         mut asked: Option<Duration>,
     ) -> Result<Finished, WaitFailure> {
         let mut all = Finished::default();
@@ -92,7 +95,7 @@ impl Tracker<'_> {
 
     async fn track_one(
         &self,
-        task: &Task,
+        task: &mut Task,
         asked: Option<Duration>,
     ) -> Result<Finished, WaitFailure> {
         let Some(wait) = wait_of(self.declared, task) else {
@@ -106,11 +109,16 @@ impl Tracker<'_> {
             wait,
             history: Shared::default(),
         };
+        polling.history.lock().urls.clone_from(&task.urls);
+        if let Some(ended) = Box::pin(polling.without_poll()).await {
+            return ended;
+        }
         let (_, type_name) = self.entry;
         let what = format!("the operation on {type_name} to finish");
         let waiter = waiter(what, wait, self.exchange, asked);
         let ended = until(self.exchange, waiter, || Box::pin(polling.poll())).await;
-        let unknown = polling.history.lock().unknown.take();
+        let History { urls, unknown, .. } = std::mem::take(&mut *polling.history.lock());
+        task.urls = urls;
         match (ended, unknown) {
             (Err(WaitFailure::Late(late)), Some((unknown, _))) => {
                 Err(WaitFailure::Late(unknown.after(&late)))
@@ -121,15 +129,29 @@ impl Tracker<'_> {
 }
 
 impl Polling<'_> {
+    /// The outcome that the write's own response has shown. The server need not keep such a task.
+    async fn without_poll(&self) -> Option<Result<Finished, WaitFailure>> {
+        let body = self.task.last_report.as_ref()?;
+        match Report::new(self.wait, body, "").verdict(self.tracker.exchange.is_strict())? {
+            Verdict::Succeeded => Some(Ok(self.succeeded(body, None).await)),
+            Verdict::Failed(status, message) => match self.failed("the response", &status, message)
+            {
+                Polled::Failed(failure) => Some(Err(failure)),
+                _ => None,
+            },
+            Verdict::Running(_) | Verdict::Unknown(_) => None,
+        }
+    }
+
     async fn poll(&self) -> Polled<Finished> {
         let (url, reply, body) = match self.read().await {
             Ok(read) => read,
             Err(failure) => return self.unreadable(failure),
         };
-        let id = location::last_segment(url).unwrap_or_default();
+        let id = location::last_segment(&url).unwrap_or_default();
         let report = Report::new(self.wait, &body, &id);
         let failure = match reply {
-            Reply::Accepted(accepted) => return self.judge(url, &accepted, &report).await,
+            Reply::Accepted(accepted) => return self.judge(&url, &accepted, &report).await,
             Reply::Gone(failure) | Reply::Refused(failure, _) => failure,
         };
         let http_status = failure.status().unwrap_or_default();
@@ -144,21 +166,13 @@ impl Polling<'_> {
     }
 
     /// Reads the first of the task's URLs that responds, and keeps to that one. Returns the body also of an error.
-    async fn read(&self) -> Result<(&str, Reply, Json), Failure> {
-        let (tracker, exchange) = (self.tracker, self.tracker.exchange);
+    async fn read(&self) -> Result<(String, Reply, Json), Failure> {
+        let exchange = self.tracker.exchange;
         let chosen = self.history.lock().url;
-        let urls = self.task.urls.iter().enumerate();
+        let urls = self.history.lock().urls.clone().into_iter().enumerate();
         let mut refusal = None;
         for (index, url) in urls.filter(|(index, _)| chosen.is_none_or(|own| own == *index)) {
-            let base = Request::get(tracker.call);
-            let mut request = exchange
-                .next(&base, url)
-                .map_err(|_| elsewhere(exchange, url, &base))?;
-            exchange.add_scopes(
-                &mut request,
-                (tracker.scopes, tracker.call),
-                tracker.arguments,
-            )?;
+            let request = self.request(&url)?;
             let response = exchange.response(&request).await?;
             let body = response::parse_quietly(&response.body).unwrap_or_default();
             match exchange.reply(&request, response) {
@@ -170,12 +184,73 @@ impl Polling<'_> {
                 }
                 // Any other refusal says more than a 404.
                 reply if matches!(refusal, None | Some((_, Reply::Gone(_), _))) => {
-                    refusal = Some((url.as_str(), reply, body));
+                    refusal = Some((url, reply, body));
                 }
                 _ => {}
             }
         }
         refusal.ok_or_else(|| Failure::new("The task has no URL."))
+    }
+
+    fn request(&self, url: &str) -> Result<Request, Failure> {
+        let (tracker, exchange) = (self.tracker, self.tracker.exchange);
+        let base = Request::get(tracker.call);
+        let mut request = exchange
+            .next(&base, url)
+            .map_err(|_| elsewhere(exchange, url, &base))?;
+        exchange.add_scopes(
+            &mut request,
+            (tracker.scopes, tracker.call),
+            tracker.arguments,
+        )?;
+        Ok(request)
+    }
+
+    /// What a task has left whose last report is `body`. `target` is where the response to its poll has led.
+    async fn succeeded(&self, body: &Json, target: Option<&str>) -> Finished {
+        let mut declared = verdict::at(body, self.wait.result).into_iter();
+        let result = declared.find(|one| !one.is_null()).cloned();
+        let mut finished = Finished {
+            bodies: vec![body.clone()],
+            results: Vec::from_iter(result.or(target.map(Json::from))),
+            unknown: None,
+        };
+        if self.tracker.needs_result && finished.results.is_empty() {
+            // It may be another view of the task, so its values are only candidates for the id.
+            finished
+                .bodies
+                .splice(..0, Box::pin(self.read_result()).await);
+        }
+        finished
+    }
+
+    /// The body at the write's own `Location`.
+    async fn read_result(&self) -> Option<Json> {
+        let request = self.request(self.task.result.as_ref()?).ok()?;
+        let accepted = self
+            .tracker
+            .exchange
+            .send(&request)
+            .await
+            .ok()?
+            .accepted()
+            .ok()?;
+        response::parse_quietly(&accepted.response.body)
+    }
+
+    fn follow_move(&self, accepted: &Accepted) {
+        let (tracker, exchange) = (self.tracker, self.tracker.exchange);
+        let finder = Finder::new(tracker.declared, accepted, exchange.is_strict());
+        if let Some(urls) = finder.moved(self.wait, tracker.item) {
+            let saved = |url: &String| {
+                exchange
+                    .client
+                    .without_credentials(tracker.call.signing, url)
+            };
+            let mut history = self.history.lock();
+            history.urls = urls.iter().map(saved).collect();
+            history.url = (urls.len() == 1).then_some(0);
+        }
     }
 
     async fn judge(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> Polled<Finished> {
@@ -193,18 +268,17 @@ impl Polling<'_> {
             advice::undecided(self.tracker.entry, place, call, report, status.as_deref())
         };
         if let Some(Verdict::Running(status) | Verdict::Unknown(status)) = &verdict {
+            self.follow_move(accepted);
             self.report_progress(call, status).await;
         }
         match verdict {
             Some(Verdict::Succeeded) => {
-                let mut declared = verdict::at(body, self.wait.result).into_iter();
-                let result = declared.find(|one| !one.is_null()).cloned();
-                let redirect = response.redirected_to.as_deref().map(Json::from);
-                Polled::Done(Finished {
-                    bodies: vec![body.clone()],
-                    results: Vec::from_iter(result.or(redirect)),
-                    unknown: None,
-                })
+                let location = response
+                    .location
+                    .as_deref()
+                    .filter(|url| is_item(url, self.tracker.item));
+                let target = response.redirected_to.as_deref().or(location);
+                Polled::Done(self.succeeded(body, target).await)
             }
             Some(Verdict::Failed(status, message)) => self.failed(call, &status, message),
             Some(Verdict::Running(status)) => {
@@ -225,77 +299,6 @@ impl Polling<'_> {
             }
             None => self.unknown_or(undecided(None), pending("no status".to_owned())),
         }
-    }
-
-    /// The verdict of a successful poll, by its body and its HTTP status. `None` if neither has one.
-    fn verdict(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> Option<Verdict> {
-        let (response, is_strict) = (&accepted.response, self.tracker.exchange.is_strict());
-        let (by_body, body) = (report.verdict(is_strict), report.body);
-        if response.status == 202 {
-            return match by_body {
-                Some(Verdict::Running(_) | Verdict::Failed(..)) => by_body,
-                Some(_) if !self.wait.field.is_empty() => by_body,
-                _ => Some(Verdict::Running("202 Accepted".to_owned())),
-            };
-        }
-        // A login page is no result.
-        let has_result = !body.is_null() || !response.content_type.contains("html");
-        if has_result && self.is_result(url, accepted, report) {
-            // An object may be `running` or `cancelled` for good.
-            let has_failed = |status: &str| is_strict && status::of_object(status) == State::Failed;
-            return match by_body {
-                Some(Verdict::Failed(ref status, _)) if has_failed(status) => by_body,
-                Some(Verdict::Failed(..)) if !self.has_attributes(body) => by_body,
-                _ => Some(Verdict::Succeeded),
-            };
-        }
-        if !self.wait.field.is_empty() || !has_result {
-            return by_body;
-        }
-        // The mapping says that the HTTP status shows the progress.
-        let goes_by_202 = self.is_declared() && !matches!(self.wait.sign, Sign::Path(_));
-        let has_left_202 = self.history.lock().has_returned_202;
-        match by_body {
-            Some(Verdict::Running(_)) if goes_by_202 && !is_strict => Some(Verdict::Succeeded),
-            Some(Verdict::Unknown(_)) if goes_by_202 => Some(Verdict::Succeeded),
-            None if goes_by_202 || has_left_202 => Some(Verdict::Succeeded),
-            None if response.body.trim_ascii().is_empty() || self.has_attributes(body) => {
-                Some(Verdict::Succeeded)
-            }
-            by_body => by_body,
-        }
-    }
-
-    /// Whether the response is the task's result, and not the task.
-    fn is_result(&self, url: &str, accepted: &Accepted, report: &Report<'_>) -> bool {
-        let (response, item, body) = (&accepted.response, self.tracker.item, report.body);
-        let target = response.redirected_to.as_deref().unwrap_or(url);
-        // A 303 may also lead to a second task.
-        let is_other = response.is_see_other && !is_named_like_task(target, item);
-        let is_object = is_item(target, item);
-        if !self.wait.field.is_empty() && report.status.is_some() {
-            // The mapping may wait for the status of the object at which the polls arrive.
-            let may_await_object = self.is_declared() && !self.tracker.exchange.is_strict();
-            return response.redirected_to.is_some()
-                && (is_other || is_object)
-                && !may_await_object;
-        }
-        let attributes = self.tracker.exchange.attributes;
-        let is_status = |one: &Attribute| matches!(one.name, "status" | "state");
-        let has_id_of_task = is_named_like_task(target, item)
-            && body.get("id").and_then(Json::scalar_text) == location::last_segment(target);
-        let is_like_object = attributes.iter().any(is_status)
-            && response::decode(attributes, body, "").lacks.is_empty()
-            && !has_id_of_task;
-        is_other || is_object || is_like_object
-    }
-
-    /// Whether `body` has an argument of the object.
-    fn has_attributes(&self, body: &Json) -> bool {
-        let attributes = self.tracker.exchange.attributes;
-        let object = response::decode(attributes, body, "").value;
-        let mut arguments = attributes.iter().filter(|one| one.is_argument());
-        arguments.any(|one| !crate::value::member(&object, one.name).is_null())
     }
 
     /// Handles an error response whose body does not report a failed task.
@@ -382,7 +385,7 @@ impl Polling<'_> {
         Polled::failed(failure.conflicting(is_taken), None)
     }
 
-    fn is_declared(&self) -> bool {
+    pub(super) fn is_declared(&self) -> bool {
         self.task.wait < self.tracker.declared.len()
     }
 

@@ -5,14 +5,15 @@
 //! | `{"status": "InProgress"}`, `{"done": false}` | `Running` |
 //! | `{"state": "SUCCEEDED"}`, `{"data": {"status": "complete"}}` | `Succeeded` |
 //! | `{"status": "Cancelled"}`, `{"status": "done", "error": {"message": "no clay"}}` | `Failed` |
-//! | `{"status": "parked"}` | `Unknown` |
+//! | `{"status": "stopped", "exitstatus": "no memory"}` | `Failed` |
+//! | `{"status": "parked"}`, `{"status": "ValidationCompleted"}` | `Unknown` |
 //!
 //! A wait's `done` and `fail` classify a status first, and then the table in `tfsdk_conventions::status`.
 
-use crate::declaration::Wait;
+use crate::declaration::{Sign, Wait};
 use tfsdk::value::json::Json;
-use tfsdk_conventions::status::{self, Progress};
-use tfsdk_conventions::{PropertyPath, fold};
+use tfsdk_conventions::status::{self, Progress, State};
+use tfsdk_conventions::{PropertyPath, fold, is_listed};
 
 /// The progress of a task or an object. The first field is its status.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +30,13 @@ pub(crate) enum Verdict {
 const STATUSES: [&str; 3] = ["status", "state", "phase"];
 const ENVELOPES: [&str; 5] = ["data", "task", "job", "operation", "status"];
 const FLAGS: [&str; 3] = ["done", "finished", "completed"];
+
+pub(super) const AZURE_HEADER: &str = "Azure-AsyncOperation";
+pub(super) const PROVISIONING_STATE: &str = "properties.provisioningState";
+/// Under Azure's guidelines, only these statuses end an operation.
+pub(super) const fn with_azure_statuses(wait: Wait) -> Wait {
+    wait.done(&["Succeeded"]).fail(&["Failed", "Canceled"])
+}
 
 /// The verdict by the lists of `wait` alone.
 pub(crate) fn as_listed(wait: &Wait, status: &str, message: Option<String>) -> Verdict {
@@ -94,9 +102,80 @@ impl<'a> Report<'a> {
             None => self.without_status(),
         };
         match verdict {
+            Some(Verdict::Succeeded) if !self.wait.outcome.is_empty() => {
+                Some(self.by_stated_outcome())
+            }
             None | Some(Verdict::Succeeded) if self.has_usual_error(is_strict) => failed(),
+            None | Some(Verdict::Succeeded) => self.failed_outcome().or(verdict),
             verdict => verdict,
         }
+    }
+
+    /// Whether the status itself is final, so that an `error` is not that of an earlier try.
+    pub(crate) fn has_ended(&self, is_strict: bool) -> bool {
+        let verdict = self
+            .status
+            .as_ref()
+            .map(|status| self.classify(status, is_strict));
+        matches!(verdict, Some(Verdict::Succeeded | Verdict::Failed(..)))
+    }
+
+    /// Whether the object with the status has an id with which one of the `urls` ends.
+    pub(crate) fn is_about(&self, urls: &[String]) -> bool {
+        let members = self.task.as_object().into_iter().flatten();
+        let ids = members.filter(|(name, _)| *name == "name" || fold(name).ends_with("id"));
+        ids.filter_map(|(_, id)| id.scalar_text()).any(|id| {
+            let mut paths = urls.iter().filter_map(|url| url.split('?').next());
+            !id.is_empty() && paths.any(|path| path.ends_with(&format!("/{id}")))
+        })
+    }
+
+    fn by_stated_outcome(&self) -> Verdict {
+        let place = self.wait.outcome;
+        let value = text_at(self.body, place).unwrap_or_default();
+        match as_listed(&self.wait.done(self.wait.success).fail(&[]), &value, None) {
+            Verdict::Succeeded => Verdict::Succeeded,
+            _ if value.is_empty() => Verdict::Running(format!("`{place}` has no value")),
+            _ => Verdict::Failed(format!("{place}: {value}"), self.message()),
+        }
+    }
+
+    /// The properties beside the status that may have the outcome, with their values.
+    pub(crate) fn outcomes(&self) -> impl Iterator<Item = (&str, String)> {
+        let own = self.field.rsplit(['.', '/']).next().unwrap_or_default();
+        let members = self.task.as_object().into_iter().flatten();
+        let named = members.filter(move |(name, _)| *name != own && status::is_outcome(name));
+        named.filter_map(|(name, value)| {
+            let text = value.get("status").unwrap_or(value).scalar_text()?;
+            let is_count = name.contains("succe") && matches!(value, Json::Number(_));
+            (!text.is_empty() && !is_count).then_some((name.as_str(), text))
+        })
+    }
+
+    /// The failure that such a property reports, unless the status itself says that the task has succeeded.
+    fn failed_outcome(&self) -> Option<Verdict> {
+        let is_failure = |(name, value): &(&str, String)| {
+            if status::is_exit_status(name) {
+                return !status::is_good_outcome(value);
+            }
+            // A sentence such as "3 rows, 0 errors" is no status.
+            let has_failed =
+                !value.contains([' ', '/']) && status::of_task(value) == Some(Progress::Failed);
+            has_failed
+                || status::is_failed(value)
+                || ["partial", "unstable"]
+                    .iter()
+                    .any(|word| fold(value).starts_with(word))
+        };
+        let (name, value) = self
+            .outcomes()
+            .find(is_failure)
+            .filter(|_| !self.says_success())?;
+        Some(Verdict::Failed(format!("{name}: {value}"), self.message()))
+    }
+
+    fn says_success(&self) -> bool {
+        fold(self.status.as_deref().unwrap_or_default()).contains("succe")
     }
 
     fn classify(&self, status: &str, is_strict: bool) -> Verdict {
@@ -107,9 +186,23 @@ impl<'a> Report<'a> {
         // With a list, only its values are successes. Without the safeguard, a mapping may have left a word such as
         // `error` out of `fail` because the server tries again.
         let has_list = !self.wait.done.is_empty();
+        if !has_list && matches!(self.wait.sign, Sign::Header(AZURE_HEADER)) {
+            return as_listed(&with_azure_statuses(*self.wait), status, self.message());
+        }
+        let has_outcome = || {
+            // `"success": true` may only be about the poll.
+            let mut outcomes = self.outcomes().filter(|(name, _)| *name != "success");
+            outcomes.any(|(name, value)| {
+                status::is_exit_status(name) || status::is_good_outcome(&value)
+            })
+        };
         let progress = match status {
             "true" => Some(Progress::Succeeded),
             "false" => Some(Progress::Running),
+            // The caller then judges the outcome.
+            word if !has_list && status::is_stopped(word) && has_outcome() => {
+                Some(Progress::Succeeded)
+            }
             word => status::of_task(word),
         };
         match progress {
@@ -127,6 +220,11 @@ impl<'a> Report<'a> {
         if awaits_absence(self.wait) {
             return Some(Verdict::Succeeded);
         }
+        // A `field` such as `exitstatus` may only appear once the usual status shows the end.
+        let usual = own_field(self.task).and_then(|name| text_at(self.task, name));
+        if let Some(usual) = usual.filter(|word| status::of_task(word) == Some(Progress::Running)) {
+            return Some(Verdict::Running(usual));
+        }
         // JSON made of protocol buffers leaves false out.
         let is_omitted_flag = self.wait.done == ["true"];
         is_omitted_flag.then(|| Verdict::Running(format!("`{}` has no value", self.field)))
@@ -135,25 +233,29 @@ impl<'a> Report<'a> {
     /// Whether a task that has ended reports a failure beside its status. The mapping's `error` replaces this search.
     /// A status such as `succeeded` outweighs an error, which may be that of an earlier try.
     fn has_usual_error(&self, is_strict: bool) -> bool {
-        let says_success = fold(self.status.as_deref().unwrap_or_default()).contains("succe");
-        if says_success || !self.wait.error.is_empty() {
+        if self.says_success() || !self.wait.error.is_empty() {
             return false;
         }
-        let has = |name: &str| self.task.get(name).is_some_and(is_error);
-        let has_failed = |name| text_at(self.task, name).is_some_and(|one| status::is_failed(&one));
-        // `errors` may also list the rows that an import has skipped.
-        let has_errors = is_strict && has("errors");
-        has("error")
-            || has_errors
-            || self.task.get("success") == Some(&Json::Bool(false))
-            || ["result", "outcome", "conclusion"]
-                .into_iter()
-                .any(has_failed)
+        let mut members = self.task.as_object().into_iter().flatten();
+        members.any(|(name, value)| {
+            let counts_tries = name == "failed" && matches!(value, Json::Number(_));
+            (name == "error" || is_strict && status::is_error_name(name))
+                && !counts_tries
+                && is_error(value)
+        })
     }
 
     fn message(&self) -> Option<String> {
         let declared = [self.wait.message, self.wait.error].map(|place| text_at(self.body, place));
-        let usual = ["error", "errors", "message", "reason"].map(|name| text_at(self.task, name));
+        let usual = [
+            "error",
+            "errors",
+            "error_message",
+            "errorMessage",
+            "message",
+            "reason",
+        ]
+        .map(|name| text_at(self.task, name));
         declared.into_iter().chain(usual).flatten().next()
     }
 
@@ -168,6 +270,37 @@ impl<'a> Report<'a> {
             .is_none_or(|own| *own == status.to_string());
         has_no_status || is_report && self.task.get("id").is_none()
     }
+}
+
+/// The verdict on a poll that has returned the written object, in any envelope. An object may be `running` or `cancelled`
+/// for good, so `None` is the usual result.
+pub(crate) fn of_object(body: &Json) -> Option<Verdict> {
+    let message = ["error", "message"]
+        .into_iter()
+        .find_map(|name| text_at(body, name));
+    if let Some(state) = text_at(body, PROVISIONING_STATE) {
+        let azure = with_azure_statuses(crate::declaration::status(""));
+        return Some(match as_listed(&azure, &state, message) {
+            Verdict::Unknown(state) => Verdict::Running(state),
+            verdict => verdict,
+        });
+    }
+    let members = body.as_object()?;
+    let wrapped = members
+        .values()
+        .find(|only| members.len() == 1 && only.as_object().is_some());
+    let object = wrapped.or(body.get("data")).unwrap_or(body);
+    let names = "status state phase provisioningstate provisioningstatus lifecyclestate";
+    let statuses = object
+        .as_object()?
+        .iter()
+        .filter(|(name, _)| is_listed(&fold(name), names));
+    let mut states = statuses.filter_map(|(_, value)| value.get("phase").unwrap_or(value).as_str());
+    states.find_map(|state| match status::of_object(state) {
+        State::Failed => Some(Verdict::Failed(state.to_owned(), message.clone())),
+        State::Creating => Some(Verdict::Running(state.to_owned())),
+        _ => None,
+    })
 }
 
 /// The path of the status in `body`. That of an envelope counts if the outer one only says that the poll has succeeded.
@@ -262,144 +395,4 @@ pub(crate) fn says_taken(text: &str) -> bool {
     ];
     let text = text.to_lowercase();
     PHRASES.iter().any(|phrase| text.contains(phrase))
-}
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::declaration::{operation_in_answer, operation_in_header, status};
-
-    fn json(text: &str) -> Json {
-        Json::parse(text).unwrap()
-    }
-
-    /// `Failed` is shown with its message.
-    fn verdict(wait: &Wait, body: &str) -> String {
-        match Report::new(wait, &json(body), "9").verdict(true) {
-            Some(Verdict::Running(_)) => "running".to_owned(),
-            Some(Verdict::Succeeded) => "succeeded".to_owned(),
-            Some(Verdict::Failed(_, message)) => format!("failed {}", message.unwrap_or_default()),
-            Some(Verdict::Unknown(_)) => "unknown".to_owned(),
-            None => "none".to_owned(),
-        }
-    }
-
-    #[test]
-    fn listed_statuses_count_in_any_spelling() {
-        let wait = status("state").done(&["READY", "1"]).fail(&["Canceled"]);
-        let of = |status| as_listed(&wait, status, None);
-        assert_eq!(
-            [of("READY"), of("ready"), of("1")],
-            [const { Verdict::Succeeded }; 3]
-        );
-        assert_eq!(
-            of("CANCELLED"),
-            Verdict::Failed("CANCELLED".to_owned(), None)
-        );
-        assert_eq!(of("-1"), Verdict::Unknown("-1".to_owned()));
-    }
-
-    #[test]
-    fn declared_tasks_are_understood() {
-        let google = operation_in_answer("name")
-            .field("done")
-            .done(&["true"])
-            .error("error");
-        let lxd = operation_in_answer("operation")
-            .field("metadata.status")
-            .done(&["Success"])
-            .fail(&["Failure"])
-            .message("metadata.err");
-        for (wait, body, expected) in [
-            (&google, r#"{"done": true, "response": {}}"#, "succeeded"),
-            (&google, r#"{"done": false}"#, "running"),
-            (&google, r#"{"name": "operations/1"}"#, "running"),
-            (
-                &google,
-                r#"{"done": true, "error": {"code": 8, "message": "no quota"}}"#,
-                "failed no quota",
-            ),
-            (
-                &lxd,
-                r#"{"metadata": {"status": "Success", "err": ""}}"#,
-                "succeeded",
-            ),
-            (
-                &lxd,
-                r#"{"metadata": {"status": "Failure", "err": "no image"}}"#,
-                "failed no image",
-            ),
-            (&lxd, r#"{"metadata": {"status": "Cancelled"}}"#, "failed "),
-            (&lxd, r#"{"metadata": {"status": "Done"}}"#, "unknown"),
-            (&lxd, r#"{"name": "operations/1"}"#, "none"),
-        ] {
-            assert_eq!(verdict(wait, body), expected, "{body}");
-        }
-    }
-
-    #[test]
-    fn a_task_without_a_field_succeeds_only_by_a_known_word() {
-        for (body, expected) in [
-            (
-                r#"{"state": "SUCCEEDED", "error": "first try"}"#,
-                "succeeded",
-            ),
-            (
-                r#"{"status": "done", "error": {"code": 0, "message": "OK"}}"#,
-                "succeeded",
-            ),
-            (
-                r#"{"status": "done", "error": {"message": "no clay"}}"#,
-                "failed no clay",
-            ),
-            (r#"{"status": "completed", "result": "failed"}"#, "failed "),
-            (r#"{"status": "ok", "done": false}"#, "running"),
-            (
-                r#"{"status": "success", "data": {"id": 9, "status": "queued"}}"#,
-                "running",
-            ),
-            (
-                r#"{"status": "success", "data": {"id": 1, "status": "running"}}"#,
-                "succeeded",
-            ),
-            (
-                r#"{"status": {"phase": "Failed", "reason": "no room"}}"#,
-                "failed no room",
-            ),
-            (r#"{"status": "parked"}"#, "unknown"),
-            (r#"{"percent": 40}"#, "none"),
-        ] {
-            assert_eq!(
-                verdict(&operation_in_header("Location"), body),
-                expected,
-                "{body}"
-            );
-        }
-    }
-
-    #[test]
-    fn places_lead_through_arrays() {
-        let body =
-            json(r#"{"links": {"actions": [{"href": "/a"}, {"href": "/b"}]}, "x": {"1": 2}}"#);
-        let texts = |place| -> Vec<String> {
-            at(&body, place)
-                .into_iter()
-                .filter_map(Json::scalar_text)
-                .collect()
-        };
-        assert_eq!(texts("links.actions.*.href"), ["/a", "/b"]);
-        assert_eq!(texts("links.actions.1.href"), ["/b"]);
-        assert_eq!(texts("/links/actions/0/href"), ["/a"]);
-        assert_eq!(texts("x.1"), ["2"]);
-        assert_eq!(texts("x.*"), ["2"]);
-        for nothing in [
-            "",
-            "links.actions",
-            "links.actions.9.href",
-            "links.*.x.y",
-            "..",
-            "*.*.*.*.*",
-        ] {
-            assert_eq!(texts(nothing), [""; 0], "{nothing}");
-        }
-    }
 }

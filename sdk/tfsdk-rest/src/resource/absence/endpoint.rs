@@ -27,6 +27,9 @@ fn endpoint_digest(resource: &RestResource) -> Option<String> {
     let binding = resource.declaration.binding;
     let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
     let url = resource.client().ok()?.base_url(operation)?;
-    let digest = digest(&SHA256, url.as_bytes());
-    Some(URL_SAFE_NO_PAD.encode(&digest.as_ref()[..9]))
+    Some(short_digest(&url))
+}
+
+pub(super) fn short_digest(text: &str) -> String {
+    URL_SAFE_NO_PAD.encode(&digest(&SHA256, text.as_bytes()).as_ref()[..9])
 }

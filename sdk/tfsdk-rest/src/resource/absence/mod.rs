@@ -21,8 +21,10 @@
 //! | Is the object's parent gone? | `parent` |
 //! | Did the 404 come from the API, or from a proxy? | `proxy` |
 //! | Has the provider's endpoint changed since the object was last seen? | `endpoint` |
+//! | Has the login left the client anonymous? | `anonymous` |
 //! | How do the missing objects of one refresh share one read of their list? | `shared_walk` |
 
+pub(super) mod anonymous;
 mod denial;
 pub(super) mod destroy;
 pub(super) mod endpoint;

@@ -86,7 +86,10 @@ async fn look_up_in_session(
         Lookup::NotFound(missing) => missing.as_ref().is_some_and(|one| one.is_success),
         Lookup::Found(_) | Lookup::Denied(_) => false,
     };
-    if !is_empty_success || !exchange.doubts_session() {
+    // An expired cookie makes the client anonymous, and that may get a 404.
+    let may_be_hidden =
+        matches!(lookup, Lookup::NotFound(_)) && exchange.client.reception().is_some();
+    if !(is_empty_success || may_be_hidden) || !exchange.doubts_session() {
         return Ok(lookup);
     }
     exchange.client.discard_sessions();

@@ -176,7 +176,8 @@ fn fill_if_null(declaration: &'static Resource, object: &mut Value, name: &str, 
 
 /// The body as text, if it is a single word.
 fn single_word(body: &[u8]) -> Option<String> {
-    let text = std::str::from_utf8(body).ok()?.trim();
+    let text = tfsdk_conventions::text::decode(body).ok()?;
+    let text = text.trim();
     let single = !text.is_empty() && !text.contains(char::is_whitespace);
     (single && one_line(text, 200) == text).then(|| text.to_owned())
 }

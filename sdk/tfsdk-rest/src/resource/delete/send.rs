@@ -94,6 +94,15 @@ async fn send_and_wait(
     let with_advice =
         |failure| refusals::with_deactivation_advice(resource, prior, with_in_use_advice(failure));
     let mut reply = etag::send_write(write).await?;
+    if let Reply::Refused(failure, _) = &reply
+        && deletion::may_meet_own_task(declaration, failure)
+    {
+        Box::pin(deletion::await_lost_delete(
+            resource, exchange, known, failure,
+        ))
+        .await?;
+        return Ok(Outcome::Gone);
+    }
     if let Reply::Refused(failure, Refusal::Conflict) = reply {
         let refusal = with_advice(failure);
         reply = match deletion::await_blocking_operation(resource, exchange, prior, refusal).await?
@@ -104,6 +113,7 @@ async fn send_and_wait(
     }
     let outcome = match reply {
         Reply::Gone(failure) => {
+            Box::pin(absence::anonymous::rule_out(resource, exchange, known)).await?;
             absence::destroy::confirm_deleted(write, failure, diagnostics).await?;
             Outcome::Gone
         }

@@ -21,7 +21,7 @@ use crate::client::Client;
 use crate::declaration::{OnDestroy, Resource};
 use crate::private_state::Private;
 use crate::resource::RestResource;
-use crate::resource::absence::endpoint;
+use crate::resource::absence::{anonymous, endpoint};
 use crate::resource::ownership::shared_collections;
 use crate::resource::waiting::references;
 use crate::value::{declared, is_empty, put};
@@ -47,6 +47,7 @@ pub(crate) fn note_created(resource: &RestResource, client: &Client, state: &Val
         .recent
         .add(object_key(declaration, state), state_for_takeover);
     resource.private.get().unread_since = Some(time);
+    anonymous::remember(resource);
 }
 
 /// Records `object` as soon as its id is known, since creates run in parallel. Returns whether no other instance has it.
@@ -75,6 +76,7 @@ pub(crate) fn note_new_plan(resource: &RestResource, state: &Value) {
 /// Records that a refresh or an update has found the object, which is therefore no longer new.
 pub(crate) fn note_found(resource: &RestResource, client: &Client, state: &Value) {
     endpoint::remember(resource);
+    anonymous::remember(resource);
     forget_create(resource.declaration, client, state);
     if let Some(created) = resource.private.get().unread_since.take() {
         found_since_create().insert(created);

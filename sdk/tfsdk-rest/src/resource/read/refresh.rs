@@ -54,7 +54,10 @@ pub(crate) async fn refresh(
         None => absence::fetch_unless_gone(resource, &exchange, &prior, diagnostics).await?,
     };
     response.state = match existence {
-        Existence::Gone => None,
+        Existence::Gone => {
+            Box::pin(absence::anonymous::rule_out(resource, &exchange, &prior)).await?;
+            None
+        }
         Existence::Listed => Some(prior),
         Existence::Read(found) if reused_id::has_reused_id(declaration, &prior, &found.value) => {
             reused_id::warn_of_reused_id(declaration, &exchange, &prior, diagnostics);

@@ -9,7 +9,7 @@
 
 use super::NO_EARLIER_STATE;
 use super::status::{StatusWait, status_of};
-use crate::declaration::{Sign, Step};
+use crate::declaration::{Resource, Sign, Step, Wait, until_gone};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::poll::verdict::{Verdict, as_listed};
@@ -68,6 +68,33 @@ pub(crate) async fn await_blocking_operation(
         }
         Err(error) => Err(error.failure()),
     }
+}
+
+/// Whether an earlier attempt of a delete, whose response was lost, may have started the task that now blocks it.
+pub(crate) fn may_meet_own_task(declaration: &Resource, refusal: &Failure) -> bool {
+    let binding = declaration.binding;
+    let may_take_time = !binding.waits.is_empty() || !binding.timeouts.is_empty();
+    let is_busy = refusal.may_be_busy() && !refusal.is_in_use();
+    may_take_time && is_busy && refusal.retry().is_doubtful && binding.read.is_some()
+}
+
+/// Waits until the object is gone, since the task of the lost delete is not known.
+pub(crate) async fn await_lost_delete(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    refusal: &Failure,
+) -> Result<(), Failure> {
+    static GONE: Wait = until_gone();
+    let status_wait = StatusWait::new(&GONE, Step::Delete, known);
+    let waited = status_wait.poll(resource, exchange, known, None).await;
+    waited.map(drop).map_err(|error| {
+        let cause = format!(
+            "An earlier attempt may have started the deletion, and then {}",
+            refusal.cause()
+        );
+        error.failure().and(&cause).and(STILL_THERE)
+    })
 }
 
 /// Runs the waits after an accepted delete. Any error leaves the object in the state.

@@ -41,7 +41,7 @@ use crate::exchange::poll::{Finished, WaitFailure};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::private_state::Underway;
-use crate::wire::response::Decoded;
+use crate::wire::response::{Decoded, Deletion};
 use status::StatusWait;
 use tfsdk::{Diagnostics, Value};
 
@@ -142,6 +142,14 @@ async fn settle_unknown(
         return Ok(());
     }
     if underway.is_main(Step::Delete) && binding.read.is_some() {
+        // `lingering` then waits for a deletion that the object shows.
+        if underway.tasks.is_empty() {
+            let shown =
+                Box::pin(deletion_status::read_deletion(declaration, exchange, known)).await?;
+            if shown != Some(Deletion::Unmarked) {
+                return Ok(());
+            }
+        }
         let is_gone = read::fetch(declaration, exchange, known).await?.is_none()
             || Box::pin(consistency::vanishes(declaration, exchange, known)).await;
         if is_gone {

@@ -99,8 +99,12 @@ async fn resume(
         Ok(Err(WaitFailure::Fault(failure))) => Resumed::Unknown(failure),
         Ok(Err(WaitFailure::Late(failure))) => Resumed::Running(failure),
         Err(_) => Resumed::Running(Failure::new(format!(
-            "An earlier operation on {} was still in progress at the timeout.",
-            declaration.type_name
+            "An earlier operation on {} was still in progress at the timeout.{}",
+            declaration.type_name,
+            match declaration.binding.timeouts {
+                [] => "",
+                _ => " To wait longer, raise the limit in `timeouts`: that of `read` for a plan.",
+            }
         ))),
     };
     let lacks_id = !identity::is_complete(declaration, state);
@@ -175,6 +179,12 @@ pub(crate) async fn resume_in_refresh(
             diagnostics.warning(format!("{type_name} was not created"), text.to_string());
             return Ok(None);
         }
+        Resumed::Running(failure) if may_be_tainted(resource, exchange) => {
+            return Err(failure.advise(
+                "The create has not finished, and Terraform would replace the tainted object without waiting for it. Plan \
+                 again later. If the operation never ends, remove the resource with `terraform state rm`, and import the object.",
+            ));
+        }
         Resumed::Failed(failure) | Resumed::Running(failure) | Resumed::Unknown(failure) => {
             let text = failure.advise(
                 "The provider refreshes the state from the API. Review the plan before you apply.",
@@ -186,6 +196,17 @@ pub(crate) async fn resume_in_refresh(
         }
     }
     Ok(identity::is_complete(declaration, &known).then_some(known))
+}
+
+/// Whether the saved task is that of a create which has ended with an error. Terraform gives the delete of a tainted object
+/// no private state, so only the refresh can hold it up.
+fn may_be_tainted(resource: &RestResource, exchange: &Exchange<'_>) -> bool {
+    let record = resource.private.get();
+    let is_of_create = record
+        .underway
+        .as_ref()
+        .is_some_and(|one| one.step == Step::Create);
+    exchange.is_strict() && is_of_create && !record.created
 }
 
 /// For a create that has ended without giving the id: searches with `find`, and warns if that does not give it either.

@@ -3,10 +3,10 @@
 //! A wait applies to the requests of the steps in its `after`. A follow-up that returns a 202 is also searched with the
 //! waits of the other steps, since its work is certainly unfinished.
 
-use super::{applies, saved, status_waits};
+use super::{applies, polls_object, saved, status_waits};
 use crate::declaration::{Operation, Resource, Sign, Step, Wait};
 use crate::exchange::poll::find::{self, Finder};
-use crate::exchange::poll::{Finished, Tracker, WaitFailure, without_task};
+use crate::exchange::poll::{Finished, Tracker, WaitFailure, unfollowed, without_task};
 use crate::exchange::{Accepted, Exchange};
 use crate::private_state::{Task, Underway};
 use crate::resource::plan::provider_defaults;
@@ -26,14 +26,8 @@ pub(crate) fn underway(
     let (declaration, waits) = (resource.declaration, resource.declaration.binding.waits);
     let finder = Finder::new(waits, accepted, exchange.is_strict());
     let mut underway = Underway::after(step);
-    underway.tasks = finder.declared(known, |wait| wait.is_after(step));
-    complete(declaration, exchange, &finder, &mut underway);
-    // A read shows the end of a delete.
-    let lacks_task = underway.tasks.is_empty() && awaits_task(waits, step) && step != Step::Delete;
-    if lacks_task && accepted.response.status == 202 {
-        let cause = format!("{} returned 202 Accepted, but no task.", accepted.call);
-        underway.unknown = Some(without_task(("resources", declaration.type_name), &cause));
-    }
+    underway.tasks = finder.declared((item(declaration), known), |wait| wait.is_after(step));
+    complete(resource, exchange, &finder, &mut underway);
     underway
 }
 
@@ -47,8 +41,9 @@ pub(crate) fn underway_after_follow_up(
 ) -> Underway {
     let (binding, is_strict) = (resource.declaration.binding, exchange.is_strict());
     let finder = Finder::new(binding.waits, accepted, is_strict);
+    let object = (item(resource.declaration), known);
     let is_accepted = accepted.response.status == 202;
-    let mut tasks = finder.declared(known, |wait| applies(binding, is_strict, wait, step));
+    let mut tasks = finder.declared(object, |wait| applies(binding, is_strict, wait, step));
     let is_borrowed = tasks.is_empty();
     if is_borrowed {
         // Without the safeguard, the follow-up of a create counts as an update.
@@ -58,7 +53,7 @@ pub(crate) fn underway_after_follow_up(
                 && wait.is_after(Step::Update)
                 && !find::is_ambiguous(wait)
         };
-        tasks = finder.declared(known, |wait| is_accepted || is_inherited(wait));
+        tasks = finder.declared(object, |wait| is_accepted || is_inherited(wait));
     }
     for task in &mut tasks {
         task.is_guess =
@@ -78,17 +73,18 @@ pub(crate) fn underway_after_follow_up(
         is_follow_up: true,
         ..Underway::after(step)
     };
-    complete(resource.declaration, exchange, &finder, &mut underway);
+    complete(resource, exchange, &finder, &mut underway);
     underway
 }
 
 /// Adds a task that needs no declaration, unless a declared one was found.
 fn complete(
-    declaration: &'static Resource,
+    resource: &RestResource,
     exchange: &Exchange<'_>,
     finder: &Finder<'_>,
     underway: &mut Underway,
 ) {
+    let declaration = resource.declaration;
     let (step, is_strict, accepted) = (underway.step, exchange.is_strict(), finder.accepted);
     let has_status_wait =
         status_waits(declaration, is_strict, underway).any(|wait| wait.sign != Sign::Gone);
@@ -96,7 +92,7 @@ fn complete(
     let is_stated = awaits_task(declaration.binding.waits, step) || !is_strict && has_status_wait;
     let tasks = &mut underway.tasks;
     if tasks.is_empty() {
-        tasks.extend(finder.announced());
+        tasks.extend(finder.announced().or_else(|| finder.nameless()));
     }
     if tasks.is_empty() && !is_stated {
         tasks.extend(finder.unannounced(item(declaration), |place, url| {
@@ -108,10 +104,49 @@ fn complete(
     }
     // The URLs are saved in the state, so they must not have credentials.
     let signing = request_of(declaration, step).map_or(&[][..], |call| call.signing);
-    for url in underway.tasks.iter_mut().flat_map(|task| &mut task.urls) {
-        *url = exchange.client.without_credentials(signing, url);
+    for task in &mut underway.tasks {
+        finder.describe(task, item(declaration));
+        for url in task.urls.iter_mut().chain(&mut task.result) {
+            *url = exchange.client.without_credentials(signing, url);
+        }
     }
     underway.retry_after = accepted.response.asked_pause();
+    if underway.tasks.is_empty() {
+        note_missing_task(resource, exchange, finder, underway);
+    }
+}
+
+/// Makes the outcome unknown if the response lacks a declared task, and warns of a task that no wait describes.
+fn note_missing_task(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    finder: &Finder<'_>,
+    underway: &mut Underway,
+) {
+    let (declaration, step) = (resource.declaration, underway.step);
+    let (call, response) = (&finder.accepted.call, &finder.accepted.response);
+    let entry = ("resources", declaration.type_name);
+    let is_expected = !underway.is_follow_up && awaits_task(declaration.binding.waits, step);
+    let is_attribute = |name: &str| {
+        declaration
+            .attributes
+            .iter()
+            .any(|one| fold(one.name) == fold(name))
+    };
+    if finder.has_lost_task(|wait| wait.is_after(step)) {
+        let cause = format!("the response to {call} is incomplete, so its task cannot be polled.");
+        underway.unknown = Some(without_task(entry, &cause));
+    } else if is_expected && response.status == 202 {
+        let cause = format!("{call} returned 202 Accepted, but no task.");
+        underway.unknown = Some(without_task(entry, &cause));
+    } else if exchange.is_strict()
+        && !underway.is_main(Step::Delete)
+        && !polls_object(declaration, exchange, underway)
+        && let Some(place) = finder.named_task(is_attribute)
+    {
+        let place = exchange.shown_text(&place).to_string();
+        *resource.unknown_outcome.lock() = Some(unfollowed(call, &place));
+    }
 }
 
 fn awaits_task(waits: &[Wait], step: Step) -> bool {
@@ -174,12 +209,16 @@ pub(super) async fn wait_for_tasks(
         item: item(declaration),
         scopes,
         arguments: known,
+        needs_result: underway.is_main(Step::Create) && !identity::is_complete(declaration, known),
         progress: None,
     };
     saved::save(resource, underway);
-    let mut finished = tracker
-        .track(&underway.tasks, underway.retry_after.take())
-        .await?;
+    let tracked = tracker
+        .track(&mut underway.tasks, underway.retry_after.take())
+        .await;
+    // A monitor may have moved.
+    saved::save(resource, underway);
+    let mut finished = tracked?;
     underway.unknown = finished.unknown.take();
     Ok(finished)
 }

@@ -8,6 +8,7 @@ pub(crate) use fields::fields;
 use super::redaction;
 use crate::value::secrets::{Ending, Secrets, Shown};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::text::decode_lossy;
 
 /// Characters of one message.
 const LIMIT: usize = 600;
@@ -25,7 +26,8 @@ pub(crate) fn of_server(
     ending: Ending,
     secrets: &Secrets,
 ) -> Option<Shown> {
-    let (said, limit) = match Json::parse_bytes(body) {
+    let text = decode_lossy(body);
+    let (said, limit) = match Json::parse(&text) {
         Ok(mut json) => {
             mask(&mut json, secrets);
             match in_body(&json) {
@@ -35,7 +37,6 @@ pub(crate) fn of_server(
             }
         }
         Err(_) => {
-            let text = String::from_utf8_lossy(body);
             let text = secrets.mask_start(&text, ending, crate::value::secrets::SPACE);
             (in_text(content_type, &text), LIMIT)
         }
@@ -52,7 +53,8 @@ pub(crate) fn with_details(
     secrets: &Secrets,
 ) -> Option<Shown> {
     let said = of_server(content_type, body, ending, secrets)?;
-    let more = match Json::parse_bytes(body) {
+    let text = decode_lossy(body);
+    let more = match Json::parse(&text) {
         Ok(mut json) if in_body(&json).is_some() => {
             mask(&mut json, secrets);
             redaction::mask_by_name(&mut json, secrets);
@@ -60,7 +62,6 @@ pub(crate) fn with_details(
         }
         Ok(_) => String::new(),
         Err(_) => {
-            let text = String::from_utf8_lossy(body);
             let text = secrets.mask_start(&text, ending, crate::value::secrets::SPACE);
             if text.trim_start().starts_with("<?xml") && !content_type.contains("html") {
                 return Some(secrets.shown(&without_tags(&text), LIMIT));

@@ -131,12 +131,18 @@ pub(super) fn headers(
     let mut cookies = Vec::new();
     for (cookie, given) in cookie_parameters {
         if let Some((json, style)) = value(given, source)? {
-            cookies.extend(styled::cookies(cookie, &json, style));
+            cookies.extend(styled::cookies(cookie, &json, style).ok_or_else(|| {
+                Failure::new(format!(
+                    "The value of `{}` cannot be sent in the cookie {cookie}: it has a semicolon or a \
+                     control character. Remove that, or encode the value as the API expects.",
+                    given.source().unwrap_or(cookie)
+                ))
+            })?);
         }
     }
     let pair = |(name, text): &(String, String)| format!("{name}={text}");
     let cookies = Vec::from_iter(cookies.iter().map(pair));
-    // Percent-encoded text is always a valid header value.
+    // Text without control characters is always a valid header value.
     if let Ok(value) = HeaderValue::try_from(cookies.join("; "))
         && !cookies.is_empty()
     {

@@ -29,18 +29,19 @@ pub(super) type Pairs = Vec<(String, String)>;
 /// The pairs of a query parameter. Null and empty collections are omitted.
 pub(super) fn query(name: &str, json: &Json, style: Option<Style>) -> Pairs {
     let encoded = |text: &str| match style {
+        Some(Style::Cookie | Style::CookieCommas) => text.to_owned(),
         Some(Style::Reserved) => utf8_percent_encode(text, ENDS_A_VALUE).to_string(),
         _ => path::encode(text),
     };
     let separator = match style {
-        None | Some(Style::Reserved) => return exploded(name, json, &encoded),
+        None | Some(Style::Reserved | Style::Cookie) => return exploded(name, json, &encoded),
         Some(Style::Json) => return vec![(encoded(name), encoded(&json.to_string()))],
         Some(Style::Members) => {
             let mut pairs = Vec::new();
             members(name, json, &mut pairs);
             return pairs;
         }
-        Some(Style::Commas) => ",",
+        Some(Style::Commas | Style::CookieCommas) => ",",
         Some(Style::Spaces) => "%20",
         Some(Style::Pipes) => "%7C",
         Some(Style::Tabs) => "%09",
@@ -67,15 +68,13 @@ pub(super) fn header(json: &Json, style: Option<Style>) -> Option<String> {
     (!texts.is_empty()).then(|| texts.join(","))
 }
 
-/// Cookies: a pair, or one for each element or member.
-pub(super) fn cookies(name: &str, json: &Json, style: Option<Style>) -> Pairs {
-    match style {
-        None | Some(Style::Reserved) => exploded(name, json, &path::encode),
-        style => header(json, style)
-            .map(|text| (path::encode(name), path::encode(&text)))
-            .into_iter()
-            .collect(),
-    }
+/// Cookies: a pair, or one for each element or member. `None` if a text that is not encoded would end its cookie.
+pub(super) fn cookies(name: &str, json: &Json, style: Option<Style>) -> Option<Pairs> {
+    let pairs = query(name, json, style.filter(|style| *style != Style::Reserved));
+    let is_safe = |text: &str| !text.contains(|sign: char| sign == ';' || sign.is_control());
+    let is_cookie =
+        |(name, text): &(String, String)| is_safe(name) && !name.contains('=') && is_safe(text);
+    pairs.iter().all(is_cookie).then_some(pairs)
 }
 
 fn exploded(name: &str, json: &Json, encoded: &impl Fn(&str) -> String) -> Pairs {
@@ -213,9 +212,17 @@ mod tests {
             assert_eq!(header(json, style).as_deref(), Some(expected), "{style:?}");
         }
         assert_eq!(header(&Json::Array(Vec::new()), None), None);
-        let cookie = |json, style| joined(cookies("c", json, style), "; ");
+        let cookie = |json, style| joined(cookies("c", json, style).unwrap(), "; ");
         assert_eq!(cookie(&array, None), "c=a%2Cb; c=c%20d; c=7");
-        assert_eq!(cookie(&array, Some(Style::Commas)), "c=a%2Cb%2Cc%20d%2C7");
+        assert_eq!(cookie(&array, Some(Style::Commas)), "c=a%2Cb,c%20d,7");
+        assert_eq!(cookie(&array, Some(Style::Cookie)), "c=a,b; c=c d; c=7");
+        assert_eq!(cookie(&array, Some(Style::CookieCommas)), "c=a,b,c d,7");
+        for value in [r#""a; d=e""#, r#""a\nb""#, r#"{"d=e": 1}"#] {
+            assert_eq!(
+                cookies("c", &Json::parse(value).unwrap(), Some(Style::Cookie)),
+                None
+            );
+        }
         assert_eq!(
             cookie(&Json::parse(r#""a; d=e""#).unwrap(), None),
             "c=a%3B%20d%3De"
@@ -239,7 +246,7 @@ mod tests {
 
         #[test]
         fn no_value_becomes_another_cookie(value in "\\PC*|[\\x00-\\x7f]*") {
-            let pairs = cookies("c", &Json::String(value), None);
+            let pairs = cookies("c", &Json::String(value), None).unwrap();
             let text = joined(pairs, "; ");
             prop_assert_eq!(text.matches([';', ',', ' ', '"', '\\', '\r', '\n']).count(), 0);
             prop_assert_eq!(text.matches('=').count(), 1);

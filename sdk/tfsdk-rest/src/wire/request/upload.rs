@@ -8,6 +8,8 @@
 
 use super::whole;
 use crate::failure::Failure;
+use data_url::DataUrl;
+use percent_encoding::percent_decode_str;
 
 /// The end of a declared type that the file's content may correct.
 const ANY: &str = ", */*";
@@ -37,38 +39,77 @@ pub(super) struct File {
     pub content: Vec<u8>,
 }
 
+/// What a value has. Only a data URL may have a name and a type.
+#[derive(Default)]
+struct Stated {
+    name: Option<String>,
+    media_type: Option<String>,
+    content: Vec<u8>,
+}
+
 /// The file in the `value` of `property`, which is Base64 or a data URL (RFC 2397).
 pub(super) fn file(property: &str, declared: &str, value: &str) -> Result<File, Failure> {
-    let data_url = value
-        .strip_prefix("data:")
-        .and_then(|rest| rest.split_once(";base64,"));
-    let (stated, encoded) = data_url.unwrap_or(("", value));
-    if stated.contains(char::is_control) {
-        return Err(Failure::new(format!(
-            "The name or the type in the data URL of `{property}` has a control character. Remove it."
-        )));
-    }
-    let (stated_type, name) = match stated.split_once(";name=") {
-        Some((media_type, name)) => (media_type, Some(name.to_owned())),
-        None => (stated, None),
+    let is_data_url = value
+        .get(..5)
+        .is_some_and(|scheme| scheme.eq_ignore_ascii_case("data:"));
+    let stated = match is_data_url {
+        true => in_data_url(value)
+            .map_err(|fault| Failure::new(format!("The data URL of `{property}` {fault}.")))?,
+        false => Stated {
+            content: whole::decoded(property, value)?,
+            ..Stated::default()
+        },
     };
-    let content = whole::decoded(property, encoded)?;
     let open = declared.strip_suffix(ANY);
-    let media_type = match (stated_type, open) {
-        ("", Some(documented)) => corrected(documented, &content),
-        ("", None) => declared,
-        _ => stated_type,
-    };
-    let format = FORMATS.iter().find(|(known, ..)| *known == media_type);
-    let name = name.unwrap_or_else(|| match format {
-        Some((_, extension, _)) if open.is_some() || data_url.is_some() => {
+    let media_type = stated.media_type.unwrap_or_else(|| match open {
+        Some(documented) => corrected(documented, &stated.content).to_owned(),
+        None => declared.to_owned(),
+    });
+    let essence = media_type.split(';').next().unwrap_or_default();
+    let format = FORMATS.iter().find(|(known, ..)| *known == essence);
+    let name = stated.name.unwrap_or_else(|| match format {
+        Some((_, extension, _)) if open.is_some() || is_data_url => {
             format!("{property}.{extension}")
         }
         _ => property.to_owned(),
     });
     Ok(File {
         name,
-        media_type: media_type.to_owned(),
+        media_type,
+        content: stated.content,
+    })
+}
+
+/// # Errors
+/// The fault and its fix, as the end of a sentence.
+fn in_data_url(text: &str) -> Result<Stated, &'static str> {
+    const CONTROL: &str = "has a control character in its name or type. Remove it";
+    const AMBIGUOUS: &str = "must have a comma before its content, and no `#`. In a name, write `%2C` for a comma and `%23` for `#`";
+    let url = DataUrl::process(text).or(Err(AMBIGUOUS))?;
+    let (content, fragment) = url.decode_to_vec().or(Err(
+        "is not valid base64. Encode a file with filebase64(\"path\")",
+    ))?;
+    // Either would silently change the content.
+    let (header, body) = text.split_once(',').unwrap_or_default();
+    if fragment.is_some() || body.contains(";base64,") {
+        return Err(AMBIGUOUS);
+    }
+    let mut mime = url.mime_type().clone();
+    let name = mime.get_parameter("name");
+    let name = name.map(|name| percent_decode_str(name).decode_utf8_lossy().into_owned());
+    if header.contains(char::is_control) || name.iter().any(|name| name.contains(char::is_control))
+    {
+        return Err(CONTROL);
+    }
+    mime.parameters.retain(|(key, _)| key != "name");
+    // A URL without a type means plain text, but the declared type is likelier.
+    let has_type = header
+        .split(';')
+        .next()
+        .is_some_and(|start| start.contains('/'));
+    Ok(Stated {
+        name,
+        media_type: has_type.then(|| mime.to_string()),
         content,
     })
 }
@@ -145,6 +186,35 @@ mod tests {
                 "{declared} {value}"
             );
         }
-        assert!(file("logo", "image/png", "data:a/b\r\nX: y;base64,YQ==").is_err());
+    }
+
+    #[test]
+    fn the_parameters_of_a_data_url_have_any_order_and_are_percent_encoded() {
+        for (url, name) in [
+            (
+                "data:text/csv;name=a%20b.csv;charset=utf-8;base64,YQ==",
+                "a b.csv",
+            ),
+            (
+                "data:text/csv;charset=utf-8;NAME=\"ä;b.csv\";base64,YQ==",
+                "ä;b.csv",
+            ),
+            ("DATA:text/csv;charset=utf-8,%61", "logo.csv"),
+        ] {
+            let file = file("logo", "image/png", url).unwrap();
+            assert_eq!(
+                (&*file.name, &*file.media_type, &*file.content),
+                (name, "text/csv;charset=utf-8", &b"a"[..])
+            );
+        }
+        for wrong in [
+            "data:a/b\r\nX: y;base64,YQ==",
+            "data:a/b;name=a%0Ab;base64,YQ==",
+            "data:a/b;name=a,b;base64,YQ==",
+            "data:a/b,a#b",
+            "data:a/b;base64,a",
+        ] {
+            assert!(file("logo", "image/png", wrong).is_err(), "{wrong}");
+        }
     }
 }

@@ -8,7 +8,9 @@
 //! ```
 
 use crate::value::secrets::{Secrets, Shown};
+use std::borrow::Cow;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::text;
 
 /// The most that an error shows in all, and of the body.
 const MAX_ERROR_LENGTH: usize = 300;
@@ -19,11 +21,11 @@ const MAX_QUOTE_LENGTH: usize = 80;
 /// # Errors
 /// Says what is there instead of JSON.
 pub(crate) fn parse(body: &[u8], secrets: &Secrets) -> Result<Option<Json>, Shown> {
-    let text = without_byte_order_mark(body);
+    let text = &*as_utf_8(body);
     if text.iter().all(u8::is_ascii_whitespace) {
         return Ok(None);
     }
-    Json::parse_bytes(body).map(Some).map_err(|error| {
+    Json::parse_bytes(text).map(Some).map_err(|error| {
         // Broken JSON may hold values that must not be shown.
         if matches!(text.trim_ascii_start().first(), Some(b'{' | b'[' | b'"')) {
             return secrets.shown(&format!("is {error}"), MAX_ERROR_LENGTH);
@@ -38,9 +40,14 @@ pub(crate) fn parse(body: &[u8], secrets: &Secrets) -> Result<Option<Json>, Show
 
 /// The JSON of a body; `None` when it is empty or no JSON.
 pub(crate) fn parse_quietly(body: &[u8]) -> Option<Json> {
-    Json::parse_bytes(without_byte_order_mark(body)).ok()
+    Json::parse_bytes(&as_utf_8(body)).ok()
 }
 
-fn without_byte_order_mark(body: &[u8]) -> &[u8] {
-    body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body)
+/// The body without a byte order mark. One that is no text stays as it is, so that a parser reports it.
+pub(crate) fn as_utf_8(body: &[u8]) -> Cow<'_, [u8]> {
+    match text::decode(body) {
+        Ok(Cow::Borrowed(text)) => text.as_bytes().into(),
+        Ok(Cow::Owned(text)) => text.into_bytes().into(),
+        Err(_) => body.into(),
+    }
 }

@@ -8,22 +8,21 @@
 //! {}                       only {}
 //! ```
 
-use super::{Response, reports_error};
+use super::{Response, parse_quietly, reports_error};
 use tfsdk::value::json::Json;
+use tfsdk_conventions::text::decode_lossy;
 
 pub(super) fn body_matches(pattern: &str, response: &Response) -> bool {
     match Json::parse(pattern) {
         Ok(Json::String(words)) if !words.trim().is_empty() => has_words(response, &words),
-        Ok(pattern) => {
-            Json::parse_bytes(&response.body).is_ok_and(|body| contains(&body, &pattern))
-        }
+        Ok(pattern) => parse_quietly(&response.body).is_some_and(|body| contains(&body, &pattern)),
         Err(_) => false,
     }
 }
 
 fn has_words(response: &Response, words: &str) -> bool {
-    let Ok(body) = Json::parse_bytes(&response.body) else {
-        return String::from_utf8_lossy(&response.body).contains(words);
+    let Some(body) = parse_quietly(&response.body) else {
+        return decode_lossy(&response.body).contains(words);
     };
     // An object that exists may have the same words in its description.
     if response.is_success() && !reports_error(&body) {

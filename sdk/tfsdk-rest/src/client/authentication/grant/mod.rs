@@ -73,7 +73,13 @@ impl TokenRequest {
     }
 }
 
-pub(crate) type Logout = (reqwest::Url, TokenRequest);
+#[derive(Clone)]
+pub(crate) struct Logout {
+    pub url: reqwest::Url,
+    /// Without the credentials, which the session may still change.
+    pub request: TokenRequest,
+    pub session: std::sync::Arc<super::Session>,
+}
 
 #[derive(Clone, Default)]
 pub(super) struct TokenResponse {

@@ -1,88 +1,125 @@
-//! Keeps the cookies of a login's responses (RFC 6265, section 5.2), each for the origin that has set it. Pure.
+//! Keeps the cookies of one origin (RFC 6265). Pure.
+//!
+//! A browser would lose some cookies that a mapping names, so the jar departs from the RFC in these ways:
+//!
+//! | Cookie | Here | Because |
+//! | --- | --- | --- |
+//! | Without a `Path` | Is for all paths | A login at `/auth/login` means its session for `/drinks` too |
+//! | With a `Domain`, or `Secure` | Ignores them | Users may reach the server by its address, or through a tunnel |
+//! | With `Expires` | Goes by the server's clock | An appliance's clock may be years behind |
 
-use crate::wire::response::Response;
+use crate::wire::response::rate_limit::server_time;
+use cookie_store::{CookieStore, RawCookie};
+use http::HeaderMap;
 use http::header::SET_COOKIE;
 use reqwest::Url;
-use std::time::Duration;
+use std::cmp::Reverse;
+use std::time::{Duration, SystemTime};
 
 /// The name that stands for every cookie.
 pub(super) const ALL: &str = "*";
 
 pub(super) struct Cookie {
-    origin: String,
     pub name: String,
-    pub value: String,
-    pub max_age: Option<Duration>,
+    /// Exactly as it was set.
+    value: Vec<u8>,
+    pub lifetime: Option<Duration>,
 }
 
 impl Cookie {
-    /// As a request has it, which is exactly as it was set.
-    pub(super) fn pair(&self) -> String {
-        format!("{}={}", self.name, self.value)
+    /// As a request has it.
+    pub(super) fn pair(&self) -> Vec<u8> {
+        [self.name.as_bytes(), b"=", &self.value].concat()
+    }
+
+    pub(super) fn text(&self) -> String {
+        String::from_utf8_lossy(&self.value)
+            .trim_matches('"')
+            .to_owned()
+    }
+
+    /// Whether it has one of the `names`. `csrf*` stands for a name that differs between servers, such as `csrf_443`.
+    pub(super) fn is_among(&self, names: &[&str]) -> bool {
+        names.iter().any(|pattern| match pattern.strip_suffix(ALL) {
+            Some(start) => self.name.starts_with(start),
+            None => self.name == *pattern,
+        })
+    }
+
+    /// Servers give a CSRF token to anonymous clients too.
+    pub(super) fn may_be_session(&self) -> bool {
+        let name = self.name.to_lowercase();
+        !self.text().is_empty()
+            && !["csrf", "xsrf", "forgery"]
+                .iter()
+                .any(|word| name.contains(word))
     }
 }
 
-#[derive(Default)]
-pub(super) struct Jar {
-    cookies: Vec<Cookie>,
-    /// That of the latest response.
-    origin: String,
-}
+#[derive(Clone, Default)]
+pub(super) struct Jar(CookieStore);
 
 impl Jar {
-    /// A cookie of `response` replaces or deletes its namesake.
-    pub(super) fn store(&mut self, url: &Url, response: &Response) {
-        self.origin = origin(url);
-        let lines = response.headers.get_all(SET_COOKIE).into_iter();
-        for line in lines.filter_map(|line| line.to_str().ok()) {
-            let mut parts = line.split(';').map(|part| {
-                let (name, value) = part.split_once('=').unwrap_or((part, ""));
-                (name.trim(), value.trim())
-            });
-            let (name, value) = parts.next().unwrap_or_default();
-            let max_age = parts.find(|(key, _)| key.eq_ignore_ascii_case("max-age"));
-            let seconds = max_age.and_then(|(_, seconds)| seconds.parse::<i64>().ok());
-            self.cookies
-                .retain(|earlier| (&*earlier.origin, &*earlier.name) != (&*self.origin, name));
-            if name.is_empty() || value.is_empty() || seconds.is_some_and(|left| left <= 0) {
-                continue;
-            }
-            self.cookies.push(Cookie {
-                origin: self.origin.clone(),
-                name: name.to_owned(),
-                value: value.to_owned(),
-                max_age: seconds.map(|left| Duration::from_secs(left.unsigned_abs())),
-            });
-        }
+    /// Takes the `Set-Cookie` lines among the `headers` of a response from `url`.
+    pub(super) fn store(&mut self, url: &Url, headers: &HeaderMap) {
+        let lines = headers.get_all(SET_COOKIE).into_iter();
+        let cookies = lines.filter_map(|line| parse(line.as_bytes(), server_time(headers)));
+        self.0.store_response_cookies(cookies, &without_origin(url));
     }
 
-    /// The cookies with these `names` of the origin that has responded last. Those of an identity provider, which an
-    /// earlier step has asked, are not for the API.
-    pub(super) fn returned(&self, names: &[&str]) -> Vec<&Cookie> {
-        let is_named = |name: &str| names.iter().any(|pattern| matches(pattern, name));
-        let own = self.cookies.iter().filter(|one| one.origin == self.origin);
-        own.filter(|one| is_named(&one.name)).collect()
+    /// The cookies of all paths.
+    pub(super) fn all(&self) -> Vec<Cookie> {
+        in_order(self.0.iter_unexpired().collect())
     }
 
-    pub(super) fn pairs_for(&self, url: &Url) -> Vec<String> {
-        let origin = origin(url);
-        let own = self.cookies.iter().filter(|one| one.origin == origin);
-        own.map(Cookie::pair).collect()
-    }
-
-    pub(super) fn values(&self) -> impl Iterator<Item = &str> {
-        self.cookies.iter().map(|one| one.value.trim_matches('"'))
+    /// The cookies for a request to `url`.
+    pub(super) fn matching(&self, url: &Url) -> Vec<Cookie> {
+        in_order(self.0.matches(&without_origin(url)))
     }
 }
 
-/// `csrf*` stands for a name that differs between servers, such as `csrf_443`.
-fn matches(pattern: &str, name: &str) -> bool {
-    match pattern.strip_suffix(ALL) {
-        Some(start) => name.starts_with(start),
-        None => name == pattern,
+fn parse(line: &[u8], now: SystemTime) -> Option<RawCookie<'static>> {
+    let mut cookie = RawCookie::parse(as_text(line)).ok()?;
+    cookie.unset_domain();
+    cookie.set_secure(false);
+    if !cookie.path().is_some_and(|path| path.starts_with('/')) {
+        cookie.set_path("/");
     }
+    if let (None, Some(end)) = (cookie.max_age(), cookie.expires_datetime()) {
+        let left = SystemTime::from(end)
+            .duration_since(now)
+            .unwrap_or_default();
+        cookie.set_max_age(Some(left.try_into().ok()?));
+    }
+    Some(cookie)
 }
 
-fn origin(url: &Url) -> String {
-    url.origin().ascii_serialization()
+/// The longest path comes first (RFC 6265, 5.4).
+fn in_order(mut cookies: Vec<&cookie_store::Cookie<'static>>) -> Vec<Cookie> {
+    cookies.sort_by_key(|one| (Reverse(one.path.len()), one.name().to_owned()));
+    let owned = cookies.into_iter().map(|one| Cookie {
+        name: String::from_utf8_lossy(&as_bytes(one.name())).into_owned(),
+        value: as_bytes(one.value()),
+        lifetime: one.max_age().map(|left| left.unsigned_abs()),
+    });
+    owned.collect()
+}
+
+/// The store files all cookies under one host, since the jar's owner decides who gets them.
+fn without_origin(url: &Url) -> Url {
+    Url::parse(&format!("http://jar{}", url.path())).unwrap_or_else(|_| url.clone())
+}
+
+/// A cookie may have any byte, but the store takes text. So the bytes from 128 on become letters from U+0180 on, none of
+/// which is white space.
+fn as_text(bytes: &[u8]) -> String {
+    let letter =
+        |byte: &u8| char::from_u32(u32::from(*byte) + if byte.is_ascii() { 0 } else { 0x100 });
+    bytes.iter().filter_map(letter).collect()
+}
+
+fn as_bytes(text: &str) -> Vec<u8> {
+    text.chars()
+        .map(|letter| u32::from(letter).to_le_bytes()[0])
+        .collect()
 }

@@ -15,7 +15,8 @@ const LONGEST_LIFETIME: Duration = Duration::from_secs(1_000_000_000);
 
 /// Whether `response` may reject a token as expired: it is a 401, or one of the `stated` ones.
 pub(in crate::client::authentication) fn is_expired(stated: &[Gone], response: &Response) -> bool {
-    response.status == 401 || !stated.is_empty() && says_gone(stated, response)
+    let is_stated = !stated.is_empty() && says_gone(stated, response);
+    (response.status == 401 || is_stated) && !response.is_rate_limited()
 }
 
 /// The lifetime that `response` has at the `stated` location, or else in a usual property beside one of its `sent` outputs

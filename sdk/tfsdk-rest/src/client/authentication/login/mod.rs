@@ -10,29 +10,35 @@
 //! | --- | --- |
 //! | What does a step send? | `request` |
 //! | Which values does its response have? | `output`, `cookies` |
+//! | Has the server refused the credentials without an error status? | `refusal` |
+//! | What does each request of the API get? | `session` |
 //! | When does the session end? | `expiry` |
 
 mod cookies;
 mod expiry;
 mod output;
+mod refusal;
 mod request;
+mod session;
 #[cfg(test)]
 mod tests;
 
 pub(super) use expiry::is_expired;
+pub(crate) use session::{Reception, Session};
 
 use super::fetch;
-use super::grant::{TokenRequest, TokenResponse};
+use super::grant::{Logout, TokenRequest, TokenResponse};
 use super::placeholders::Placeholders;
 use super::token::TokenSource;
 use super::{Credentials, jwt};
 use crate::client::Settings;
 use crate::declaration::{Extensions, Grant, Login, LoginOutput, LoginRequest};
 use crate::failure::Failure;
-use crate::value::secrets::SHORTEST_KEY;
 use crate::wire::response::{Response, parse_quietly, reports_error};
-use cookies::Jar;
+use cookies::{ALL, Cookie, Jar};
 use reqwest::Url;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 use tfsdk::Context;
 
@@ -52,6 +58,9 @@ pub(super) fn has_user(grant: &Grant, login: Option<Login>) -> bool {
     login.is_none_or(|login| !login.needs.contains(&grant.first.0))
 }
 
+/// A request as messages describe it, and its response.
+type Received<'a> = (&'a str, &'a Response);
+
 /// One run through the steps of a login.
 pub(super) struct Run<'a> {
     source: &'a TokenSource,
@@ -60,7 +69,9 @@ pub(super) struct Run<'a> {
     context: &'a Context,
     /// The inputs, and the outputs so far.
     values: Placeholders,
-    jar: Jar,
+    /// The cookies of each origin. Those of an identity provider, which an earlier step has asked, are not for the API.
+    jars: BTreeMap<String, Jar>,
+    reception: Reception,
     /// The lifetimes that the responses have stated.
     lifetimes: Vec<Duration>,
 }
@@ -78,85 +89,160 @@ impl<'a> Run<'a> {
             settings,
             context,
             values: inputs,
-            jar: Jar::default(),
+            jars: BTreeMap::new(),
+            reception: Reception {
+                outline: String::new(),
+                is_page: false,
+            },
             lifetimes: Vec::new(),
         }
     }
 
     pub(super) async fn session(mut self) -> Result<TokenResponse, Failure> {
-        for (index, step) in self.login.steps.iter().enumerate() {
-            self.step(step).await?;
-            self.follow_cookies(&self.login.steps[..index]);
+        let mut jar = Jar::default();
+        for index in 0..self.login.steps.len() {
+            jar = self.step(index).await?;
         }
-        let cookies = self.jar.returned(self.login.cookies);
+        let mut cookies = jar.all();
+        cookies.retain(|one| one.is_among(self.login.cookies));
         self.lifetimes
-            .extend(cookies.iter().filter_map(|cookie| cookie.max_age));
-        let cookies = Vec::from_iter(cookies.iter().map(|cookie| cookie.pair()));
-        let mut credentials = request::place(self.login.sends, &self.values, cookies)?;
-        credentials.expired = self.login.expired;
-        let logout = match self.login.logout {
-            Some(logout) => Some(self.logout(&logout, &credentials).await?),
+            .extend(cookies.iter().filter_map(|one| one.lifetime));
+        self.reception
+            .outline
+            .extend(cookies.iter().map(|one| format!(" {}", one.name)));
+
+        let logout = match &self.login.logout {
+            Some(logout) => Some((self.url(logout).await?, self.request(logout, Vec::new())?)),
             None => None,
         };
+        // The headers depend on the request, so only the session has them.
+        let Credentials { query, secrets, .. } =
+            request::place(self.login.sends, &self.values, Vec::new())?;
+        let learned = self.source.learned.clone();
+        let session = Arc::new(Session::new(
+            self.login,
+            learned,
+            (self.values, jar),
+            self.reception,
+        ));
         Ok(TokenResponse {
             lifetime: self.lifetimes.into_iter().min(),
-            credentials: Some(credentials),
-            logout,
+            logout: logout.map(|(url, request)| Logout {
+                url,
+                request,
+                session: session.clone(),
+            }),
+            credentials: Some(Credentials {
+                query,
+                secrets,
+                expired: self.login.expired,
+                session: Some(session),
+                ..Credentials::default()
+            }),
             ..TokenResponse::default()
         })
     }
 
-    async fn step(&mut self, step: &LoginRequest) -> Result<(), Failure> {
-        let (source, url) = (self.source, self.url(step).await?);
-        let request = self.request(step, self.jar.pairs_for(&url))?;
+    /// Sends the step at `index`. Returns the cookies of its origin.
+    async fn step(&mut self, index: usize) -> Result<Jar, Failure> {
+        let (source, step) = (self.source, &self.login.steps[index]);
+        let url = self.url(step).await?;
+        let origin = url.origin().ascii_serialization();
+        let mut jar = self.jars.remove(&origin).unwrap_or_default();
+        let request = self.request(step, jar.matching(&url).iter().map(Cookie::pair).collect())?;
         let sent = source.send(&url, (&request, ""), self.settings, self.context);
         let (place, response) = sent.await.map_err(|denied| source.denied(&denied))?;
-        self.jar.store(&url, &response);
-        // A short cookie such as `lang=en` is no secret, unless it is an output.
-        let long = self.jar.values().filter(|one| one.len() >= SHORTEST_KEY);
-        long.for_each(|value| source.learned.add(value));
+        jar.store(&url, &response.headers);
+        session::learn_cookies(&jar, &source.learned);
 
-        let refusal = || source.denied(&source.refusal(&place, &response));
         // A login form sets its cookie, and then sends the browser to the start page.
         if !response.is_success() && !matches!(response.status, 302 | 303) {
-            return Err(refusal());
+            return Err(source.denied(&source.refusal(&place, &response)));
         }
+        self.take_outputs(step, (&place, &response), &jar)?;
+        if self.has_last_credentials(index) {
+            self.check_acceptance(step, &url, (&place, &response), &jar)?;
+        }
+        let outputs = self.login.steps[..=index]
+            .iter()
+            .flat_map(|step| step.outputs);
+        session::follow_cookies(outputs.collect(), &jar, &mut self.values, &source.learned);
+        self.note_lifetime(step, &response);
+        self.reception.outline += &refusal::outline(&response);
+        self.jars.insert(origin, jar.clone());
+        Ok(jar)
+    }
+
+    fn take_outputs(
+        &mut self,
+        step: &LoginRequest,
+        (place, response): Received<'_>,
+        jar: &Jar,
+    ) -> Result<(), Failure> {
+        let source = self.source;
         for output in step.outputs {
-            match output::value(output, &response, &self.jar) {
-                Ok(value) => self.keep(output, value),
-                Err(_) if is_rejection(&response) => return Err(refusal()),
-                Err(what) => return Err(source.without_output(&place, &what)),
-            }
+            let value =
+                output::value(output, response, jar).map_err(|what| {
+                    match is_rejection(response) {
+                        true => source.denied(&source.refusal(place, response)),
+                        false => source.without_output(place, &what),
+                    }
+                })?;
+            source.learned.add(&value);
+            self.values.set(output.name, value);
         }
+        Ok(())
+    }
+
+    /// Whether the step at `index` is the last one that sends an input. An earlier one may rightly return a login form.
+    fn has_last_credentials(&self, index: usize) -> bool {
+        let inputs = Vec::from_iter(
+            ["password"]
+                .iter()
+                .chain(self.login.needs)
+                .map(|name| format!("{{{name}}}")),
+        );
+        let sends_input = |step: &LoginRequest| {
+            let parameters = step.parameters.iter().map(|(_, text)| *text);
+            let mut texts = parameters.chain([step.path, step.body]);
+            texts.any(|text| inputs.iter().any(|input| text.contains(input)))
+        };
+        self.login.steps.iter().rposition(sends_input) == Some(index)
+    }
+
+    /// A cookie alone does not show that the server has accepted the credentials, as a token in the response does.
+    fn check_acceptance(
+        &mut self,
+        step: &LoginRequest,
+        url: &Url,
+        (place, response): Received<'_>,
+        jar: &Jar,
+    ) -> Result<(), Failure> {
+        let has_token = |one: &LoginOutput| cookie_of(one).is_none() && one.pattern.is_empty();
+        if self.login.cookies.is_empty() || step.outputs.iter().any(has_token) {
+            return Ok(());
+        }
+        let takes_any_cookie = step.outputs.iter().any(|one| cookie_of(one) == Some(ALL));
+        let lacks_session = takes_any_cookie && !jar.all().iter().any(Cookie::may_be_session);
+        let sign = refusal::sign(step, url, response);
+        if let Some(sign) = sign.or(lacks_session.then_some("sets no cookie but a CSRF token")) {
+            let text = format!("The login was not accepted: the response to {place} {sign}.");
+            return Err(self.source.denied(&fetch::refused(text)));
+        }
+        let has_text =
+            !response.body.trim_ascii().is_empty() && parse_quietly(&response.body).is_none();
+        let has_only_cookies = step.outputs.iter().all(|one| cookie_of(one).is_some());
+        self.reception.is_page = response.is_success() && has_text && has_only_cookies;
+        Ok(())
+    }
+
+    fn note_lifetime(&mut self, step: &LoginRequest, response: &Response) {
         let sent = Vec::from_iter(step.outputs.iter().filter(|one| self.is_sent(one)));
-        let lifetime = expiry::lifetime(self.login.expires, &sent, &response);
+        let lifetime = expiry::lifetime(self.login.expires, &sent, response);
         let values = sent.iter().filter_map(|one| self.values.get(one.name));
         let of_jwt = values.filter_map(|value| jwt::lifetime(value, SystemTime::now()));
         let lifetime = lifetime.or_else(|| of_jwt.min());
         self.lifetimes.extend(lifetime);
-        Ok(())
-    }
-
-    /// Servers replace a CSRF cookie when the user logs in, so an output of the `earlier` steps follows its cookie.
-    fn follow_cookies(&mut self, earlier: &[LoginRequest]) {
-        let latest = |name: &str| {
-            let steps = self.login.steps.iter().take(earlier.len() + 1);
-            steps
-                .flat_map(|step| step.outputs)
-                .rfind(|one| one.name == name)
-        };
-        let outputs = earlier.iter().flat_map(|step| step.outputs);
-        let outputs = Vec::from_iter(outputs.filter_map(|one| latest(one.name)));
-        for output in outputs.into_iter().filter(|one| cookie_of(one).is_some()) {
-            if let Ok(value) = output::value(output, &Response::default(), &self.jar) {
-                self.keep(output, value);
-            }
-        }
-    }
-
-    fn keep(&mut self, output: &LoginOutput, value: String) {
-        self.source.learned.add(&value);
-        self.values.set(output.name, value);
     }
 
     /// Whether the session has `output`, unlike a nonce that only a later step needs.
@@ -185,30 +271,10 @@ impl<'a> Run<'a> {
         })
     }
 
-    fn request(&self, step: &LoginRequest, cookies: Vec<String>) -> Result<TokenRequest, Failure> {
+    fn request(&self, step: &LoginRequest, cookies: Vec<Vec<u8>>) -> Result<TokenRequest, Failure> {
         let placed = request::place(step.parameters, &self.values, cookies)?;
         placed.secrets.teach(&self.source.learned);
         request::build(step, &self.values, placed)
-    }
-
-    /// The request that ends the session with these `credentials`.
-    async fn logout(
-        &self,
-        logout: &LoginRequest,
-        credentials: &Credentials,
-    ) -> Result<(Url, TokenRequest), Failure> {
-        let mut request = self.request(logout, Vec::new())?;
-        for (name, value) in &credentials.headers {
-            if !request.headers.iter().any(|(own, _)| own == name) {
-                request.headers.push((name.clone(), value.clone()));
-            }
-        }
-        for (name, value) in &credentials.query {
-            if !request.query.iter().any(|(own, _)| own == name) {
-                request.query.push((name.clone(), value.clone()));
-            }
-        }
-        Ok((self.url(logout).await?, request))
     }
 }
 

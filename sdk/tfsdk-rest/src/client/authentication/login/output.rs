@@ -7,7 +7,7 @@
 //! | `cookie:XSRF`, URL-decoded | `Set-Cookie: XSRF=a1%3D; Path=/` | `a1=` |
 
 use super::super::grant;
-use super::cookies::{ALL, Jar};
+use super::cookies::Jar;
 use crate::declaration::LoginOutput;
 use crate::value::pointer;
 use crate::wire::response::{Response, parse_quietly};
@@ -42,11 +42,12 @@ pub(super) fn at(location: &str, response: &Response, jar: &Jar) -> Result<Strin
 }
 
 fn in_cookie(name: &str, jar: &Jar) -> Result<String, String> {
-    if let Some(cookie) = jar.returned(&[name]).pop() {
-        return Ok(cookie.value.trim_matches('"').to_owned());
+    let mut cookies = jar.all();
+    cookies.retain(|one| !one.text().is_empty());
+    if let Some(cookie) = cookies.iter().rfind(|one| one.is_among(&[name])) {
+        return Ok(cookie.text());
     }
-    let others = jar.returned(&[ALL]);
-    Err(match listed(others.iter().map(|cookie| &cookie.name)) {
+    Err(match listed(cookies.iter().map(|cookie| &cookie.name)) {
         None => "sets no cookie".to_owned(),
         Some(others) => format!("does not set the cookie `{name}`, only {others}"),
     })
@@ -79,7 +80,7 @@ fn whole_body(body: &str) -> Result<String, String> {
 
 fn in_body(pattern: &str, body: &str) -> Result<String, String> {
     let text = matched(pattern, body)?;
-    let is_markup = body.trim_start_matches('\u{feff}').trim().starts_with('<');
+    let is_markup = body.trim().starts_with('<');
     Ok(if is_markup { unescaped(&text) } else { text })
 }
 

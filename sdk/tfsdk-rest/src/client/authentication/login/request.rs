@@ -61,7 +61,7 @@ fn text_body(template: &str, values: &Placeholders) -> TokenRequest {
 pub(super) fn place(
     templates: &[(&str, &str)],
     values: &Placeholders,
-    mut cookies: Vec<String>,
+    mut cookies: Vec<Vec<u8>>,
 ) -> Result<Credentials, Failure> {
     let mut placed = Credentials::default();
     for (place, template) in templates {
@@ -69,30 +69,34 @@ pub(super) fn place(
             continue;
         };
         match place.split_once(':') {
-            Some(("header", name)) if name.eq_ignore_ascii_case("cookie") => cookies.push(value),
+            Some(("header", name)) if name.eq_ignore_ascii_case("cookie") => {
+                cookies.push(value.into())
+            }
             Some(("header", name)) => placed.headers.push(header(name, &value)?),
             Some(("query", name)) => placed.query.push((name.to_owned(), value)),
             Some((_, name)) if value.contains(';') => return Err(unsendable(name)),
             Some((_, name)) => {
-                cookies.retain(|pair| pair.split('=').next() != Some(name));
-                cookies.push(format!("{name}={value}"));
+                cookies.retain(|pair| !pair.starts_with(format!("{name}=").as_bytes()));
+                cookies.push(format!("{name}={value}").into());
             }
             None => {
                 let pair = BASE64_STANDARD.encode(value);
                 placed.secrets.add(&pair);
-                let basic = header("Authorization", &format!("Basic {pair}"))?;
+                let basic = header("Authorization", format!("Basic {pair}"))?;
                 placed.headers.push(basic);
             }
         }
     }
     if !cookies.is_empty() {
-        placed.headers.push(header("Cookie", &cookies.join("; "))?);
+        placed
+            .headers
+            .push(header("Cookie", cookies.join(&b"; "[..]))?);
     }
     Ok(placed)
 }
 
-fn header(name: &str, value: &str) -> Result<(HeaderName, HeaderValue), Failure> {
-    let mut value = HeaderValue::from_bytes(value.as_bytes()).map_err(|_| unsendable(name))?;
+fn header(name: &str, value: impl AsRef<[u8]>) -> Result<(HeaderName, HeaderValue), Failure> {
+    let mut value = HeaderValue::from_bytes(value.as_ref()).map_err(|_| unsendable(name))?;
     value.set_sensitive(true);
     Ok((name.parse().map_err(|_| unsendable(name))?, value))
 }

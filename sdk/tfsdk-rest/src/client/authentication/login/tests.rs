@@ -1,8 +1,8 @@
 //! The cookies, outputs and expiry that a login finds in a response.
 
-use super::cookies::{ALL, Jar};
-use super::{expiry, output};
-use crate::declaration::LoginOutput;
+use super::cookies::Jar;
+use super::{expiry, output, refusal};
+use crate::declaration::{LoginOutput, LoginRequest, Method};
 use crate::wire::response::Response;
 use proptest::prelude::*;
 use reqwest::Url;
@@ -18,41 +18,63 @@ fn response(headers: &[(&'static str, &str)], body: &str) -> Response {
     }
 }
 
-fn url(host: &str) -> Url {
-    Url::parse(&format!("https://{host}/login")).unwrap()
+fn url(path: &str) -> Url {
+    Url::parse(&format!("http://api.example{path}")).unwrap()
 }
 
 fn jar(response: &Response) -> Jar {
     let mut jar = Jar::default();
-    jar.store(&url("api.example"), response);
+    jar.store(&url("/auth/login"), &response.headers);
     jar
 }
 
 #[test]
-fn a_later_cookie_replaces_or_deletes_its_namesake() {
+fn a_request_has_the_live_cookies_of_its_path() {
     let lines = [
         "a=1",
         "b=\"x, y\"; Path=/; max-age=60",
-        "a=2; HttpOnly",
+        "a=2; HttpOnly; Secure; Domain=other.example",
+        "a=; Path=/old; Max-Age=0",
+        "a=3; Path=/admin",
         "c=3",
-        "c=gone; Max-Age=0",
+        "c=gone; Expires=Thu, 01-Jan-1970 00:00:01 GMT",
+        "e=voilà; Expires=Sun, 09 Sep 2001 01:47:00 GMT",
         "=4",
         "d",
     ];
-    let jar = jar(&response(&lines.map(|line| ("set-cookie", line)), ""));
-    assert_eq!(jar.pairs_for(&url("api.example")), ["b=\"x, y\"", "a=2"]);
-    let max_age = jar.returned(&["b"])[0].max_age;
-    assert_eq!(max_age, Some(Duration::from_secs(60)));
+    let mut headers = lines.map(|line| ("set-cookie", line)).to_vec();
+    headers.push(("date", "Sun, 09 Sep 2001 01:46:40 GMT"));
+    let jar = jar(&response(&headers, ""));
+    let sent =
+        |path| Vec::from_iter(jar.matching(&url(path)).iter().map(|one| one.pair())).join(&b' ');
+    assert_eq!(sent("/drinks"), "a=2 b=\"x, y\" e=voilà".as_bytes());
+    assert!(sent("/admin/users").starts_with(b"a=3 a=2"));
+    let lifetimes = jar
+        .all()
+        .into_iter()
+        .filter_map(|one| Some(one.lifetime?.as_secs()));
+    assert_eq!(Vec::from_iter(lifetimes), [60, 20]);
 }
 
 #[test]
-fn a_cookie_stays_with_its_origin() {
-    let mut jar = jar(&response(&[("set-cookie", "a=1")], ""));
-    let other = url("api.example:8443");
-    assert!(jar.pairs_for(&other).is_empty());
-    jar.store(&other, &response(&[("set-cookie", "b=2")], ""));
-    let returned = Vec::from_iter(jar.returned(&[ALL]).iter().map(|one| one.pair()));
-    assert_eq!(returned, ["b=2"]);
+fn a_refusal_is_recognised_under_any_status() {
+    let step =
+        LoginRequest::new(Method::Post, "").with_body(r#"{"u": "{username}", "p": "{password}"}"#);
+    for (location, body, is_refused) in [
+        ("", r#"{"isAuthenticated": false}"#, true),
+        ("", r#"{"error": "wrong password"}"#, true),
+        ("", "<input name='u'><input TYPE=\"password\" name=p>", true),
+        ("", "<input type=password name=new>", false),
+        ("", r#"{"admin": false}"#, false),
+        ("/login.php", "", true),
+        ("/?error=1", "", true),
+        ("/", "", false),
+    ] {
+        let mut response = response(&[("location", location)], body);
+        response.status = if location.is_empty() { 200 } else { 302 };
+        let sign = refusal::sign(&step, &url("/auth/login"), &response);
+        assert_eq!(sign.is_some(), is_refused, "{location} {body}");
+    }
 }
 
 #[test]
@@ -108,6 +130,15 @@ fn an_expiry_is_a_lifetime_or_a_time_on_the_servers_clock() {
 }
 
 proptest! {
+    #[test]
+    fn a_cookie_goes_back_byte_for_byte(value in prop::collection::vec(0x3c_u8.., 1..12)) {
+        let pair = [b"a=", &value[..]].concat();
+        let Ok(line) = http::HeaderValue::from_bytes(&pair) else { return Ok(()) };
+        let mut jar = Jar::default();
+        jar.store(&url("/"), &[(http::header::SET_COOKIE, line)].into_iter().collect());
+        prop_assert_eq!(jar.all()[0].pair(), pair);
+    }
+
     #[test]
     fn no_response_does_harm(line in "[ -~]{0,40}", body in "<?[&#x;0-9é ]{0,20}", number in any::<f64>()) {
         let text = response(&[("set-cookie", &line)], &body);
