@@ -14,6 +14,8 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::accepts_similar", "see `convergence::verdicts`"),
     ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::keeps_imported", "it needs mapping version 5"),
+    ("Attribute::kept_by_mask", "see `convergence::stops`"),
+    ("Attribute::kept_by_omission", "see `convergence::stops`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::sent_back", "see `sweep::inferred`"),
     ("Extensions::read_only", "it needs mapping version 5"),
@@ -333,7 +335,7 @@ const LEVELS: &[(usize, usize)] = &[
     (9, 512),
     (10, 516),
     (11, 535),
-    (12, 533),
+    (12, 535),
 ];
 
 #[test]

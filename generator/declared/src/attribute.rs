@@ -69,6 +69,12 @@ fn attribute(
     if attribute.is(model::Fact::AcceptsSimilar) {
         built = built.accepts_similar();
     }
+    if attribute.is(model::Fact::KeptByOmission) {
+        built = built.kept_by_omission();
+    }
+    if attribute.is(model::Fact::KeptByMask) {
+        built = built.kept_by_mask();
+    }
     if attribute.is(model::Fact::SurvivesRenames) {
         built = built.survives_renames();
     }

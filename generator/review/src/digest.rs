@@ -7,13 +7,15 @@ use gen_model::model::{Attribute, AttributeMap, Fact, Kind, Provider};
 use serde_json::{Value as Json, json};
 
 /// The facts that the runtime acts on, by names that never change.
-const FACTS: [(Fact, &str); 6] = [
+const FACTS: [(Fact, &str); 8] = [
     (Fact::Key, "key"),
     (Fact::MaybeReturned, "maybe_returned"),
     (Fact::AcceptsSimilar, "similar"),
     (Fact::SurvivesRenames, "survives_renames"),
     (Fact::KeepsImported, "keeps_imported"),
     (Fact::StrictlyEqual, "strict"),
+    (Fact::KeptByOmission, "kept_by_omission"),
+    (Fact::KeptByMask, "kept_by_mask"),
 ];
 
 pub fn of(mut value: Json) -> String {

@@ -7,7 +7,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | How does a test start and disturb the server? | `server`, `faults`, `foreign` |
+//! | How does a test start and disturb the server? | `server`, `faults`, `foreign`, `additions` |
 //! | Which routes and schemas does the document have? | `document`, `routes`, `route`, `schema` |
 //! | Which route does a request match, and is it valid? | `request`, `codec`, `validate`, `waivers` |
 //! | Where did an invalid value come from? | `origin` |
@@ -17,6 +17,7 @@
 //! | What else does a response have? | `respond`, `page`, `receipt`, `task`, `progress`, `login`, `moves` |
 //! | How is a resource served that the mapping corrects? | `description`, `statement`, `stated`, `pointer`, `select` |
 
+mod additions;
 pub mod codec;
 mod complete;
 #[doc(hidden)]
@@ -57,6 +58,7 @@ mod waivers;
 mod words;
 mod write;
 
+pub use additions::Addition;
 pub use document::Document;
 pub use faults::Faults;
 #[doc(hidden)]

@@ -162,7 +162,18 @@ impl Mock {
         lock(&self.server).store.foreign = Foreign::Wanted;
     }
 
-    /// What a request has done to that object, as a sentence.
+    /// The values that someone else could add to the stored objects.
+    #[doc(hidden)]
+    pub fn additions(&self) -> Vec<crate::Addition> {
+        let objects = self.objects();
+        let document = &lock(&self.server).document.0;
+        let all = objects
+            .iter()
+            .flat_map(|(path, stored)| crate::additions::of(document, path, stored));
+        all.collect()
+    }
+
+    /// What a request has done to the foreign object, as a sentence.
     #[doc(hidden)]
     pub fn harm(&self) -> Option<String> {
         match &lock(&self.server).store.foreign {

@@ -3,6 +3,7 @@
 
 mod data_source;
 mod failed_task;
+mod others;
 mod remove;
 
 use crate::driver::{Driver, Plan};
@@ -86,6 +87,16 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
                 continue;
             }
             let result = timeout_at(deadline, self.stage(stage)).await;
+            // Most resources leave nothing to others, and get no column for it.
+            if matches!(
+                (stage, &result),
+                (
+                    Stage::Check(Check::Others, _),
+                    Ok(Ok(Verdict::NotApplicable(_)))
+                )
+            ) {
+                continue;
+            }
             let result = result.unwrap_or_else(|_| {
                 Err(Cause::Timeout.with(format!("not finished after {limit:?}")))
             });
@@ -137,7 +148,8 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         for step in Step::ALL {
             if let (Step::Disappears, Some(checks)) = (step, self.checks) {
                 stages.extend(
-                    [Check::DataSource, Check::Remove].map(|one| Stage::Check(one, checks)),
+                    [Check::Others, Check::DataSource, Check::Remove]
+                        .map(|one| Stage::Check(one, checks)),
                 );
             }
             stages.push(Stage::Step(step));
@@ -177,6 +189,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             (Some(reason), _) => not_applicable(reason),
             (_, Stage::Step(step)) => self.step(step).await,
             (_, Stage::Check(Check::Remove, checks)) => self.remove(&checks.remove).await,
+            (_, Stage::Check(Check::Others, _)) => self.update_beside_others().await,
             (_, Stage::Check(Check::FailedTask, _)) => self.fail_tasks().await,
             (_, Stage::Check(_, checks)) => self.read_data_sources(&checks.data_sources).await,
         }
@@ -268,7 +281,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
     }
 
     async fn drift(&mut self) -> Result<Verdict, Failure> {
-        match (self.before_update.take(), self.mock) {
+        match (self.before_update.clone(), self.mock) {
             (None, _) => return not_applicable("drift is untested without an in-place update"),
             (Some(objects), Some(mock)) => reset(mock, &objects),
             (Some(_), None) if self.undo_update().await? => {}

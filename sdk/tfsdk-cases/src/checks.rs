@@ -22,7 +22,7 @@ const LIVE_STEPS: [&str; 3] = ["rename", "reference", "list"];
 /// Sections of the overrides that only `gen test --live` reads.
 pub(crate) const LIVE_SECTIONS: [&str; 2] = ["rules", "fixtures"];
 
-/// A further step. The first two run between `drift` and `disappears`.
+/// A further step. All but `FailedTask` run between `drift` and `disappears`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -33,11 +33,18 @@ pub enum Check {
     Remove,
     /// The mock makes the task of each write fail, and the apply fails too. It runs last, if the provider polls tasks.
     FailedTask,
+    /// An update keeps the values, elements and secrets that someone else has added on the mock, or the provider stops.
+    Others,
 }
 
 impl Check {
     /// In the order in which they run.
-    pub const ALL: &[Self] = &[Self::DataSource, Self::Remove, Self::FailedTask];
+    pub const ALL: &[Self] = &[
+        Self::Others,
+        Self::DataSource,
+        Self::Remove,
+        Self::FailedTask,
+    ];
 }
 
 impl fmt::Display for Check {

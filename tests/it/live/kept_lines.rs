@@ -236,7 +236,7 @@ fn a_full_body_is_stated_if_every_update_needs_it() {
             json!({"content": {"application/json": {"schema": partial}}});
     });
     assert_eq!(
-        entry_that_ends("all_arguments", &shop)["update"]["body"],
+        entry_that_ends("add_demanded", &shop)["update"]["body"],
         "full"
     );
 }

@@ -136,39 +136,9 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     },
     KnownDraw {
         subject: "relay",
-        seed: 295_183_114,
-        kind: Kind::NeedlessOverwrite,
-        reason: "a reset of only the value that someone has just set is named, but not undone",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 295_183_722,
-        kind: Kind::NeedlessOverwrite,
-        reason: "without `unmanaged_values`, a rotated secret counts as a digest, so a sibling loses its own, with a warning",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_698,
-        kind: Kind::NeedlessOverwrite,
-        reason: "the same happens under `ignore_changes`",
-    },
-    KnownDraw {
-        subject: "relay",
         seed: 811_141_651,
         kind: Kind::NeedlessAdaptation,
         reason: "the removal of a value that the server keeps is sent in a second way",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_458,
-        kind: Kind::UnconfiguredValueChanged,
-        reason: "a repair sends the children back without a secret that someone has set and no read shows",
-    },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_962,
-        kind: Kind::ForeignValueOverwritten,
-        reason: "a full body restores a child's secret that someone has rotated, and the warning names only the parent's",
     },
 ];
 

@@ -1,4 +1,4 @@
-//! The only kinds of step that may warn. They follow from the draw, never from a message.
+//! The only kinds of step that may warn or stop. They follow from the draw, never from a message.
 
 use super::draw::{Draw, Field, Merge, Shown, Update};
 use super::keys::{Feature, Key};
@@ -14,7 +14,7 @@ pub enum Excuse {
     ResetAfterImport,
     /// No update takes the value, and after an import nothing proves that it has changed, or that the object has it.
     UnprovenAfterImport,
-    /// A write-only value whose configured version is unchanged may be another one now, so a partial update omits it.
+    /// A write-only value whose configured version is unchanged may be another one now, so an update omits it.
     UnchangedVersion,
     /// No state has a write-only value that is no longer configured, so a write of its object may clear it.
     WriteOnlyRemoved,
@@ -23,6 +23,17 @@ pub enum Excuse {
 }
 
 impl Excuse {
+    /// Whether the write may erase a secret. The provider may then stop, and must lose nothing.
+    pub fn is_for_stop(self) -> bool {
+        matches!(
+            self,
+            Self::UnreadAfterImport
+                | Self::UnchangedVersion
+                | Self::WriteOnlyRemoved
+                | Self::HiddenValuesOfOthers
+        )
+    }
+
     /// Their shares of the draws that may warn.
     pub const WEIGHTS: &[(Self, u64)] = &[
         (Self::CreateOnlyRemoved, 6),
@@ -98,9 +109,11 @@ pub fn excuses(draw: &Draw, transition: &Transition) -> Vec<(Excuse, usize)> {
                     && !transition.changes(index)
                     && *step != Step::Create
                     && field.has_configured_version()
-                    && !draw.update.is_full()
-                    && field.is_nested
-                    && (sends_holder || field.has(Key::Ephemeral)),
+                    && is_written_along
+                    && (!field.is_nested
+                        || draw.update.is_full()
+                        || sends_holder
+                        || field.has(Key::Ephemeral)),
             ),
             (
                 Excuse::WriteOnlyRemoved,

@@ -45,8 +45,8 @@ pub enum Kind {
     StaleSecret,
     /// The server has stored the mask of a secret as its value.
     MaskStored,
-    /// A warning names the value, but the provider could have kept it.
-    NeedlessOverwrite,
+    /// The provider has refused to write, although nothing was at risk.
+    NeedlessStop,
     /// The provider has departed from its planned request, although the server gave no cause.
     NeedlessAdaptation,
     NotAwaited,
@@ -57,6 +57,17 @@ pub enum Kind {
 pub struct Fault {
     pub kind: Kind,
     pub detail: String,
+}
+
+/// Whether `errors` say that the provider has not sent a write that may erase a secret.
+pub fn is_stop_for_secret(errors: &str) -> bool {
+    errors.contains("was not sent, because it may erase a secret")
+}
+
+/// Whether they say that it has not sent one that was built from an outdated plan or read.
+pub fn is_stop_for_change(errors: &str) -> bool {
+    errors.contains("was not sent, because it would undo")
+        || errors.contains("was not sent, because the API kept returning")
 }
 
 pub fn require(holds: bool, kind: Kind, detail: impl FnOnce() -> String) -> Result<(), Fault> {

@@ -2,7 +2,7 @@
 //!
 //! A seed gives a `draw` of `keys` within the rules of `validity`, and its `steps`. The draw has a `document`, a `mapping`, `values` and a `server`,
 //! which shares no code with the runtime. `run` applies each step, and `judge` compares what the server then stores.
-//! Only the steps in `excuses` may warn, and `coverage` lists the mapping keys that are not drawn.
+//! Only the steps in `excuses` may warn or stop, and `coverage` lists the mapping keys that are not drawn.
 //! `pinned` has the combinations that are too rare for a short run, `whole` the draws that others disturb,
 //! `inferred` the shapes on which mapping version 5 guesses, `objects` the lists whose objects have their own requests,
 //! `expressions` the conversions in jq, and `claims` the comparison of sheets with what their providers do.

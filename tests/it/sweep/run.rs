@@ -4,6 +4,7 @@ use super::document::document;
 use super::draw::{Draw, Update};
 use super::excuses::{Excuse, excuses};
 use super::generated::Generated;
+use super::judge::is_stop_for_secret;
 use super::judge::{Fault, Judge, Kind, require};
 use super::keys::Feature;
 use super::mapping::mapping;
@@ -55,6 +56,8 @@ struct Run<'a> {
     /// Whether the last applied plan was empty.
     is_noop: bool,
     excuses: BTreeSet<Excuse>,
+    /// Whether the provider has refused a write, which ends the draw.
+    has_stopped: bool,
 }
 
 impl Run<'_> {
@@ -132,6 +135,8 @@ impl Run<'_> {
         let was_refused = self.api.state().refused.take().is_some();
         match result {
             Err(Failure::Errors(errors)) if was_refused => self.messages.extend(errors),
+            // The next apply stops too, and is judged.
+            Err(failure) if is_stop_for_secret(&failure.to_string()) => {}
             other => other?,
         }
         // A warning of the refusal is no excuse for the next apply.
@@ -180,8 +185,16 @@ impl Run<'_> {
             self.messages.extend(errors.iter().cloned());
         }
         let warnings = self.take_messages()?;
-        result?;
-        let excuses = excuses(draw, transition);
+        let (stops, excuses): (Vec<_>, Vec<_>) = excuses(draw, transition)
+            .into_iter()
+            .partition(|one| one.0.is_for_stop());
+        self.has_stopped = result.is_err() && is_stop_for_secret(&warnings);
+        if self.has_stopped {
+            require(!stops.is_empty(), Kind::NeedlessStop, || warnings.clone())?;
+            self.excuses.extend(stops.iter().map(|one| one.0));
+        } else {
+            result?;
+        }
         let state = (self.core.state(WIDGET)).map_or(Json::Null, |one| one.json());
         let judge = Judge {
             draw,
@@ -192,6 +205,9 @@ impl Run<'_> {
         };
         judge.others(&stored, &self.api.state().stored)?;
         require(!self.api.state().has_orphan, Kind::Orphan, String::new)?;
+        if self.has_stopped {
+            return Ok(());
+        }
         let is_needed = !judge.is_new || is_lost || judge.may_replace();
         require(is_needed, Kind::NeedlessReplacement, String::new)?;
         let has_warned = !warnings.is_empty();
@@ -272,12 +288,16 @@ pub async fn run(draw: &Draw, transitions: &[Transition], mut transcript: Transc
         planned_messages: 0,
         unread_secret: 0,
         is_noop: false,
+        has_stopped: false,
         excuses: BTreeSet::new(),
     };
     for transition in transitions {
         if let Err(fault) = run.step(transition).await {
             run.trace(|| format!("\n{:?}: {}", fault.kind, fault.detail));
             outcome.fault = Some((transition.step, fault));
+            break;
+        }
+        if run.has_stopped {
             break;
         }
     }

@@ -66,6 +66,8 @@ pub fn attributes(text: &str) -> Attributes {
                     Fact::SentBack.because(text),
                     Fact::MaybeReturned.because(text),
                     Fact::AcceptsSimilar.because(text),
+                    Fact::KeptByOmission.because(text),
+                    Fact::KeptByMask.because(text),
                     Fact::Key.because(text),
                 ]
                 .into(),

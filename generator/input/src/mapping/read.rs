@@ -284,6 +284,7 @@ impl Reader<'_> {
                 "write_only" => attribute.write_only = Some(self.flag(value, &place)),
                 "block" => attribute.block = self.nesting(value, &place),
                 "own" => attribute.own_listed = self.own_listed(value, &place),
+                "kept_by" => _ = self.keyword(value, &place, ["omission", "mask"], [(), ()]),
                 "version" => attribute.version = self.new_name(value, &place),
                 "stable" => attribute.stable = Some(self.flag(value, &place)),
                 "volatile" => attribute.stable = Some(!self.flag(value, &place)),

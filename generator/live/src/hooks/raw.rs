@@ -157,10 +157,6 @@ impl Observer for Amending {
             .after(request, amended.as_ref().map_or(response, Ok));
     }
 
-    fn cautioned(&self, summary: &str) {
-        self.inner.cautioned(summary);
-    }
-
     fn adapted(&self, type_name: &str, adaptation: Adaptation) {
         self.inner.adapted(type_name, adaptation);
     }

@@ -183,9 +183,7 @@ pub async fn run(
     if !lifecycle.is_worse() {
         lifecycle.explain_empty_cells(exists);
     }
-    for caution in std::mem::take(&mut lifecycle.fixture.terraform.cautions) {
-        lifecycle.outcome.note(caution);
-    }
+
     context.server.set_cleaning(true);
     lifecycle.restore_original().await;
     if exists {

@@ -29,7 +29,6 @@ fn describe(adaptation: Adaptation) -> &'static str {
     match adaptation {
         A::CompleteCreate => "the create ignored a value, so the provider sent an update too",
         A::ResendIgnored => "a partial update was ignored, so the provider sent all arguments",
-        A::AllArguments => "a partial update was rejected, so the provider sent all arguments",
         A::RestoreReset | A::RestoreEmpty | A::RepeatUnchanged | A::RepeatFollowUp => {
             "updates may reset the values that they omit, so the provider sent those again"
         }
@@ -43,7 +42,7 @@ fn describe(adaptation: Adaptation) -> &'static str {
         A::AddDemanded | A::ResendDerived => {
             "the server demanded an unchanged value, so the provider sent it too"
         }
-        A::DropZeros | A::DropNamedProperty | A::DropUnmanaged | A::OnlyCollection => {
+        A::DropNamedProperty => {
             "an update was rejected, so the provider left out unconfigured properties"
         }
         A::NewVersion => "the object's version had changed, so the provider retried",

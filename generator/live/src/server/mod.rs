@@ -130,7 +130,6 @@ struct Worker {
     traffic: Vec<Exchange>,
     /// The adaptations of the provider's latest command that writes.
     adaptations: Vec<(String, Adaptation)>,
-    cautions: Vec<String>,
     /// The latest exchange, which outlasts `traffic`.
     latest: Option<Exchange>,
     /// Whether `latest` may serve as the response to the next raw read.

@@ -29,12 +29,6 @@ impl Observer for WorkerObserver {
         server.admit(request).await
     }
 
-    fn cautioned(&self, summary: &str) {
-        if let Some(server) = self.0.upgrade() {
-            server.worker().cautions.push(summary.to_owned());
-        }
-    }
-
     fn adapted(&self, type_name: &str, adaptation: Adaptation) {
         if let Some(server) = self.0.upgrade() {
             server
@@ -65,11 +59,6 @@ impl Observer for WorkerObserver {
 }
 
 impl Server {
-    /// The summaries of the provider's warnings since the last call that show no fault of it.
-    pub fn take_cautions(&self) -> Vec<String> {
-        std::mem::take(&mut self.worker().cautions)
-    }
-
     /// The provider's adaptations since the last call, each with its resource type.
     pub fn take_adaptations(&self) -> Vec<(String, Adaptation)> {
         std::mem::take(&mut self.worker().adaptations)

@@ -115,6 +115,10 @@ facts! {
     StrictlyEqual = "equality.exact",
     /// The mapping sets `equal: similar`.
     AcceptsSimilar = "equality.similar",
+    /// The mapping sets `kept_by: omission`.
+    KeptByOmission = "sent.kept_by_omission",
+    /// The mapping sets `kept_by: mask`.
+    KeptByMask = "sent.kept_by_mask",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
     /// An imported value takes the place of the documented default.

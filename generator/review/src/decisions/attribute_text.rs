@@ -240,6 +240,12 @@ fn reading(managed: Managed<'_>, address: &str, attribute: &Attribute) -> Vec<St
     if attribute.is(Fact::AcceptsSimilar) {
         details.push("the server may normalise it without causing a diff".to_owned());
     }
+    if attribute.is(Fact::KeptByOmission) {
+        details.push("expects the server to keep an omitted secret".to_owned());
+    }
+    if attribute.is(Fact::KeptByMask) {
+        details.push("expects the server to keep the secret when it gets its mask back".to_owned());
+    }
     details
 }
 

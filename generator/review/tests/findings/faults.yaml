@@ -478,3 +478,12 @@ faults:
   - mapping: {version: 7, resources: {kiln: {then: [*approve], attributes: {verdict: {default: approved}}}}}
     properties: *verdict
     patch: *approval
+
+  # Secrets that an update may erase
+  - id: secret.omitted/password
+    repair: 'attributes: {password: {kept_by: omission}}'
+    properties: &password {password: {type: string, format: password}}
+  - mapping: {resources: {kiln: {attributes: {password: {kept_by: mask}}}}}
+    properties: *password
+  - mapping: {resources: {kiln: {update: {body: changed}}}}
+    properties: *password

@@ -13,7 +13,8 @@ pub const LIMIT_OF_A_PASS: &str = "\nA pass does not prove that the real API beh
 pub fn table(reports: &Reports, found: &Found) -> String {
     let steps = Step::ALL.iter().map(Step::to_string);
     let has_column = |check: &&Check| {
-        **check != Check::FailedTask || reports.values().any(|one| one.checks.contains_key(check))
+        !matches!(check, Check::FailedTask | Check::Others)
+            || reports.values().any(|one| one.checks.contains_key(check))
     };
     let checks = Check::ALL.iter().filter(has_column);
     let titles: Vec<_> = steps.chain(checks.map(Check::to_string)).collect();

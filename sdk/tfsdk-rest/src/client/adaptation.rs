@@ -53,26 +53,16 @@ adaptations! {
     KeepFilled = "keep_filled",
     /// The server has lowered an unconfigured flag, so a further request does not raise it.
     KeepLowered = "keep_lowered",
-    /// The server rejects a full body, so its unconfigured zero values are left out.
-    DropZeros = "drop_zeros",
     /// The server rejects a body without a value that it derives, such as a slug, so the old value is sent.
     ResendDerived = "resend_derived",
-    /// The server rejects a partial body, so all arguments are sent.
-    AllArguments = "all_arguments",
-    /// A rejection names an argument that the state lacks, so the server's value is read and sent.
+    /// A rejection names an argument that the body lacks, so it is sent, if need be with the server's value.
     AddDemanded = "add_demanded",
     /// A rejection names an unmanaged property that was sent back, so it is left out.
     DropNamedProperty = "drop_named_property",
-    /// A rejection names nothing, or a body fails twice with 500, so all unmanaged properties are left out.
-    DropUnmanaged = "drop_unmanaged",
-    /// A change has had no effect, so the update is repeated without each unmanaged property that may contradict it.
-    DropAlias = "drop_alias",
     /// The server rejects a JSON Patch below a parent that no read shows, so the patch adds that parent.
     AddParent = "add_parent",
     /// The server refuses an element under `members`, so a planned removal is sent first.
     MakeRoom = "make_room",
-    /// The `PATCH` of an element's parent is still rejected without the properties that were named, so only the collection is sent.
-    OnlyCollection = "only_collection",
     /// A conditional write fails because the version has changed, so it is repeated with the new version.
     NewVersion = "new_version",
     /// The read before a write lacks an earlier write of this run, so the body gets those edits.

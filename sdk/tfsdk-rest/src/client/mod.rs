@@ -5,7 +5,7 @@
 //! | How is the client configured? | `connection`, `limits`, `parameters`; `transport` and `crypto` build it |
 //! | Where does a request go? | `endpoint`, `servers`, `base_url`; `next` for a link in a response; `redirect`, `see_other` |
 //! | How is it authenticated? | `signing` for one request, with the credentials of `authentication`; `sessions` ends those of a login |
-//! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, and `attempt` one round |
+//! | When is it sent, and sent again? | `limit` for concurrency and rate; `repeat` is the loop, `retry` its decision, and `attempt` one round; `watch` lets the sender of a write look again |
 //! | What comes back? | `receive` reads the response, and `refusal` words an error |
 //! | What do the resources of one run share? | `read_cache`; `recent` creates, `edits` and `deletions` |
 //! | How can requests be watched? | `log`, with each `adaptation` of a write; `observe` and `codec` for tools such as the live test |
@@ -38,6 +38,7 @@ pub(crate) mod servers;
 mod sessions;
 mod signing;
 pub(crate) mod transport;
+pub(crate) mod watch;
 
 pub(crate) use limit::Limit;
 pub(crate) use limits::Limits;

@@ -35,10 +35,6 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     /// Runs when a write of the resource type departs from its planned request, before the adapted request is sent.
     fn adapted(&self, _type_name: &str, _adaptation: Adaptation) {}
 
-    /// Receives the summary of a warning that shows no fault of the provider, because diagnostics have no codes.
-    #[doc(hidden)]
-    fn cautioned(&self, _summary: &str) {}
-
     /// A response that the provider takes without sending the request. [`Self::before`] and [`Self::after`] are then
     /// not called.
     fn known_response(&self, _request: &HttpRequest) -> Option<HttpResponse> {
@@ -271,12 +267,6 @@ impl Client {
         entry.emit(&format!("adaptation {name} in {type_name}"));
         if let Some(observer) = &self.observer {
             observer.adapted(type_name, adaptation);
-        }
-    }
-
-    pub(crate) fn report_caution(&self, summary: &str) {
-        if let Some(observer) = &self.observer {
-            observer.cautioned(summary);
         }
     }
 

@@ -60,6 +60,9 @@ impl Client {
                     .as_ref()
                     .map_or_else(|error| !error.unsent, Response::may_have_happened);
             pause = pause.saturating_mul(2);
+            if request.method != Method::Get {
+                super::watch::before_repeat(doubtful).await;
+            }
         };
         let would_go_on = retry::next(limits.retry, request, &result, 0, pause).is_some();
         let is_exhausted = would_go_on && repetition >= limits.retry.most;

@@ -13,7 +13,7 @@
 use super::removal::null_members;
 use super::versions::{echo_versions, is_version};
 use super::visit::{Traversal, descend_if};
-use super::{Followers, Memory, Theirs, drop_masks, replace_lowered, restore_filled};
+use super::{Followers, Memory, Theirs, drop_masks, restore_filled};
 use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::at;
 use crate::value::secrets::{mask, may_be_secret};
@@ -46,15 +46,6 @@ impl Decision {
         }
     }
 
-    /// Keeps the unconfigured flags false that the server has turned off (*lowered*) in the write of `content`.
-    /// `stored` is the object after that write.
-    pub(crate) fn keep_lowered(&mut self, content: Content<'_>, stored: &Value) {
-        let attributes = self.attributes;
-        for object in self.sides_mut() {
-            replace_lowered(attributes, (content, stored), &Value::Bool(false), object);
-        }
-    }
-
     /// Omits the masks and hashes that stand for secrets which `config` lacks, or has only from the state because of
     /// `ignore_changes`.
     pub(crate) fn omit_masks(&mut self, config: &Value) {
@@ -73,7 +64,7 @@ impl Decision {
         self.walk(&mut |attribute, chain, values| {
             let is_mask =
                 values.wanted.as_str().is_some_and(mask::is_mask) && may_be_secret(attribute);
-            if is_mask && self.is_ignored(&address(chain)) {
+            if is_mask && !attribute.is_kept_by_mask() && self.is_ignored(&address(chain)) {
                 addresses.push(address(chain));
             }
             // The result says whether the walk descends.

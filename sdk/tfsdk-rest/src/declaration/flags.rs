@@ -12,6 +12,8 @@ const IDENTIFIES: u8 = 4;
 const ACCEPTS_SIMILAR: u8 = 8;
 const KEEPS_IMPORTED: u8 = 16;
 const SENT_BACK: u8 = 32;
+const KEPT_BY_OMISSION: u8 = 64;
+const KEPT_BY_MASK: u8 = 128;
 
 impl Attribute {
     /// States that a computed string stays when the object is renamed. Otherwise one that resembles the old name is
@@ -54,6 +56,26 @@ impl Attribute {
     pub const fn sent_back(mut self) -> Self {
         self.flags |= SENT_BACK;
         self
+    }
+
+    /// States that the API keeps the secrets in this attribute when a request omits them.
+    pub const fn kept_by_omission(mut self) -> Self {
+        self.flags |= KEPT_BY_OMISSION;
+        self
+    }
+
+    /// States that the API keeps the secrets in this attribute when a request has what reads show in their place.
+    pub const fn kept_by_mask(mut self) -> Self {
+        self.flags |= KEPT_BY_MASK;
+        self
+    }
+
+    pub(crate) fn is_kept_by_omission(&self) -> bool {
+        self.flags & KEPT_BY_OMISSION != 0
+    }
+
+    pub(crate) fn is_kept_by_mask(&self) -> bool {
+        self.flags & KEPT_BY_MASK != 0
     }
 
     /// Whether the server may derive the value from a name.

@@ -8,12 +8,12 @@ use crate::hooks::{Draft, Evidence, Probe, Read, Transforms};
 use crate::value::secrets::mask;
 use crate::value::{elements, embedded};
 use crate::wire::request::{
-    Content, Decision, MaskFilter, Masks, Others, Payload, Request, RewrittenSecrets, View,
-    element_body,
+    Content, Decision, MaskFilter, Others, Payload, Request, RewrittenSecrets, View, element_body,
+    object_body,
 };
 use std::collections::BTreeSet;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::placeholder::{self, ElementEdit};
 
 impl Exchange<'_> {
@@ -44,6 +44,28 @@ impl Exchange<'_> {
         }
         self.ledger().expect_secrets(rewritten);
         Ok(request)
+    }
+
+    /// The part of the object that a write of `decision` sends, before any expression. An echo starts from `echoed`.
+    pub(crate) fn object_to_send(
+        &self,
+        operation: &Operation,
+        decision: &Decision,
+        echoed: Option<&Json>,
+    ) -> Result<Json, Failure> {
+        let is_main = self.is_main(operation);
+        let kept = self.pre_read().kept_by_request(is_main);
+        let others = Others {
+            current: echoed,
+            kept: &kept,
+            blanks_omitted: is_main && self.pre_read().blanks_omitted(),
+            ..Others::default()
+        };
+        let mut object = object_body(operation, decision, others)?;
+        self.read_so_far(operation, decision, None)?
+            .masks
+            .apply(&mut object);
+        Ok(object)
     }
 
     /// Builds any request, and masks what it has made of secrets in all further messages and logs.
@@ -184,12 +206,10 @@ impl Exchange<'_> {
         evidence: &Evidence,
         payload: &Payload,
     ) {
-        self.watch_dropped(&evidence.masks, decision);
         if self.pre_read().latest().is_none() {
             return;
         }
         let body = payload.json();
-        self.note_starred(&body, decision.content().config);
         self.note_echoed(operation, decision.content(), &body);
         if !evidence.restored.borrow().is_empty() {
             self.mask_undeclared_secrets(&body);
@@ -215,45 +235,6 @@ impl Exchange<'_> {
                 }
             }
         });
-    }
-
-    /// Records the plain attributes for which `body` has stars that are not among Terraform's `own` values.
-    pub(super) fn note_starred(&self, body: &Json, own: &Value) {
-        embedded::walk("", body, &mut |name, value| {
-            if let Some(text) = value.as_str()
-                && mask::is_plain_value(self.attributes, name, text)
-                && !has_string(own, text)
-            {
-                self.pre_read().sent_back.starred.insert(name.to_owned());
-            }
-        });
-    }
-
-    /// No read can show whether such stars were a value or a mask.
-    pub(crate) fn warn_of_starred(&self, diagnostics: &mut Diagnostics) {
-        let names = std::mem::take(&mut self.pre_read().sent_back.starred);
-        for name in names {
-            let failure = Failure::new(format!(
-                "The API returned stars for `{name}`, which is not known as a secret, so the request had them as its value. If \
-                 they were a mask, set the secret again."
-            ))
-            .for_maintainer("if the API masks this attribute, mark it `sensitive` in the mapping.");
-            diagnostics.warning(
-                format!("The stars in `{name}` were sent back"),
-                failure.to_string(),
-            );
-        }
-    }
-
-    /// Has the object checked afterwards for the secrets whose masks the body has lost.
-    fn watch_dropped(&self, filter: &MaskFilter, decision: &Decision) {
-        let latest = self.pre_read().latest();
-        if let Some(read) = latest
-            && filter.has_dropped()
-        {
-            let masks = Masks::of(self.attributes, decision.content(), &read.value);
-            (self.omitted_secrets()).add_masked(masks, read.captured.json.clone());
-        }
     }
 }
 

@@ -102,8 +102,8 @@ pub(crate) struct Ledger {
     /// The paths of the values of others that the writes have changed.
     side_effects: BTreeSet<String>,
     takeovers: Vec<Takeover>,
-    /// The addresses of the planned values that a read after the write has lacked.
-    lost: BTreeSet<String>,
+    /// The addresses of the secrets that the update of an element has omitted, while the server reset other values.
+    doubted_secrets: BTreeSet<String>,
     /// The generated secrets for which the response to a write had the mask of another value.
     outdated_secrets: BTreeSet<String>,
     /// Whether a read of the parent has lacked the element that a write removed.
@@ -239,12 +239,16 @@ impl Ledger {
         self.is_removal_confirmed
     }
 
-    pub(crate) fn add_lost(&mut self, addresses: impl IntoIterator<Item = String>) {
-        self.lost.extend(addresses);
+    pub(crate) fn doubt_secret(&mut self, address: String) {
+        self.doubted_secrets.insert(address);
     }
 
-    pub(crate) fn lost(&self) -> &BTreeSet<String> {
-        &self.lost
+    pub(crate) fn doubted_secrets(&self) -> &BTreeSet<String> {
+        &self.doubted_secrets
+    }
+
+    pub(crate) fn expected_secrets(&self) -> &RewrittenSecrets {
+        &self.secrets
     }
 
     pub(crate) fn add_outdated_secrets(&mut self, addresses: Vec<String>) {

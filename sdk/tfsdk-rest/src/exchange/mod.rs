@@ -86,7 +86,6 @@ pub(crate) struct Exchange<'a> {
     is_adding: bool,
     ledger: Shared<ledger::Ledger>,
     pre_read: Shared<pre_read::PreRead>,
-    omitted_secrets: Shared<pre_read::OmittedSecrets>,
     concurrent_changes: Shared<pre_read::ConcurrentChanges>,
     /// For how long a write is repeated after a 404, because its object or parent is new.
     patience: Shared<Option<Duration>>,
@@ -132,7 +131,6 @@ impl<'a> Exchange<'a> {
             is_adding: false,
             ledger: Shared::default(),
             pre_read: Shared::default(),
-            omitted_secrets: Shared::default(),
             concurrent_changes: Shared::default(),
             patience: Shared::default(),
             capture: None,
@@ -234,19 +232,20 @@ impl<'a> Exchange<'a> {
         content: Option<Content<'_>>,
     ) -> Result<Reply, Failure> {
         let decision = content.map(|content| Decision::of(self.attributes, content));
-        (self.call_onto(operation, arguments, decision.as_ref(), None, None)).await
+        let request = self.build_onto(operation, arguments, decision.as_ref(), None, None)?;
+        self.send_built(operation, request).await
     }
 
-    /// Like `call`, for a decided write. An echo is built on top of `object`, as the API returns it. `current` is the
+    /// Builds the request of a decided write. An echo is built on top of `object`, as the API returns it. `current` is the
     /// value of `$current`.
-    pub(crate) async fn call_onto(
+    pub(crate) fn build_onto(
         &self,
         operation: &'static Operation,
         arguments: &Value,
         decision: Option<&Decision>,
         object: Option<&Json>,
         current: Option<&Json>,
-    ) -> Result<Reply, Failure> {
+    ) -> Result<Request, Failure> {
         let sent = self.without_unset_scopes(arguments);
         let source = self.source(&sent);
         let is_main = self.is_main(operation);
@@ -270,6 +269,14 @@ impl<'a> Exchange<'a> {
         if decision.is_some() {
             self.check_retries_of(operation, &mut request);
         }
+        Ok(request)
+    }
+
+    pub(crate) async fn send_built(
+        &self,
+        operation: &Operation,
+        request: Request,
+    ) -> Result<Reply, Failure> {
         match operation.method {
             Method::Get => self.send_conditional(operation, request).await,
             _ => Box::pin(self.send_in_turn(operation, request)).await,
@@ -316,7 +323,7 @@ impl<'a> Exchange<'a> {
         let sent = self.without_unset_scopes(arguments);
         let mut draft = Draft::of(operation, self.source(&sent));
         draft.others.parent = Some(parent);
-        self.note_starred(parent, arguments);
+
         draft.build(self.transforms)
     }
 

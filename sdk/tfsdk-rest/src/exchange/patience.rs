@@ -1,6 +1,7 @@
 //! Repeats a write that gets a 404 because its object or parent is too new.
 
 use super::{Exchange, Reply, Retries};
+use crate::client::watch;
 use crate::declaration::{Method, Operation};
 use crate::failure::Failure;
 use crate::wire::request::Request;
@@ -32,7 +33,9 @@ impl Exchange<'_> {
         let mut retries = Retries::new(self, patience);
         loop {
             match self.send_conditional(operation, request.clone()).await? {
-                Reply::Gone(failure) if !failure.retry().is_doubtful && retries.pause().await => {}
+                Reply::Gone(failure) if !failure.retry().is_doubtful && retries.pause().await => {
+                    watch::before_repeat(false).await
+                }
                 reply => return Ok(reply),
             }
         }

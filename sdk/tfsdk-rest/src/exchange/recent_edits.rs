@@ -17,7 +17,7 @@ impl Exchange<'_> {
         if edits.is_empty() {
             return false;
         }
-        let (read, mut was_stale) = (object.clone(), false);
+        let mut was_stale = false;
         for recorded in edits {
             if recorded.edit.apply(object) {
                 recorded.secrets.teach(&self.foreign);
@@ -27,8 +27,7 @@ impl Exchange<'_> {
         if was_stale {
             self.adapt(Adaptation::RecentEdits);
         }
-        let objects = was_stale.then(|| [read, object.clone()]);
-        self.omitted_secrets().set_caught_up(objects);
+        self.pre_read().has_caught_up = was_stale;
         was_stale
     }
 }

@@ -2,6 +2,7 @@
 //! rule of the same firewall). The refused write waits until the running ones have ended.
 
 use super::{Exchange, Reply, Retries};
+use crate::client::watch::before_repeat;
 use crate::declaration::Operation;
 use crate::failure::Failure;
 use crate::wire::request::Request;
@@ -145,8 +146,10 @@ impl Exchange<'_> {
                 tokio::select! {
                     biased;
                     () = self.context.cancelled() => return Ok(reply),
-                    () = writing.await_turn() => continue,
+                    () = writing.await_turn() => {}
                 }
+                before_repeat(false).await;
+                continue;
             }
             let Some(retries) = &mut retries else {
                 return Ok(reply);
@@ -157,6 +160,7 @@ impl Exchange<'_> {
                 true => writing.resume(),
                 false => return Ok(reply),
             }
+            before_repeat(false).await;
         }
     }
 }

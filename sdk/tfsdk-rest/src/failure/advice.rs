@@ -38,6 +38,8 @@ pub(crate) enum Observation {
     DeletedOnlyInactive(String, Option<String>),
     /// The addresses of all variants.
     FixedVariant(Vec<String>),
+    /// The step, and the body that its request needs.
+    NeedsBody([&'static str; 2]),
     /// The status attribute and its value.
     Lapsed([String; 2]),
     /// The provider has stopped where it could have guessed.
@@ -64,6 +66,8 @@ pub(crate) enum Trait {
     ComputedChanged,
     FollowsArgument,
     KeptUnlessEmptied,
+    /// The word for how a request keeps the secret.
+    KeptBy(&'static str),
     AssignedId,
     FixedDiscriminator,
     NewId,
@@ -142,6 +146,7 @@ impl Trait {
                 "the API keeps the removed value, and no request had the empty one",
                 one("clear", "send_empty"),
             ),
+            Self::KeptBy(way) => ("the API keeps the secret", one("kept_by", *way)),
             Self::FixedDiscriminator => (FIXED_VARIANT, one("replace", true)),
             Self::NewId => (
                 "plans can expect a new ID, although each update then changes or replaces the resources that refer to it",
@@ -248,6 +253,10 @@ impl Observation {
             Self::StoppedBy(safeguard) => (
                 "a safeguard has stopped the provider",
                 entry.set("safeguards", one(safeguard.name(), false)),
+            ),
+            Self::NeedsBody([step, body]) => (
+                "the API needs another body",
+                entry.set(step, one("body", *body)),
             ),
             Self::PreconditionRequired => {
                 ("the API requires `If-Match`", entry.set("etag", "required"))

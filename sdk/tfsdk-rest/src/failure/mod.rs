@@ -40,6 +40,17 @@ pub(crate) struct Retry {
     pub asked_pause: Option<Duration>,
 }
 
+/// Why the provider has not sent a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stop {
+    /// It may erase a secret.
+    Secret,
+    /// It was built from a read that may be outdated, so a new read may let it go on.
+    Outdated,
+    /// It would undo someone's change, and a new read cannot help.
+    Final,
+}
+
 /// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
 /// secret: text that may contain one is masked before it gets here.
 ///
@@ -58,6 +69,7 @@ pub(crate) struct Failure {
     not_found: Option<Arc<NotFound>>,
     /// The status of a successful response without a body.
     empty_status: Option<u16>,
+    stop: Option<Stop>,
     /// Whether the text already says how the new object was saved.
     describes_state: bool,
     /// Whether a retry may succeed.
@@ -140,6 +152,16 @@ impl Failure {
     pub(crate) fn with_empty_response(mut self, status: u16) -> Self {
         self.empty_status = Some(status);
         self
+    }
+
+    #[must_use]
+    pub(crate) fn stopping(mut self, stop: Stop) -> Self {
+        self.stop = Some(stop);
+        self
+    }
+
+    pub(crate) fn stop(&self) -> Option<Stop> {
+        self.stop
     }
 
     pub(crate) fn empty_status(&self) -> Option<u16> {
@@ -304,6 +326,16 @@ impl Failure {
     pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
         self.for_maintainer = Some(fix.into());
         self
+    }
+
+    /// Adds a sentence to the maintainer's paragraph.
+    #[must_use]
+    pub(crate) fn also_for_maintainer(self, sentence: &str) -> Self {
+        let fix = format!(
+            "{} {sentence}",
+            self.for_maintainer.as_deref().unwrap_or_default()
+        );
+        self.for_maintainer(&fix)
     }
 
     /// Sets the mapping line that follows from `observation`, if there is one.

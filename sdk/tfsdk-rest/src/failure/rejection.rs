@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use tfsdk_conventions::absence::WITH_ID;
 use tfsdk_conventions::fold;
+use tfsdk_conventions::is_listed;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Rejection {
@@ -11,6 +12,7 @@ pub(crate) struct Rejection {
     /// Those of its clauses that say that requests cannot have a property.
     refused: BTreeSet<String>,
     reports_absence: bool,
+    reports_lack: bool,
 }
 
 /// The folded phrases by which a server refuses a property, whatever its value.
@@ -27,6 +29,7 @@ pub(super) static NONE: Rejection = Rejection {
     words: BTreeSet::new(),
     refused: BTreeSet::new(),
     reports_absence: false,
+    reports_lack: false,
 };
 
 impl Rejection {
@@ -36,6 +39,8 @@ impl Rejection {
         let explanation = fold(explanation);
         Self {
             words: words(message).collect(),
+            reports_lack: words(message)
+                .any(|word| is_listed(&word, "required missing blank empty must")),
             refused: clauses
                 .filter(|one| is_refusal(one))
                 .flat_map(words)
@@ -54,6 +59,11 @@ impl Rejection {
     /// Whether it says that no request can set the property `name`, as in "`created` is read-only".
     pub(crate) fn refuses(&self, name: &str) -> bool {
         self.refused.contains(&fold(name))
+    }
+
+    /// Whether it says that a request must have the property `name`, as in "`password` is required".
+    pub(crate) fn demands(&self, name: &str) -> bool {
+        self.reports_lack && self.mentions(name)
     }
 
     /// Whether the response says that something does not exist.

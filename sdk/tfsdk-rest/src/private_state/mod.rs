@@ -35,7 +35,7 @@ pub(crate) struct Record {
     pub imported: bool,
     /// The create has failed after its run had ended, so plans replace the object.
     pub is_half_made: bool,
-    /// The unconfigured secrets that an update has already left out, after a warning.
+    /// The secrets that the object lacked after an earlier write.
     pub left_out: BTreeSet<String>,
     /// A digest of how the server received the login, at the same times as `endpoint`. Only for a session cookie.
     pub login: Option<String>,

@@ -57,7 +57,8 @@
 //! | An update takes no value from the configuration that `ignore_changes` kept out of its plan | `convergence::ignored` |
 //! | A value that only a failed or unechoed request had is sent again, or plans warn | `update::unconfirmed` |
 //! | No write of a run undoes another to the same object | `concurrency::shared_object` |
-//! | A write preserves unconfigured and unreadable values | `preserve::unmanaged`, `update::aliases` |
+//! | A write preserves unconfigured and unreadable values | `preserve::unmanaged` |
+//! | No write is sent that may erase a secret or undo someone's change | `write::check`, `write::delayed` |
 //! | Only a proven change replaces an object | `plan`, `plan::replacement`, `plan::headers` |
 //! | A shared list never reports a change or an absence | `read::from_list` |
 //! | A request that switches a value is sent only while the server has another | `switches` |

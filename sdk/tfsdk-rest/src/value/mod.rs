@@ -52,7 +52,7 @@ pub(crate) use equality::{
     View, canonical, enum_members, equal, identifying, is_empty, is_empty_for, is_zero,
     is_zero_for, of_elements,
 };
-pub(crate) use pairing::pair;
+pub(crate) use pairing::{pair, resembles};
 pub(crate) use parse::{of_kind, typed};
 pub(crate) use respelling::Resemblance;
 pub(crate) use secrets::holds_secrets;

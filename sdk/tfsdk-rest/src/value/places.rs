@@ -61,6 +61,31 @@ pub(crate) fn of(
     found
 }
 
+/// The values that `object`, a response, has for the attributes that `apply`, each with its attribute.
+pub(crate) fn in_json<'j>(
+    attributes: &'static [Attribute],
+    object: &'j Json,
+    applies: fn(&Attribute) -> bool,
+) -> Vec<(&'static Attribute, &'j Json)> {
+    let mut found = Vec::new();
+    for attribute in attributes
+        .iter()
+        .filter(|one| applies(one) || one.kind.has(applies))
+    {
+        let Some(value) = object.pointer(&pointer::of_attribute(attribute)) else {
+            continue;
+        };
+        if applies(attribute) {
+            found.push((attribute, value));
+            continue;
+        }
+        for (_, inner) in items(&attribute.kind, value, String::new()) {
+            found.extend(in_json(attribute.kind.members(), inner, applies));
+        }
+    }
+    found
+}
+
 /// The values of the last of `chain` in `object`, in the order of the collections around them.
 pub(crate) fn values<'v>(chain: &[&Attribute], object: &'v Value) -> Vec<&'v Value> {
     match chain {

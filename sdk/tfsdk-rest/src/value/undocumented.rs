@@ -22,6 +22,10 @@ pub(crate) fn claim(
     let mut best = Claim::Undocumented;
     for attribute in attributes {
         let covers = |wire: &&'static str| rest(attribute, wire, path).is_some();
+        let is_inside = |wire: &&'static str| {
+            rest(attribute, wire, path)
+                .is_some_and(|rest| !rest.is_empty() && !rest.contains(['*', '{']))
+        };
         let found = match (attribute.kind, attribute.wire) {
             (Kind::Object(members), _) if attribute.inline && !attribute.whole => {
                 claim(members, path)
@@ -33,6 +37,7 @@ pub(crate) fn claim(
                 Some(rest) if rest.contains(['*', '{']) => Claim::Converted,
                 Some(_) => Claim::Around,
             },
+            (_, Wire::Different(wires)) if wires.iter().all(is_inside) => Claim::Around,
             (_, Wire::Different(wires)) if wires.iter().any(covers) => Claim::Converted,
             (_, Wire::Different(_)) => continue,
         };

@@ -43,16 +43,15 @@ fn a_value_that_cannot_be_restored_is_named_and_fails_the_run() {
 }
 
 #[test]
-fn a_secret_that_the_first_write_may_erase_is_noted_and_fails_nothing() {
+fn a_first_write_that_may_erase_a_secret_is_not_sent() {
     let shop = Shop::start(|call| call.usual());
     shop.project.edit_document(|document| {
         document["components"]["schemas"]["Settings"]["properties"]["password"] =
             json!({"type": "string", "writeOnly": true});
     });
-    let report = shop.project.json("settings", 0);
-    let notes = report["resources"]["shop_settings"]["notes"].to_string();
+    let report = shop.project.json("settings", 1).to_string();
     assert!(
-        notes.contains("may have erased a secret: `password`"),
+        report.contains("it may erase a secret: `password`"),
         "{report}"
     );
 }

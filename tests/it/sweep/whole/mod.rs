@@ -4,7 +4,7 @@
 //! A seed gives one [`Episode`] of a `subject`. Those of a `widget` use the draws of the main sweep, and those of a `team` a parent with
 //! elements and members. A `relay` has expressions and secrets, as an object, a singleton, an element or a parent of objects.
 //! `terraform` runs them on the `simulated` core, and a few also on the `real` binary.
-//! A warning excuses a value only if it names the attribute. `EPISODE=Ignored` draws only that kind.
+//! No warning excuses a lost value. `EPISODE=Ignored` draws only that kind.
 
 pub(super) mod pump;
 mod real;
@@ -87,6 +87,11 @@ fn an_apply_keeps_its_promise() {
 #[test]
 fn the_known_failures_still_fail() {
     WIDGETS_AND_TEAMS.require_known_failures();
+}
+
+#[test]
+fn a_change_of_others_stays_although_the_server_keeps_its_version() {
+    WIDGETS_AND_TEAMS.require_passes(&[314_243_484, 314_243_554, 314_244_289]);
 }
 
 #[test]

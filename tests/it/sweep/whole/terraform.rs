@@ -4,6 +4,7 @@ use super::real::Real;
 use super::simulated::Simulated;
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
+use crate::sweep::judge::{is_stop_for_change, is_stop_for_secret};
 use crate::sweep::transcript::Transcript;
 use crate::sweep::values::{SECRET, WRITE_ONLY};
 use serde_json::Value as Json;
@@ -75,6 +76,14 @@ impl Outcome {
 
     pub fn text(&self) -> String {
         String::from_iter(self.messages.iter().map(|one| format!("  {one}\n")))
+    }
+
+    pub fn has_stopped_for_secret(&self) -> bool {
+        is_stop_for_secret(&self.text())
+    }
+
+    pub fn has_stopped_for_change(&self) -> bool {
+        is_stop_for_change(&self.text())
     }
 
     pub fn succeeded(self) -> Result<Self, Fault> {

@@ -134,6 +134,12 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.is(model::Fact::AcceptsSimilar) {
         chain = chain.method("accepts_similar", []);
     }
+    if attribute.is(model::Fact::KeptByOmission) {
+        chain = chain.method("kept_by_omission", []);
+    }
+    if attribute.is(model::Fact::KeptByMask) {
+        chain = chain.method("kept_by_mask", []);
+    }
     if attribute.is(model::Fact::SurvivesRenames) {
         chain = chain.method("survives_renames", []);
     }

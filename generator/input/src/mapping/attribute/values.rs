@@ -1,5 +1,6 @@
-//! Parses two keys of an attribute in the mapping: `own` and `version`.
+//! Parses the keys `own`, `version` and `kept_by` of an attribute in the mapping.
 
+use super::AttributeMapping;
 use crate::mapping::read::Reader;
 use crate::source::{Position, Tree};
 
@@ -19,5 +20,13 @@ impl Reader<'_> {
                 None
             }
         }
+    }
+}
+
+impl AttributeMapping {
+    /// `kept_by`: how a request that replaces the attribute keeps the secrets in it, `omission` or `mask`.
+    pub fn kept_by(&self) -> Option<&str> {
+        let (_, value) = self.written.iter().find(|(key, _)| **key == *"kept_by")?;
+        value.as_str()
     }
 }

@@ -339,6 +339,12 @@ resources:
       rules: {order: {key: name}}
       labels: {own: listed}
 ---
+# An update may omit a secret, because the server then keeps it.
+resources:
+  widget:
+    attributes:
+      note: {sensitive: true, kept_by: omission}
+---
 # Other types in the schema.
 resources:
   widget:

@@ -178,7 +178,7 @@ blocks! {
         "empty_lists": Flag => "A response that lacks its list means an empty list only if it reports success or counts no results. On by default, except before version 7 under a lock of 0.1.7.";
         "duplicates": Flag => "A create is not repeated after a 503 if the API shows an object with its values. On from version 6.";
         "renewed_secrets": Flag => "The state takes a new secret that an update returns. Otherwise it keeps the old one, and the apply warns. On from version 6.";
-        "unmanaged_values": Flag => "After a rejection, a request omits a value that Terraform does not manage only with evidence that this erases nothing. On from version 7.";
+        "unmanaged_values": Flag => "A request omits an unmanaged property that a rejection names only with evidence that this erases nothing. On from version 7.";
         "existing_objects": Flag => "A create fails if it returns an old object, or one that another resource has just created. On from version 7.";
         "existing_on_200": Flag => "A create fails if it returns 200. On with `existing_objects` if the document describes a 200 for an existing object beside a 201.";
         "absence": Flag => "Neither an HTML page nor a response with an unknown flag or word in place of its list shows that an object is gone. On from version 7.";

@@ -25,7 +25,6 @@ use tfsdk_rest::observe::Adaptation;
 
 /// The adaptations to a server that needs more than the changed arguments in an update.
 pub(super) const OF_PARTIAL_BODY: &[Adaptation] = &[
-    Adaptation::AllArguments,
     Adaptation::AddDemanded,
     Adaptation::ResendIgnored,
     Adaptation::RestoreReset,

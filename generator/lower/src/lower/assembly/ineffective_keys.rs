@@ -438,7 +438,7 @@ fn normalize_attributes(attributes: &mut AttributeMap) {
 
 /// Keeps the reasons that the generated code depends on.
 fn keep_facts(reasons: &mut Vec<Reason>) {
-    const FACTS: [Fact; 15] = [
+    const FACTS: [Fact; 17] = [
         Fact::ExactWrites,
         Fact::Switch,
         Fact::Expression,
@@ -451,6 +451,8 @@ fn keep_facts(reasons: &mut Vec<Reason>) {
         Fact::KeepsImported,
         Fact::StrictlyEqual,
         Fact::AcceptsSimilar,
+        Fact::KeptByOmission,
+        Fact::KeptByMask,
         Fact::ReadAs,
         Fact::SentAs,
         Fact::RefreshesFromList,

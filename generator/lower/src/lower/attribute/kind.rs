@@ -35,6 +35,26 @@ impl WhyJson {
     }
 }
 
+/// An update that takes any member, as a map does, takes those that the create names. It would empty the object otherwise.
+fn with_open_update(shapes: &Shapes) -> Shapes {
+    let is_open = shapes
+        .update
+        .as_ref()
+        .is_some_and(|update| match &update.shape {
+            Shape::Object(object) => {
+                object.properties.is_empty()
+                    && object.choice.is_none()
+                    && object.additional != Additional::Forbidden
+            }
+            _ => false,
+        });
+    let mut shapes = shapes.clone();
+    if is_open && shapes.create.is_some() {
+        shapes.update = shapes.create.clone();
+    }
+    shapes
+}
+
 /// The type of a value, and the cause if it is a JSON string. `name` is empty for an element of a list or map.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Option<WhyJson>) {
     let Some(schema) = shapes.first() else {
@@ -104,7 +124,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Op
                 _ => untyped("the object has no named properties"),
             }
         }
-        Shape::Object(_) => object(api, shapes, scope, name, schema),
+        Shape::Object(_) => object(api, &with_open_update(shapes), scope, name, schema),
     }
 }
 

@@ -170,6 +170,15 @@ fn change(
     if entry.accepts_similar() {
         equality::accept_similar(attribute);
     }
+    if let Some(way) = entry.kept_by() {
+        let fact = match way {
+            "mask" => {
+                Fact::KeptByMask.because("the server keeps the secret when it gets the mask back")
+            }
+            _ => Fact::KeptByOmission.because("the server keeps a secret that a request omits"),
+        };
+        attribute.reasons.push(fact);
+    }
     match &entry.order {
         // A map has no order to begin with.
         Some(Order::Ignored) if matches!(attribute.kind, Kind::Map(_)) => {}

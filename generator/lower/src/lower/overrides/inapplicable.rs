@@ -122,6 +122,7 @@ fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
         ("write_only", entry.write_only.is_some()),
         ("version", entry.version.is_some()),
         ("own", entry.own_listed),
+        ("kept_by", entry.kept_by().is_some()),
         ("block", entry.block.is_some()),
         ("read", entry.returned.is_some()),
         ("clear", entry.clear.is_some()),

@@ -222,7 +222,8 @@ impl Search<'_> {
                 self.properties(members, &path, &property, true);
             } else if is_replaced {
                 // Without its computed members, an object would be sent back in part.
-                let is_refused = is_closed || !inner.is_empty();
+                let is_refused =
+                    is_closed || !inner.is_empty() || self.is_only_in_responses(place, &property);
                 self.unoffered(&name, property, is_refused, 0);
             }
         }
@@ -270,11 +271,28 @@ impl Search<'_> {
         if name == "*" || place.pointer.contains('`') {
             return;
         }
-        if !(place.is_read_only() || is_refused && !place.request.exists()) {
+        let is_untaken = is_refused && !place.request.exists();
+        if !(place.is_read_only() || is_untaken || self.is_incomplete(&place)) {
             self.inside_unoffered(place, depth);
         } else if !may_be_needed(name) {
             self.read_only.push(place.pointer);
         }
+    }
+
+    /// Whether the request lists the properties of `object`, and `property` is none of them.
+    fn is_only_in_responses(&self, object: &Place, property: &Place) -> bool {
+        let is_open = |schema: &Rc<Schema>| matches!(&schema.shape, Shape::Object(own) if matches!(own.additional, Additional::Any | Additional::Schema(_)));
+        !object.request.names(self.api).is_empty()
+            && !object.request.schemas.iter().any(is_open)
+            && !property.request.exists()
+    }
+
+    /// Whether requests require a property of the value, or of its elements, that the documented read lacks.
+    fn is_incomplete(&self, place: &Place) -> bool {
+        let Place { read, request, .. } = place.clone().inside(self.api);
+        let shown = read.names(self.api);
+        !shown.is_empty()
+            && request.requires_other(self.api, |name| shown.iter().any(|own| own == name))
     }
 
     fn inside_unoffered(&mut self, place: Place, depth: usize) {

@@ -15,6 +15,8 @@ const FLAGS: &[Fact] = &[
     Fact::ElementKey,
     Fact::StrictlyEqual,
     Fact::AcceptsSimilar,
+    Fact::KeptByOmission,
+    Fact::KeptByMask,
     Fact::SurvivesRenames,
     Fact::KeepsImported,
     Fact::MaybeReturned,

@@ -12,6 +12,7 @@
 //! | Is a default only a sample? | `samples` |
 //! | Is each argument read back as it was sent? | `reads`, `envelopes` |
 //! | Can the update change what it is sent for? | `updates` |
+//! | Will an update stop because it may erase a secret? | `omitted_secrets` |
 //! | Is an object replaced although the API can update it? | `replacements`, `setters`, `element_requests` |
 //! | When is the object ready, and when is it gone? | `waits`, `states` |
 //! | Does each line of the mapping do what it promises? | `effects`, `further_requests` |
@@ -28,6 +29,7 @@ mod examples;
 mod further_requests;
 mod inputs;
 mod keys;
+mod omitted_secrets;
 mod reads;
 mod replacements;
 mod samples;
@@ -56,6 +58,7 @@ const ADVISORY: &[Check] = &[
     scopes::check,
     states::check,
     updates::check,
+    omitted_secrets::check,
     credentials::check,
     samples::check,
     examples::check,

@@ -30,9 +30,9 @@ pub(super) use empty::{is_flag_cleared_only_by_null, tries_empty};
 
 use super::memory::{Fact, Memory, top_level_key};
 use super::visit::{Traversal, descend_if};
-use crate::declaration::{Attribute, Presence};
+use crate::declaration::Attribute;
 use crate::value::{is_zero_for, member, put};
-use crate::wire::request::{Content, explicit_null};
+use crate::wire::request::explicit_null;
 use std::borrow::Cow;
 use tfsdk::Value;
 
@@ -106,17 +106,4 @@ pub(crate) fn null_members(
 fn clears_nothing(attribute: &Attribute, sent: &Value) -> bool {
     let is_unreturned_map = !attribute.returned && sent.as_map().is_some();
     sent.is_null() || sent.as_str() == Some("{}") || is_unreturned_map
-}
-
-/// The top-level attributes with a zero value that nobody configured. Some servers return such a value and then reject it.
-pub(crate) fn echoed_zeros(attributes: &[Attribute], content: Content<'_>) -> Vec<&'static str> {
-    let echoed = attributes.iter().filter(|attribute| {
-        let [config, plan, prior] = [content.config, content.plan, content.prior]
-            .map(|object| member(object, attribute.name));
-        let is_servers_choice = attribute.presence == Presence::OptionalComputed
-            && attribute.default.is_none()
-            && config.is_null();
-        is_servers_choice && plan == prior && is_zero_for(attribute, plan)
-    });
-    echoed.map(|attribute| attribute.name).collect()
 }

@@ -32,6 +32,9 @@ pub(crate) fn is_unread(attribute: &Attribute, stored: &Value, secret: &Value) -
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
     let traversal = Traversal::new(attributes, [&Value::Null, config]);
     traversal.visit(object, |place, value, [_, config]| {
+        if place.attribute.is_kept_by_mask() {
+            return Then::Skip;
+        }
         // In a set or a reordered list, the configured counterpart is only a guess, so its null proves nothing.
         let is_unconfigured = config.is_null() && !place.is_guessed;
         let is_secret = place.is_sensitive || may_be_secret(place.attribute);

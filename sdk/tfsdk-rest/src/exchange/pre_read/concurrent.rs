@@ -10,16 +10,12 @@ use tfsdk::Value;
 pub(crate) struct ConcurrentChanges {
     /// The prior state of an update; null in any other RPC.
     prior: Value,
+    /// The configuration and the plan of an update that a plan has shown.
+    planned: Option<[Value; 2]>,
     /// Whether that state is an object which a create has found, so that no plan has shown it.
     is_adoption: bool,
     /// Whether a read before the first write has been compared with it.
     is_checked: bool,
-    /// Whether the server rejects the update unless the object is as in that state.
-    is_guarded: bool,
-    /// Whether the read has failed before a request that replaces more than the plan changes.
-    is_unread: bool,
-    /// Whether a body was built from a read that is older than the prior state.
-    is_outdated: bool,
     /// The attributes that were read only just before their own requests, as those under `members` are.
     late_reads: BTreeMap<&'static str, Value>,
     /// Whether the object after the writes has been compared with that before them.
@@ -41,6 +37,20 @@ impl ConcurrentChanges {
         self.prior = prior;
     }
 
+    pub(crate) fn set_planned(&mut self, config: &Value, plan: &Value) {
+        self.planned = Some([config.clone(), plan.clone()]);
+    }
+
+    pub(crate) fn planned(&self) -> Option<&[Value; 2]> {
+        self.planned.as_ref()
+    }
+
+    /// Forgets the changes that a read has shown, so that the next one is compared.
+    pub(crate) fn start_over(&mut self) {
+        (self.is_checked, self.unconfigured, self.state) = (false, None, Value::Null);
+        self.contested.clear();
+    }
+
     pub(crate) fn take_unchecked_prior(&mut self) -> Option<Value> {
         let was_checked = std::mem::replace(&mut self.is_checked, true);
         (!was_checked && !self.prior.is_null()).then(|| self.prior.clone())
@@ -56,30 +66,6 @@ impl ConcurrentChanges {
 
     pub(crate) fn is_adoption(&self) -> bool {
         self.is_adoption
-    }
-
-    pub(crate) fn mark_guarded(&mut self) {
-        self.is_guarded = true;
-    }
-
-    pub(crate) fn is_guarded(&self) -> bool {
-        self.is_guarded
-    }
-
-    pub(crate) fn mark_unread(&mut self) {
-        self.is_unread = true;
-    }
-
-    pub(crate) fn is_unread(&self) -> bool {
-        self.is_unread
-    }
-
-    pub(crate) fn mark_outdated(&mut self) {
-        self.is_outdated = true;
-    }
-
-    pub(crate) fn is_outdated(&self) -> bool {
-        self.is_outdated
     }
 
     pub(crate) fn mark_reported(&mut self) {

@@ -1,27 +1,24 @@
 //! What the read before a write has found that is not Terraform's. All attempts, follow-up requests and repairs of one
 //! RPC add to it and build on it, so the exchange holds it.
 //!
-//! [`PreRead`] has the values that requests send back, `omitted_secrets` the secrets that they cannot send back, and
+//! [`PreRead`] has the values that requests send back, and
 //! `concurrent` the changes that someone else has made since the plan. `baseline` has the object itself, and
 //! `sent_back` what the gate has made of it. `omission` decides what a request may leave out after a rejection.
 
 mod baseline;
 mod concurrent;
 mod omission;
-mod omitted_secrets;
 mod sent_back;
 
 pub(crate) use baseline::Baseline;
 pub(super) use concurrent::ConcurrentChanges;
 pub(crate) use omission::{Guarded, Omission};
-pub(super) use omitted_secrets::OmittedSecrets;
 
 use super::Exchange;
 use crate::failure::Rejection;
 use crate::wire::request::Order;
 use crate::wire::request::kept::{Kept, Reason};
 use sent_back::SentBack;
-use std::collections::BTreeSet;
 use std::sync::{Arc, MutexGuard};
 use tfsdk::value::json::Json;
 
@@ -40,13 +37,13 @@ pub(crate) struct PreRead {
     latest: Option<Arc<Baseline>>,
     /// The unmanaged properties that a write sends back, so that they are not erased.
     kept: Vec<Kept>,
-    /// The unmanaged properties that are not sent back: the provider cannot send them, or the server rejects them.
+    /// The unmanaged properties that the server has refused to take back.
     withheld: Vec<Kept>,
-    /// The pointers of the properties that a rejection has named.
-    rejected: BTreeSet<String>,
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
     pub sent_back: SentBack,
+    /// Whether the last read lacked edits of this run, which were then applied to it.
+    pub has_caught_up: bool,
     was_tried: bool,
     is_read_since_write: bool,
     is_current: bool,
@@ -69,6 +66,11 @@ impl PreRead {
     /// Makes the next write read the object again.
     pub(crate) fn expire(&mut self) {
         self.is_current = false;
+    }
+
+    /// Makes the next write begin as if nothing had been read.
+    pub(crate) fn start_over(&mut self) {
+        (self.is_current, self.was_tried, self.latest) = (false, false, None);
     }
 
     /// Begins a new read. Only the properties that the server has demanded stay kept.
@@ -119,16 +121,10 @@ impl PreRead {
         self.kept.extend(properties);
     }
 
-    /// Stops sending `property` back, without a later check for its loss.
-    pub(crate) fn forget(&mut self, property: &Kept) {
-        self.kept.retain(|other| other != property);
-    }
-
-    /// Forgets all but the computed attributes, because a form body has only what the document describes.
-    pub(crate) fn keep_only_computed(&mut self) {
+    /// Stops sending back the properties at these pointers.
+    pub(crate) fn forget(&mut self, pointers: &[String]) {
         self.kept
-            .retain(|property| property.reason == Reason::Computed);
-        self.withheld.clear();
+            .retain(|property| !pointers.contains(&property.pointer));
     }
 
     /// Whether a request has had the property at `pointer` because the server demanded it.
@@ -138,22 +134,15 @@ impl PreRead {
     }
 
     pub(crate) fn is_withheld(&self, property: &Kept) -> bool {
-        self.withheld.contains(property)
-    }
-
-    pub(crate) fn withhold(&mut self, properties: impl IntoIterator<Item = Kept>) {
-        self.withheld.extend(properties);
+        self.withheld
+            .iter()
+            .any(|other| other.pointer == property.pointer)
     }
 
     /// Withholds the kept properties whose name or value is in the rejection. Returns whether there were any.
     pub(crate) fn withhold_mentioned(&mut self, omission: Omission<'_>) -> bool {
         let rejection = omission.rejection;
-        // An object may be invalid without the mask that was cut out of it.
-        let missed = self
-            .withheld
-            .iter()
-            .filter(|part| part.is_masked() && rejection.mentions(&part.name()));
-        let missed = Vec::from_iter(missed.map(|part| part.pointer.clone()));
+
         let is_mentioned = |property: &Kept| {
             // A complaint about one element is no reason to drop them all.
             if property
@@ -163,51 +152,20 @@ impl PreRead {
             {
                 return false;
             }
-            let inside = format!("{}/", property.pointer);
+
             property.names().iter().any(|name| rejection.mentions(name))
-                || missed.iter().any(|pointer| pointer.starts_with(&inside))
                 || mentions_value(rejection, property)
         };
         let (mentioned, others): (Vec<_>, _) = std::mem::take(&mut self.kept)
             .into_iter()
             .partition(|property| is_mentioned(property) && omission.allows(property));
         self.kept = others;
-        let pointers = mentioned.iter().map(|property| property.pointer.clone());
-        self.rejected.extend(pointers);
+
         self.withheld.extend_from_slice(&mentioned);
         self.sent_back.refuse_mentioned(omission) || !mentioned.is_empty()
     }
 
-    /// Withholds all kept properties that `omission` allows, but sets of members only as a last resort, and lists of
-    /// objects never. Returns whether there were any.
-    pub(crate) fn withhold_all(&mut self, omission: Omission<'_>) -> bool {
-        self.withhold_in_order(omission, SentBack::refuse_all)
-    }
-
-    /// Like `withhold_all`, but the values of arguments stay in the server's form, because a conversion may round them.
-    pub(crate) fn withhold_unmanaged(&mut self, omission: Omission<'_>) -> bool {
-        self.withhold_in_order(omission, SentBack::refuse_restored)
-    }
-
-    fn withhold_in_order(
-        &mut self,
-        omission: Omission<'_>,
-        refuse_sent_back: fn(&mut SentBack, Omission<'_>) -> bool,
-    ) -> bool {
-        let is_no_collection = |reason| !matches!(reason, Reason::Members | Reason::Elements);
-        self.withhold_if(omission, is_no_collection)
-            || refuse_sent_back(&mut self.sent_back, omission)
-            || self.withhold_if(omission, |reason| reason == Reason::Members)
-    }
-
-    fn withhold_if(&mut self, omission: Omission<'_>, applies: fn(Reason) -> bool) -> bool {
-        let count = self.kept.len();
-        let is_dropped = |one: &mut Kept| applies(one.reason) && omission.allows(one);
-        self.withheld.extend(self.kept.extract_if(.., is_dropped));
-        self.kept.len() < count
-    }
-
-    /// The properties that requests still have after `rejection`, and that only the safeguard keeps there.
+    /// The properties that requests still have after `rejection`.
     pub(crate) fn guarded(&self, rejection: &Rejection) -> Guarded {
         let kept = self.kept.iter();
         let mut kept = kept.filter(|property| property.reason != Reason::Elements);
@@ -216,15 +174,6 @@ impl PreRead {
         let mut guarded = Guarded::named(names.collect(), rejection);
         guarded.is_mentioned |= kept.any(|property| mentions_value(rejection, property));
         guarded
-    }
-
-    pub(crate) fn take_withheld(&mut self) -> Vec<Kept> {
-        std::mem::take(&mut self.withheld)
-    }
-
-    /// Whether a rejection has named the property at `pointer`.
-    pub(crate) fn was_rejected(&self, pointer: &str) -> bool {
-        self.rejected.contains(pointer)
     }
 }
 

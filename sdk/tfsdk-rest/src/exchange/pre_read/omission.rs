@@ -1,12 +1,12 @@
-//! Decides which unmanaged properties the next request may omit after a rejection. A server that replaces the object
-//! erases them, so the safeguard `unmanaged_values` asks for evidence that nothing is lost:
+//! Decides whether the next request may omit an unmanaged property that a rejection has named. A server that replaces the
+//! object erases it, so that needs evidence that nothing is lost:
 //!
 //! | Evidence | Example |
 //! | --- | --- |
 //! | The server says that no request can set it | 400 "`rating` is read-only" |
 //! | Servers set such a property themselves | `id`, `created_at`, `revision`, `_links` |
 //! | It has no value to lose | `""`, `[]` |
-//! | The document says that the update keeps what it omits | "Omitted fields stay unchanged" |
+//! | The document or the mapping says that the update keeps what it omits | "Omitted fields stay unchanged" |
 //!
 //! "`closes` must be after `opens`" is none: the server might accept the request without `closes`, and reset it.
 
@@ -35,10 +35,14 @@ impl<'r> Omission<'r> {
     }
 
     pub(super) fn allows(self, property: &Kept) -> bool {
-        // A body without these is the planned one, which has the keys of references, and needs no unchanged value.
-        let is_addition = matches!(property.reason, Reason::Reference(_) | Reason::Demanded);
-        if is_addition || is_empty(&property.value) {
+        if property.reason == Reason::Demanded || is_empty(&property.value) {
             return true;
+        }
+        if let Reason::Reference(_) = property.reason {
+            return property
+                .names()
+                .iter()
+                .any(|name| self.rejection.mentions(name) && self.allows_nested(name));
         }
         // The `id` of a nested object may be a reference, or identify an element.
         match property.is_inside_property() {

@@ -14,8 +14,6 @@ pub(crate) struct SentBack {
     pub unconverted: BTreeSet<String>,
     /// Those that every further body converts.
     pub must_convert: BTreeSet<String>,
-    /// The plain attributes that went back with stars, which could be masks.
-    pub starred: BTreeSet<String>,
     /// The names and values of the unconfigured secrets that the main body has as they were read.
     pub secrets: BTreeSet<(String, String)>,
     /// Whether a body has replaced the whole object.
@@ -37,25 +35,11 @@ impl SentBack {
             .collect()
     }
 
-    /// Stops restoring the properties that the rejection names. Returns whether there were any.
+    /// Stops restoring the properties that the rejection names. Returns whether there were any. Converting a whole value
+    /// loses more than leaving out one hidden property, so it comes second. It needs no evidence, because the mapping's `to`
+    /// states it.
     pub(crate) fn refuse_mentioned(&mut self, omission: Omission<'_>) -> bool {
-        self.refuse(omission, |name| {
-            !name.is_empty() && omission.rejection.mentions(name)
-        })
-    }
-
-    pub(crate) fn refuse_all(&mut self, omission: Omission<'_>) -> bool {
-        self.refuse(omission, |_| true)
-    }
-
-    pub(crate) fn refuse_restored(&mut self, omission: Omission<'_>) -> bool {
-        let is_allowed = |name: &str| omission.allows_nested(name);
-        add_matching(&mut self.refused, &self.restored, &is_allowed)
-    }
-
-    /// Converting a whole value loses more than leaving out one hidden property, so it comes second. It needs no
-    /// evidence, because the mapping's `to` states it.
-    fn refuse(&mut self, omission: Omission<'_>, applies: impl Fn(&str) -> bool) -> bool {
+        let applies = |name: &str| !name.is_empty() && omission.rejection.mentions(name);
         let is_omitted = |name: &str| applies(name) && omission.allows_nested(name);
         add_matching(&mut self.refused, &self.restored, &is_omitted)
             || add_matching(&mut self.must_convert, &self.unconverted, &applies)

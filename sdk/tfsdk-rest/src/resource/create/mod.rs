@@ -21,7 +21,6 @@
 //! | Does the object exist already? | `conflict` |
 //! | How is an existing object taken over? | `adopt` |
 //! | What does the first write of a singleton need from a read? | `singleton` |
-//! | Which secrets may that write have erased? | `unread_secrets` |
 //! | When is the request sent again? | `send` |
 //! | Which objects may a create that failed with a timeout or a 5xx have left? | `orphans` |
 //! | What do the steps after the request share? | `creation` |
@@ -55,7 +54,6 @@ pub(crate) mod response;
 mod send;
 mod signs;
 pub(crate) mod singleton;
-mod unread_secrets;
 
 use super::concurrency::lock;
 use super::side_effects::erased;
@@ -128,7 +126,6 @@ pub(super) async fn create_object(
         return Ok(());
     };
     let write = Write::new(resource, &exchange, create, request.plan, decision);
-    unread_secrets::warn_of_unread_secrets(write, &mut response.diagnostics);
     record_accepted(write);
 
     let creation = Creation {
@@ -144,7 +141,13 @@ pub(super) async fn create_object(
         sent_at,
         accepted,
     };
-    identify_and_complete(&creation, response).await
+    let result = identify_and_complete(&creation, response).await;
+    if let Some(mut state) = response.state().cloned().filter(|state| !state.is_null()) {
+        singleton::forget_unread_settings(write, &mut state);
+        write::check::note_created(resource, &state);
+        response.created(state);
+    }
+    result
 }
 
 /// Adds the create to the ledger, the list of the writes that this RPC has applied.

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `503` with `Retry-After`, which a gateway may return after the API has created the object | Search for orphans, and send again. With the safeguard `duplicates`, fail if there are any |
 //! | `400 "team 7 not found"`, and this run has just created team 7 | Pause, and send again |
-//! | A rejection of a part that the provider has added to the body | Send again without that part |
+//! | A rejection that names a property which the provider has sent back | Send again without it |
 //! | A timeout, or another server fault | Fail, and name the orphans |
 //!
 //! An *orphan* is an object that the request has made despite its error. `before` is what was found before the create.
@@ -19,11 +19,12 @@ use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::adoption;
-use crate::resource::ownership::shared_collections;
 use crate::resource::waiting::{consistency, references};
 use crate::resource::write::Write;
+use crate::resource::write::delayed::Restarts;
 use crate::resource::write::element::{self, Intent};
-use crate::resource::write::rejection::{self, Fallbacks};
+use crate::resource::write::rejection;
+use crate::resource::write::{check, echo};
 use crate::wire::request::Decision;
 use tfsdk::Value;
 use tfsdk_conventions::Template;
@@ -68,20 +69,18 @@ async fn write_singleton(write: Write<'_>, before: &Before) -> Result<Reply, Fai
     let _turn =
         shared_object::take_turn_for_update(write.resource, write.exchange, write.arguments)
             .await?;
-    Box::pin(singleton::read_unconfigured_values(write)).await?;
-    // Many APIs fail this read until the first write. The write then has only the configured elements.
-    let decision_with_foreign_elements =
-        Box::pin(shared_collections::decision_with_foreign_elements(write))
-            .await
-            .ok()
-            .flatten();
-    Box::pin(singleton::read_version(write)).await;
-    let decision = decision_with_foreign_elements
-        .as_ref()
-        .unwrap_or(write.decision);
-    let reply = Box::pin(send_create(write.with(decision), before, &mut Vec::new())).await?;
+    let mut restarts = Restarts::of(write);
+    let reply = loop {
+        Box::pin(singleton::read_unconfigured_values(write)).await?;
+        singleton::keep_version(write);
+        match Box::pin(send_create(write, before, &mut Vec::new())).await {
+            Err(failure) if restarts.allow(&failure).await => {}
+            result => break restarts.conclude(result)?,
+        }
+    };
     if matches!(reply, Reply::Accepted(_)) {
         shared_object::record_update(write);
+        check::note_unset(write);
     }
     Ok(reply)
 }
@@ -125,7 +124,13 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
 
     let mut retries = CreateRetries::default();
     loop {
-        let reply = match element::send_or_edit_parent(attempt, Intent::Put).await {
+        let is_existing = exchange.pre_read().baseline().is_some()
+            && write.resource.declaration.binding.element.is_none();
+        let sent = match is_existing {
+            true => Box::pin(echo::send_update_once(attempt)).await,
+            false => element::send_or_edit_parent(attempt, Intent::Put).await,
+        };
+        let reply = match sent {
             Ok(reply) => reply,
             Err(failure) if failure.is_unanswered() => return Ending::InDoubt(failure),
             Err(failure) => return Ending::Plain(Err(failure)),
@@ -153,19 +158,18 @@ async fn send_attempts(write: Write<'_>, before: &Before, look_alikes: &mut Vec<
             ))),
             reply => {
                 let guarded = exchange.pre_read().guarded(&reply.rejection());
-                Ending::Plain(Ok(rejection::with_omission_advice(write, reply, &guarded)))
+                Ending::Plain(Ok(rejection::with_body_advice(write, reply, &guarded)))
             }
         };
     }
 }
 
-/// The retries so far, for each of the first three rows of the table above.
+/// The retries so far, for each of the first two rows of the table above.
 #[derive(Default)]
 struct CreateRetries<'a> {
     after_orphan_search: u32,
     /// `None` until the API first fails to see a new object that the request refers to.
     for_reference: Option<Retries<'a>>,
-    simpler_bodies: Fallbacks,
 }
 
 /// Pauses or simplifies the body if that may overcome the refusal in `reply`. Returns whether to send again.
@@ -199,5 +203,5 @@ async fn prepare_retry<'a>(
         exchange.adapt(Adaptation::DropNamedProperty);
         return true;
     }
-    rejection::simplify_body(write, (reply, rejection), &mut retries.simpler_bodies)
+    false
 }

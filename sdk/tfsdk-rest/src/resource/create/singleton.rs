@@ -1,18 +1,18 @@
 //! Prepares the first write of a singleton, an object that always exists. The write may need three things that only a
 //! read returns: the id in its path (`with_ids_from_read`), the values that the configuration does not set
-//! (`read_unconfigured_values`), and the version for optimistic locking (`read_version`).
+//! (`read_unconfigured_values`), and the version for optimistic locking (`keep_version`).
 //!
 //! ```text
 //! GET /yards/north/rule -> {"id": 7, "version": 3, "color": "red", "size": 1}
 //! PUT /yards/north/rule/7  {"version": 3, "color": "red", "size": 2}            for `size = 2`
 //! ```
 
-use super::conflict;
 use crate::declaration::{Body, IfMatch, Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::lookup::in_list::in_path;
-use crate::resource::preserve::{read_first, unmanaged};
+use crate::resource::preserve::read_first;
+use crate::resource::preserve::reads;
 use crate::resource::write::{self, Write};
 use crate::resource::{identity, read};
 use crate::value::{at, declared, places, pointer, put};
@@ -94,43 +94,58 @@ pub(super) async fn with_ids_from_read(
     Ok(Some(completed))
 }
 
-/// Reads the values that the write must preserve. Only an outage is an error.
+/// Reads the values that the write must preserve. Fails if the object may have values that the read has not shown.
 pub(super) async fn read_unconfigured_values(write: Write<'_>) -> Result<(), Failure> {
-    let Err(failure) = unmanaged::read_before_write(write).await else {
+    if write.resource.declaration.binding.element.is_some() {
         return Ok(());
-    };
-    if conflict::is_outage(
-        write.resource.declaration,
-        write.exchange,
-        write.arguments,
-        &failure,
-    )
-    .await
-    {
-        return Err(failure);
     }
-    // Many APIs fail this read until the first write, so the write is sent anyway. If the failure may hide existing
-    // values, the apply later warns that they may have been erased.
-    if may_hide_object(&failure) {
-        write.exchange.concurrent_changes().mark_unread();
+    let needs_values = read_first::replaces_values(write);
+    // The first write of an echo, or of a shared collection, is built from a read only if one has found the object.
+    let mut result = read_first::read_again(write).await;
+    let was_tried = write.exchange.pre_read().was_tried();
+    if result.is_ok() && !was_tried {
+        result = reads::read_caught_up(write).await.map(drop);
     }
-    Ok(())
+    match result {
+        Err(failure) if needs_values && !shows_absence(&failure) => Err(failure.for_maintainer(
+            "if the read fails in this way until the first write, list that response under `gone` in the mapping.",
+        )),
+        _ => Ok(()),
+    }
 }
 
-/// Whether the object may have values although its read has failed. That is so after a 401, a 403 or a 5xx, unless the
-/// message says that the object does not exist. A 400 or `200 null` suggests that it has none.
-fn may_hide_object(failure: &Failure) -> bool {
-    matches!(failure.status(), Some(401 | 403 | 500..)) && !failure.rejection().reports_absence()
+/// Whether a failed read says that nobody has written the object yet: by its message, or by a success without an object.
+fn shows_absence(failure: &Failure) -> bool {
+    failure.rejection().reports_absence() || failure.empty_status().is_some()
+}
+
+/// Takes the unconfigured values that no refresh follows out of `state`. They were there before the create, and a later
+/// update would write them back over someone's change.
+pub(super) fn forget_unread_settings(write: Write<'_>, state: &mut Value) {
+    let Some(before) = write.exchange.pre_read().baseline() else {
+        return;
+    };
+    for attribute in write.resource.declaration.attributes {
+        let (name, planned) = (
+            attribute.name,
+            at(write.decision.content().plan, attribute.name),
+        );
+        if attribute.is_kept_unread()
+            && planned.is_unknown()
+            && at(state, name) == at(&before.value, name)
+        {
+            put(state, name, Value::Null);
+        }
+    }
 }
 
 /// Makes the write send back the object's current version, if the API requires that in the body, as `"version": 3`.
 /// The mapping declares that for the update, so it applies only to a create with the same method and path.
-pub(super) async fn read_version(write: Write<'_>) {
+pub(super) fn keep_version(write: Write<'_>) {
     let Some(update) = write.exchange.update_behind(write.operation) else {
         return;
     };
-    // An update reads the object first even without a version, to notice lost values afterwards.
-    read_first::read_baseline(write).await;
+
     let read = write.exchange.pre_read().latest();
     if let Some(IfMatch::Field(address)) = update.if_match
         && let Some(read) = read

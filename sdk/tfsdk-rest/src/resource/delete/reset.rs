@@ -60,6 +60,7 @@ pub(super) async fn reset(
     let plan = with_values(declaration, prior, values);
     // A destroy has no configuration, so the plan serves as one.
     let content = Content::update(&plan, &plan, prior);
+    exchange.concurrent_changes().check_against(prior.clone());
     // If the update needs `If-Match`, this gets an ETag for it.
     etag::renew_etag(resource, exchange, prior, content).await?;
     let decision = &decide_reset(declaration, content, values);
@@ -106,7 +107,7 @@ pub(super) async fn reset(
             diagnostics,
         );
     }
-    resent_secrets::warn_of_resent_secrets(resource, exchange, decision, diagnostics);
+    resent_secrets::warn_of_resent_secrets(resource, exchange, diagnostics);
     erased::warn_of_erased(resource, exchange, prior, decision, diagnostics).await;
     Ok(())
 }

@@ -17,6 +17,7 @@ use super::scalar_edits::intersection;
 use super::sent_edit::SentEdit;
 use super::snapshot::Snapshot;
 use crate::client::observe::Adaptation;
+use crate::client::watch;
 use crate::declaration::Attribute;
 use crate::exchange::ledger::{MemberEntry, Outcome};
 use crate::exchange::{Exchange, Omission, PreRead, Refusal, Reply, Retries};
@@ -109,36 +110,27 @@ impl<'a> MemberWrite<'a> {
         }
     }
 
-    /// The last resort after the server has rejected every body: leaves out the values that were only sent back.
-    /// Returns whether there were any, so that another attempt would differ.
-    pub(crate) fn simplify_body(&mut self, exchange: &Exchange<'_>, reply: &Reply) -> bool {
-        let is_about_body =
-            matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request());
-        if !is_about_body {
-            return false;
-        }
-        let rejection = reply.rejection();
-        let omission = Omission::after(&rejection, exchange);
-        // First the unmanaged properties, then the parts that a mapping's expressions hide from the state.
-        let has_dropped = self.unmanaged.withhold_all(omission)
-            || exchange.pre_read().sent_back.refuse_all(omission);
-        if has_dropped {
-            exchange.adapt(Adaptation::DropUnmanaged);
-        }
-        has_dropped
-    }
-
     /// Drops the property that `failure` names, or pauses for a busy parent. Returns whether to send the request again.
     async fn prepare_retry(&mut self, exchange: &Exchange<'_>, failure: &Failure) -> bool {
         let omission = Omission::after(failure.rejection(), exchange);
-        if failure.is_invalid_request() && self.unmanaged.withhold_mentioned(omission) {
+        // First the unmanaged properties, then the parts that a mapping's expressions hide from the state.
+        let mut drops_named = || {
+            self.unmanaged.withhold_mentioned(omission)
+                || exchange.pre_read().sent_back.refuse_mentioned(omission)
+        };
+        if failure.is_invalid_request() && drops_named() {
             exchange.adapt(Adaptation::DropNamedProperty);
             return true;
         }
         let is_object = matches!(self.change, Change::Object { .. });
         // A pause does not help if the element exists already, or if other objects depend on it.
         let is_busy = failure.may_be_busy() && !failure.is_in_use() && self.added_by.is_none();
-        is_object && is_busy && exchange.client.may_retry() && self.pauses.pause().await
+        let has_paused =
+            is_object && is_busy && exchange.client.may_retry() && self.pauses.pause().await;
+        if has_paused {
+            watch::before_repeat(false).await;
+        }
+        has_paused
     }
 
     /// Adds the attempt to the ledger.
@@ -238,8 +230,7 @@ async fn send_member(write: Write<'_>, target: &MemberWrite<'_>) -> Result<Reply
         &arguments,
         &decision,
     );
-    let echoed_object = None;
-    current::send_with_current(request, echoed_object).await
+    current::send_with_current(request).await
 }
 
 /// Who has added the element; `None` unless the request is an addition, and the element exists. With

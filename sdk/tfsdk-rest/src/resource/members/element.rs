@@ -16,6 +16,7 @@
 //! PATCH /clusters/7/pools/web    {"paused": true}
 //! ```
 
+use super::list::List;
 use super::new_state::fill_unknown_inside;
 use super::plan::forget_computed;
 use super::races;
@@ -24,15 +25,23 @@ use super::sent_edit::SentEdit;
 use super::session::{ElementFailure, Session};
 use super::slots::Need;
 use super::snapshot::Snapshot;
+use crate::client::watch::{Event, Watched};
 use crate::convergence::Theirs;
+use crate::declaration::Attribute;
 use crate::declaration::Sent;
 use crate::exchange::Accepted;
 use crate::failure::Failure;
+use crate::resource::preserve::reads::{read_object, unread};
 use crate::resource::state::settle;
+use crate::resource::write::Write;
+use crate::resource::write::check::changed_outside;
+use crate::value::{changed, decode_quietly};
 use crate::value::{collection, member, pointer, put};
 use crate::wire::request::Content;
+use crate::wire::request::{View, kept};
 use crate::wire::response;
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 impl Session<'_> {
     /// Sends requests until the element needs nothing. After a failure, it can go on from there.
@@ -154,7 +163,40 @@ impl Session<'_> {
             list.updated_members(decided, &state),
             decided,
         );
-        let accepted = self.send(slot, request, &mut bodies, edit).await?;
+        let parent = self.parent;
+        let write = Write::new(
+            parent.resource,
+            parent.exchange,
+            request.operation,
+            parent.object,
+            parent.decision,
+        );
+        self.check_secrets(write, &bodies, &stored)?;
+        let is_whole = View::of(&request.style()) == View::Whole;
+        let mut sending = Watched::new(self.send(slot, request, &mut bodies, edit));
+        let accepted = loop {
+            match sending.next().await {
+                Event::Finished(sent) => break sent?,
+                Event::Repeating { is_doubtful } if is_whole => {
+                    Box::pin(require_unchanged(
+                        write,
+                        list,
+                        [&stored.value, decided],
+                        &stored.json,
+                    ))
+                    .await
+                    .map_err(|failure| {
+                        if is_doubtful {
+                            failure.after_doubtful_attempt()
+                        } else {
+                            failure
+                        }
+                    })?;
+                }
+                Event::Repeating { .. } => {}
+            }
+        };
+        drop(sending);
         // In a shared list, the update may have overwritten someone else's element, which gets a warning.
         self.note_takeover(slot);
         self.confirm(slot, accepted).await?;
@@ -165,8 +207,7 @@ impl Session<'_> {
         let planned_body = &bodies.ways[0];
         self.note_reset_secrets(slot, planned_body, &stored.value)
             .await?;
-        self.note_erased(slot, &bodies.unmanaged.take_withheld())
-            .await?;
+
         Ok(Need::Nothing)
     }
 
@@ -208,5 +249,40 @@ impl Session<'_> {
         self.slots[slot].state = Value::Null;
         self.stored_count = self.stored_count.saturating_sub(1);
         Ok(Need::Nothing)
+    }
+}
+
+/// Fails if someone has changed the element while its update waited for a retry. `values` has it as it was read and as it
+/// is planned, which an earlier attempt may have achieved.
+async fn require_unchanged(
+    write: Write<'_>,
+    list: &List,
+    values: [&Value; 2],
+    json: &Json,
+) -> Result<(), Failure> {
+    let read = read_object(write.resource, write.exchange, write.arguments)
+        .await
+        .map_err(unread)?;
+    let all = read.as_ref().and_then(|read| {
+        read.json()
+            .pointer(&pointer::of_attribute(list.attribute))?
+            .as_array()
+    });
+    let is_unchanged = |current: &Json| {
+        let stored = decode_quietly(list.element, current);
+        let is_expected = |one: &Attribute| {
+            values
+                .iter()
+                .any(|value| !changed(one, member(value, one.name), member(&stored, one.name)))
+        };
+        let mut arguments = list.members().iter().filter(|one| one.is_argument());
+        let [before, now] =
+            [json, current].map(|json| kept::of(list.members(), Content::unchanged(&stored), json));
+        arguments.all(is_expected) && before == now
+    };
+    // The main read lacks a list that has a request of its own.
+    match all.is_none_or(|all| all.iter().any(is_unchanged)) {
+        true => Ok(()),
+        false => Err(changed_outside(write, [list.attribute.name])),
     }
 }

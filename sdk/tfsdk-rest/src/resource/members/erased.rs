@@ -1,19 +1,79 @@
-//! Reads an element after its update, and records what that update has erased. `side_effects` warns of it.
+//! Checks the update of an element for the secrets that it may erase: before the request, and after a partial one that has
+//! turned out to reset what it omits.
 //!
-//! | The update has omitted | The read shows | Recorded |
+//! | The read has | The update | Result |
 //! | --- | --- | --- |
-//! | The unchanged secret `token`, and `note` | An empty `note`, and no `token` | `pools.token` may be erased |
-//! | A masked `key`, for which there is no attribute | No `key` | `pools/*/key` is erased |
+//! | `"key": "****"` | A `PUT` without `key` | It is not sent |
+//! | `"note": "a"`, and no `token` | A `PATCH` without both, which empties `note` | The apply fails, and names `pools.token` |
 
+use super::requests::Bodies;
 use super::session::Session;
+use super::snapshot::{Snapshot, StoredElement};
 use crate::failure::Failure;
-use crate::value::{at, is_empty, member, pointer};
+use crate::resource::write::Write;
+use crate::resource::write::check::{History, require_none};
+use crate::value::{at, is_empty, member};
 use crate::wire::request::Element;
-use crate::wire::request::kept::Kept;
+use crate::wire::request::losses::{Loss, Origin, Replacement};
+use crate::wire::request::{MaskFilter, Others, View, object_body};
 use tfsdk::Value;
 
 impl Session<'_> {
-    /// Records, for a warning, the secrets that a partial update has probably erased. No read shows a secret, so the evidence
+    /// Fails if the first of `bodies` may erase a secret of the element that was read as `stored`.
+    pub(super) fn check_secrets(
+        &self,
+        write: Write<'_>,
+        bodies: &Bodies,
+        stored: &StoredElement,
+    ) -> Result<(), Failure> {
+        let (list, element) = (self.list, &bodies.ways[0]);
+        let (style, decision) = (&element.style, &element.decision);
+        let others = Others {
+            kept: bodies.unmanaged.kept(),
+            ..Others::default()
+        };
+        let mut body = object_body(style, decision, others)?;
+        MaskFilter::new(decision, &[&stored.json], |_| false).apply(&mut body);
+        let history = History::of(write);
+        let name = list.attribute.name;
+        let is_own =
+            history.prior.is_null() || Snapshot::of(list, &history.prior).has(list, &stored.value);
+        let is_new = self
+            .added
+            .iter()
+            .any(|slot| list.have_similar_keys(&self.slots[*slot].state, &stored.value));
+        let unset = history
+            .unset
+            .iter()
+            .filter_map(|address| address.strip_prefix(name)?.strip_prefix('.'));
+        let replacement = Replacement {
+            prior: decision.content().prior,
+            view: View::of(style),
+            origin: match (is_new, is_own) {
+                (true, _) => Origin::Terraform,
+                (_, true) => history.origin,
+                _ => Origin::Imported,
+            },
+            unset: &unset.map(str::to_owned).collect(),
+            versions: &[],
+            ..history.replacement(write.with(decision), [&stored.json, &body])
+        };
+        let losses = replacement.losses().into_iter().map(|loss| Loss {
+            name: format!("{name}.{}", loss.name),
+            address: format!("{name}.{}", loss.address)
+                .trim_end_matches('.')
+                .to_owned(),
+            ..loss
+        });
+        require_none(
+            write,
+            losses
+                .filter(|_| !list.attribute.is_kept_by_omission())
+                .collect(),
+        )
+    }
+
+    /// Records the secrets that a partial update has probably erased. No read shows a secret, so the evidence
     /// is another omitted member that had a value `before` and is empty now.
     pub(super) async fn note_reset_secrets(
         &mut self,
@@ -40,34 +100,9 @@ impl Session<'_> {
         for (address, _) in omitted_secrets {
             if resets_omitted && is_empty(at(&after, &address)) {
                 let address = format!("{}.{address}", list.attribute.name);
-                self.parent.exchange.omitted_secrets().add_reset(address);
+                self.parent.exchange.ledger().doubt_secret(address);
             }
         }
-        Ok(())
-    }
-
-    /// Records, for a warning, the properties that the update has erased. The `withheld` ones have no attribute and could
-    /// not be sent back, for example because the read had `****` for them.
-    pub(super) async fn note_erased(
-        &mut self,
-        slot: usize,
-        withheld: &[Kept],
-    ) -> Result<(), Failure> {
-        if withheld.is_empty() {
-            return Ok(());
-        }
-        self.await_sent_edits().await?;
-        let after = self.locate(slot).await?.unwrap_or_default().json;
-        let erased = withheld.iter().filter(|property| {
-            let is_gone = after
-                .pointer(&property.pointer)
-                .is_none_or(|value| value.is_null());
-            is_gone && !property.value.is_null()
-        });
-        // A path such as `pools/*/token`, without the pointer's leading slash.
-        let list_pointer = pointer::of_attribute(self.list.attribute);
-        let paths = erased.map(|property| format!("{}/*{}", &list_pointer[1..], property.pointer));
-        self.parent.exchange.omitted_secrets().add_paths(paths);
         Ok(())
     }
 }

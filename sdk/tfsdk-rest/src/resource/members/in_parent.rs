@@ -14,11 +14,10 @@ use super::list::{self, List};
 use super::sent_back::Versions;
 use super::snapshot::Snapshot;
 use crate::declaration::{Body, Resource};
-use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::write::Write;
 use crate::value::{decode_quietly, pointer};
-use crate::wire::request::{Decision, Masks, View, kind, unseen_secrets};
+use crate::wire::request::{Decision, Masks, View, kind};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -50,11 +49,10 @@ pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
         })
 }
 
-/// The JSON of `list` for the body of `decision`, from the parent `object` as it was just read. Records the secrets
-/// that this body may erase, for a warning. `None` if `object` lacks the list, so that there is nothing to send back.
+/// The JSON of `list` for the body of `decision`, from the parent `object` as it was just read. `None`
+/// if `object` lacks the list, so that there is nothing to send back.
 pub(crate) fn list_to_send_back(
     resource: &RestResource,
-    exchange: &Exchange<'_>,
     decision: &Decision,
     list: &List,
     object: &Json,
@@ -65,27 +63,17 @@ pub(crate) fn list_to_send_back(
     let no_decoded_read = &Value::Null;
     let masks = Masks::of(resource.declaration.attributes, content, no_decoded_read);
     let mut json = masks.strip_value(read, attribute);
-    let update = resource.declaration.binding.update.as_ref();
-    // A full body erases what it omits. So does a partial one, if the private state has noted that of this server.
-    let erases_omitted = update.is_some_and(|update| View::of(update) == View::Whole)
-        || resource.memory().blanks_omitted();
-    let had_masks = json != *read;
-    // `side_effects::masked` checks after the write whether those secrets have survived.
-    if erases_omitted && had_masks {
-        exchange.omitted_secrets().add_masked(masks, object.clone());
-    }
+
     let Json::Array(json_elements) = &mut json else {
         return Some(json);
     };
     // `wanted` is the plan together with the configuration's write-only values.
     let [config_list, wanted_list, prior_list] =
         [content.config, decision.wanted(), content.prior].map(|parent| Snapshot::of(list, parent));
-    let mut has_foreign = false;
     for element in json_elements {
         let stored = decode_quietly(list.element, element);
         let [config, wanted, prior] =
             [&config_list, &wanted_list, &prior_list].map(|version| version.find(list, &stored));
-        has_foreign |= wanted.is_none() && prior.is_none();
         // An element that is to be removed stays whole, in case its removal fails.
         let wanted = wanted.or(prior);
         let versions = Versions {
@@ -96,10 +84,6 @@ pub(crate) fn list_to_send_back(
         };
         list.put_configured(decision, list.members(), attribute.name, versions, element);
     }
-    // Terraform does not know the secrets of someone else's element, so that element goes back without them.
-    if erases_omitted && has_foreign {
-        let unseen = unseen_secrets(list.members(), read, attribute.name);
-        exchange.omitted_secrets().add_paths(unseen);
-    }
+
     Some(json)
 }

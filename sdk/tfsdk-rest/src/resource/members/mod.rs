@@ -40,11 +40,10 @@
 //! | In which order are the elements written, and what if the list is full? | `schedule`, `order` |
 //! | Which steps add, update or remove one element? | `element` |
 //! | What is the request for one element, and how is it sent? | `requests`, `send` |
-//! | What has the update of an element erased? | `erased` |
+//! | May the update of an element erase a secret? | `erased` |
 //! | Which elements does the server have, and does it show a request yet? | `snapshot`, `sent_edit`, `reads` |
 //! | Which elements go into the state afterwards? | `new_state` |
 //! | How does the list go into a full update of its parent? | `in_parent`, `sent_back` |
-//! | Which secrets of elements may an update erase? | `secrets` |
 
 pub(crate) mod adoption;
 pub(crate) mod attempt;
@@ -65,7 +64,6 @@ mod requests;
 mod scalar_edits;
 mod scalars;
 mod schedule;
-mod secrets;
 mod send;
 mod sent_back;
 mod sent_edit;
@@ -76,7 +74,6 @@ mod snapshot;
 pub(crate) use attempt::MemberWrite;
 pub(crate) use operations::{Edit, edits_members, has_members, is_object_list, scalar_operation};
 pub(crate) use pending::{PendingMembers, changed_collections, members_after_create};
-pub(crate) use secrets::secrets_left_out_of_elements;
 
 use super::RestResource;
 use crate::exchange::Exchange;

@@ -24,7 +24,7 @@ use tfsdk_conventions::placeholder::ElementEdit;
 pub(crate) struct Bodies {
     /// In the order in which they are tried. They differ in how they clear a removed value, as by null or by `""`.
     pub ways: Vec<Element>,
-    /// The element's properties without an attribute: those that are sent back, and those that are withheld.
+    /// The element's properties without an attribute, which are sent back.
     pub unmanaged: PreRead,
 }
 
@@ -148,10 +148,8 @@ impl List {
     ) -> PreRead {
         let mut unmanaged = PreRead::default();
         for property in kept::of(self.members(), content, stored) {
-            // For example, a masked value cannot be sent. It is recorded, so that its loss gets a warning.
-            if !property.can_be_sent(self.members(), content) {
-                unmanaged.withhold([property]);
-            } else if request.edit == ElementEdit::Put || property.is_inside_property() {
+            let is_replaced = request.edit == ElementEdit::Put || property.is_inside_property();
+            if is_replaced && property.can_be_sent(self.members(), content) {
                 unmanaged.keep([property]);
             }
         }

@@ -57,7 +57,7 @@ impl Session<'_> {
                 edit: &edit,
             },
         );
-        // The attempts may withhold properties without an attribute. `bodies` gets that back, for the caller's warning.
+
         target.unmanaged = std::mem::take(&mut bodies.unmanaged);
         let reply = Box::pin(attempts::send_attempts(
             write,
@@ -65,7 +65,6 @@ impl Session<'_> {
             Target::Member(&mut target),
         ))
         .await;
-        bodies.unmanaged = std::mem::take(&mut target.unmanaged);
         // Only an attempt that was or may have been applied leaves an outcome.
         let may_be_applied = target.outcome.is_some();
         if may_be_applied {

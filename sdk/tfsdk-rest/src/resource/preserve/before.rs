@@ -11,6 +11,7 @@
 
 use crate::declaration::{Attribute, Equality, Resource};
 use crate::exchange::{Exchange, Retries, further_reads};
+use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::state::settle;
 use crate::value::changes::value_changed;
@@ -28,7 +29,7 @@ pub(crate) struct Before {
     pub state: Value,
     /// The top-level arguments that a read has shown. The objects above say nothing of any other.
     pub read: BTreeSet<&'static str>,
-    /// The top-level arguments that were as in the prior state, by that read or by the `If-Match` of the update.
+    /// The top-level arguments that were as in the prior state.
     pub intact: BTreeSet<&'static str>,
 }
 
@@ -42,20 +43,13 @@ impl Before {
 pub(crate) fn before_writes(resource: &RestResource, exchange: &Exchange<'_>) -> Before {
     let declaration = resource.declaration;
     let prior = exchange.concurrent_changes().prior().clone();
-    let is_guarded = exchange.concurrent_changes().is_guarded();
     let MergedReads {
         object,
         arguments: read,
     } = merged_reads(declaration, exchange, &prior);
     let state = settle::refreshed(resource, &prior, object.clone());
     let intact = readable_arguments(declaration).filter(|argument| {
-        if read.contains(argument.name) {
-            has_same_content(argument, &state, &prior)
-        } else {
-            // The server would have refused a conditional update after any change. But its ETag or version covers only
-            // what the main read returns.
-            is_guarded && !is_from_further_read(declaration, argument)
-        }
+        read.contains(argument.name) && has_same_content(argument, &state, &prior)
     });
     Before {
         intact: intact.map(|argument| argument.name).collect(),
@@ -120,22 +114,33 @@ pub(crate) fn is_from_further_read(declaration: &'static Resource, attribute: &A
         .any(|read| further_reads::supplied(read).contains(&attribute.name))
 }
 
-/// Pauses if `read`, from which a body is to be built, predates the state. Returns whether to read again. Once the
-/// retries are used up, the read is marked as outdated, which causes a warning.
+/// Pauses if `read`, on which a write is to rely, predates the state. Returns whether to read again, and fails once the
+/// retries are used up.
 pub(crate) async fn awaits_newer_read(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
     read: &Value,
     retries: &mut Retries<'_>,
-) -> bool {
+) -> Result<bool, Failure> {
     if !predates_state(declaration, exchange, read) {
-        return false;
+        return Ok(false);
     }
-    let has_paused = retries.pause().await;
-    if !has_paused {
-        exchange.concurrent_changes().mark_outdated();
+    match retries.pause().await {
+        true => Ok(true),
+        false => Err(lagging(
+            declaration,
+            "an older revision of the object than the state has",
+        )),
     }
-    has_paused
+}
+
+/// The error for a write that was not sent, because each read has `returned` something outdated.
+pub(crate) fn lagging(declaration: &Resource, returned: &str) -> Failure {
+    Failure::new(format!(
+        "The update was not sent, because the API kept returning {returned}."
+    ))
+    .or_advise("Plan and apply again later.")
+    .suggest(declaration.type_name, Some(Observation::NewObjectNotFound))
 }
 
 pub(super) fn predates_state(

@@ -8,70 +8,90 @@
 //!
 //! Otherwise, if the server ignored that removal, the `"blue"` in its response would look like its default.
 //!
-//! A partial update with `If-Match` is *guarded*: it fails after any such change, and so needs no read.
+//! A request that replaces more than the plan changes is not sent without that read.
 
 use super::contested::{is_left_to_server, record_contested};
 use super::reads::{self, Awaited};
 use super::{before, unchanged, unmanaged};
 use crate::convergence::Theirs;
-use crate::declaration::{Body, IfMatch};
-use crate::exchange::further_reads;
+use crate::declaration::{Attribute, Body, Kind};
+use crate::exchange::{Retries, further_reads};
 use crate::failure::Failure;
 use crate::resource::state::settle;
-use crate::resource::write::Write;
-use crate::value::{at, member, put};
-use crate::wire::request::{Decision, View, kind};
+use crate::resource::write::{Write, check};
+use crate::value::{member, put};
+use crate::wire::request::{Decision, Phase, View, kind};
 use tfsdk::Value;
 
-/// Reads the object once before `write`, the first request of an update. A failed read stops only a write whose body
-/// is built from it.
+/// Reads the object once before `write`, the first request of an update. Fails if `write` replaces values, and the read fails
+/// or finds nothing.
 pub(crate) async fn read_first(write: Write<'_>) -> Result<(), Failure> {
     let exchange = write.exchange;
-    if is_guarded(write) {
-        exchange.concurrent_changes().mark_guarded();
+    // Reads may not find an object that was just created.
+    let mut retries = Retries::new(exchange, Some(exchange.patience().unwrap_or_default()));
+    loop {
+        // This reads only if the body must send unmanaged properties back. `read_baseline` reads otherwise.
+        unmanaged::read_before_write(write).await?;
+        let read = read_baseline(write).await;
+        if !replaces_values(write) {
+            return Ok(());
+        }
+        read?;
+        let (was_tried, can_read) = (
+            exchange.pre_read().was_tried(),
+            write.resource.declaration.binding.read.is_some(),
+        );
+        let is_missing = was_tried && can_read && exchange.pre_read().latest().is_none();
+        // Settings that were never written may not exist yet.
+        if !is_missing || write.decision.phase == Phase::Create {
+            return Ok(());
+        }
+        if !retries.pause().await {
+            let failure = check::unsent(write, "the read before it did not find the object");
+            return Err(failure.or_advise(
+                "If the object no longer exists, plan and apply again to recreate it.",
+            ));
+        }
+        exchange.pre_read().start_over();
     }
-    // This reads only if the body must send unmanaged properties back. `read_baseline` reads otherwise.
-    unmanaged::read_before_write(write).await?;
-    // A guarded update needs no read to notice the changes of others, but its body may still be built from one.
-    if !needs_hidden_parts(write) && is_guarded(write) {
-        return Ok(());
+}
+
+/// Like `read_first`, for a write that has waited since.
+pub(crate) async fn read_again(write: Write<'_>) -> Result<(), Failure> {
+    write.exchange.pre_read().start_over();
+    if !write.exchange.ledger().has_written() {
+        write.exchange.concurrent_changes().start_over();
     }
-    read_baseline(write).await;
-    let was_tried = exchange.pre_read().was_tried();
-    let has_failed = was_tried && exchange.pre_read().baseline().is_none();
-    // The update goes on, and `side_effects::unchecked` warns that it may have removed the elements of others.
-    if has_failed && replaces_collection(write) {
-        exchange.concurrent_changes().mark_unread();
-    }
-    Ok(())
+    read_first(write).await
 }
 
 /// Reads the object that this RPC has created, before `write` updates it. `None` if that fails.
 pub(crate) async fn read_new_object(write: Write<'_>) -> Option<Value> {
     unmanaged::read_before_write(write).await.ok()?;
-    read_baseline(write).await;
+    read_baseline(write).await.ok()?;
     let read = write.exchange.pre_read().latest()?;
     Some(read.value.clone())
 }
 
-/// Reads the object, unless that has been tried or `write` will do it. Ignores a failure.
-pub(crate) async fn read_baseline(write: Write<'_>) {
+/// Reads the object, unless that has been tried or `write` will do it.
+pub(crate) async fn read_baseline(write: Write<'_>) -> Result<(), Failure> {
     let was_tried = write.exchange.pre_read().was_tried();
     if was_tried || reads_with_each_attempt(write) {
-        return;
+        return Ok(());
     }
-    // A read that lags is repeated only if the body is built from it. A mere comparison is not worth that wait.
+    // A read that lags is repeated only if the write relies on it. A mere comparison is not worth that wait.
     // `read_fresh` retries while the revision is older than the state's. `read_caught_up` reads once, and applies the
     // edits of this run that the read lacks.
-    let found = if needs_hidden_parts(write) {
+    let found = if replaces_values(write) {
         Box::pin(reads::read_fresh(write, Awaited::Revision)).await
     } else {
         reads::read_caught_up(write).await
     };
-    if let Ok(Some(read)) = found {
+    if let Some(read) = found? {
         write.exchange.mask_secrets_of(&read.value);
         note_changes_of_others(write, &read.value);
     }
+    Ok(())
 }
 
 /// Whether the body must send back a part of a value that the mapping's `from` expression hides from the state, such as
@@ -90,22 +110,31 @@ fn reads_with_each_attempt(write: Write<'_>) -> bool {
         || unchanged::sends_shared_collection(write)
 }
 
-/// Whether `write` is a partial update with a version, in the body or as an ETag.
-fn is_guarded(write: Write<'_>) -> bool {
-    let has_version = match write.operation.if_match {
-        None => false,
-        Some(IfMatch::Field(name)) => !at(write.decision.content().prior, name).is_null(),
-        Some(_) => write.resource.private.etag().is_some(),
+/// Whether `write` overwrites more than the values that the plan changes, such as the elements that others have added.
+pub(crate) fn replaces_values(write: Write<'_>) -> bool {
+    let (declaration, operation) = (write.resource.declaration, write.operation);
+    let has_unchanged = |attribute: &&Attribute| {
+        let is_needed = !attribute.is_shown()
+            || attribute.replaces
+            || operation.always.contains(&attribute.name);
+        !is_needed && !write.decision.effect(attribute).is_change()
     };
-    has_version && View::of(write.operation) != View::Whole
+    let has_parts = |attribute: &&Attribute| match View::of(operation) {
+        View::Merge => is_list(attribute) || attribute.kind.has(is_list),
+        _ => attribute.kind.element().is_some(),
+    };
+    let replaced = write.decision.replaced_by(operation);
+    kind(operation) == Body::Echo
+        || declaration.binding.element.is_some()
+        || unmanaged::may_erase_unmanaged(write)
+        || needs_hidden_parts(write)
+        || replaced
+            .iter()
+            .any(|one| has_unchanged(&one) || has_parts(&one))
 }
 
-/// Whether `write` would remove the elements that someone has added to a collection since the plan.
-fn replaces_collection(write: Write<'_>) -> bool {
-    let replaced = write.decision.replaced_by(write.operation);
-    replaced
-        .iter()
-        .any(|attribute| attribute.kind.element().is_some())
+fn is_list(attribute: &Attribute) -> bool {
+    matches!(attribute.kind, Kind::List(_) | Kind::Set(_))
 }
 
 /// Compares `stored`, which was read for `write`, with the prior state. Only the first read of an RPC is compared.

@@ -34,6 +34,8 @@ impl ObjectRead {
     }
 }
 
+pub(crate) const WITHOUT_MEMBER: &str = "the object without an element that the plan keeps";
+
 /// What a read must show before a body is built from it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Awaited {
@@ -54,7 +56,7 @@ pub(crate) async fn read_object(
 
 /// Reads the object before `write`, and applies the edits of this run that the read lacks. The exchange records the
 /// result, and the first one becomes the baseline.
-pub(super) async fn read_caught_up(write: Write<'_>) -> Result<Option<ObjectRead>, Failure> {
+pub(crate) async fn read_caught_up(write: Write<'_>) -> Result<Option<ObjectRead>, Failure> {
     write.exchange.pre_read().mark_tried();
     let edits = shared_object::recent_edits(write);
     let result = read_with_edits(write.resource, write.exchange, write.arguments, edits);
@@ -67,7 +69,7 @@ pub(super) async fn read_caught_up(write: Write<'_>) -> Result<Option<ObjectRead
     Ok(result)
 }
 
-/// Returns the last read if the retries end before it shows what is `awaited`.
+/// Fails if the retries end before a read shows what is `awaited`.
 pub(crate) async fn read_fresh(
     write: Write<'_>,
     awaited: Awaited,
@@ -78,13 +80,17 @@ pub(crate) async fn read_fresh(
         let Some(read) = read_caught_up(write).await? else {
             return Ok(None);
         };
-        if before::awaits_newer_read(declaration, write.exchange, &read.value, &mut retries).await {
+        if before::awaits_newer_read(declaration, write.exchange, &read.value, &mut retries).await?
+        {
             continue;
         }
         let lacks_members =
             awaited == Awaited::Members && in_parent::lacks_elements(write, &read.value);
-        if !lacks_members || !retries.pause().await {
+        if !lacks_members {
             return Ok(Some(read));
+        }
+        if !retries.pause().await {
+            return Err(before::lagging(declaration, WITHOUT_MEMBER));
         }
     }
 }

@@ -33,7 +33,8 @@ pub(crate) fn arguments_with_values(
     let arguments = declaration.attributes.iter().filter(|attribute| {
         let is_updatable =
             attribute.is_argument() && !attribute.replaces && !identity.contains(&attribute.name);
-        let is_included = attribute.returned || unreturned == Unreturned::Include;
+        let is_included = attribute.returned
+            || unreturned == Unreturned::Include && !attribute.is_kept_by_omission();
         is_updatable && is_included && has_value(content, attribute)
     });
     arguments.map(|attribute| attribute.name).collect()

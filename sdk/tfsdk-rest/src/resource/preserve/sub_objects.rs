@@ -11,17 +11,18 @@ use super::reads::unread;
 use crate::declaration::{Method, Operation, Resource};
 use crate::exchange::{Exchange, PreRead, further_reads};
 use crate::failure::Failure;
-use crate::resource::side_effects::reset::is_erased;
 use crate::resource::switches;
 use crate::resource::write::{self, Write};
 use crate::value::{member, pointer};
 use crate::wire::request::kept::{Kept, Reason};
+use crate::wire::request::losses::{Cause, Loss};
 use crate::wire::request::{Decision, View, is_json_object};
+use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{PropertyPath, Template};
 
-/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute. Each
-/// is *kept*, to be sent back, or *withheld* if it cannot be, as a mask cannot. Empty for any other request.
+/// Reads the sub-object that `write` replaces, and returns the properties for which the request has no attribute. Fails
+/// if one has a mask, which cannot be sent back. Empty for any other request.
 pub(crate) async fn read_other_settings(write: Write<'_>) -> Result<PreRead, Failure> {
     let declaration = write.resource.declaration;
     let mut settings = PreRead::default();
@@ -38,39 +39,24 @@ pub(crate) async fn read_other_settings(write: Write<'_>) -> Result<PreRead, Fai
             pointer::in_request(attribute),
         ]);
     }
+    let mut lost = BTreeSet::new();
     let envelope = pointer::of(write.operation.wraps);
     for (place, value) in properties_outside(&managed, "", &object) {
         let property = Kept::new(format!("{envelope}{place}"), value.clone(), Reason::Unset);
         if property.can_be_sent(declaration.attributes, write.decision.content()) {
             settings.keep([property]);
-        } else {
-            settings.withhold([property]);
+        } else if property.is_masked() {
+            lost.insert(Loss {
+                name: place[1..].replace('/', "."),
+                cause: Cause::Masked,
+                is_foreign: false,
+                type_name: declaration.type_name,
+                address: String::new(),
+            });
         }
     }
+    write::check::require_none(write, lost)?;
     Ok(settings)
-}
-
-/// After `write`, records which of the `settings` that it could not send back are lost. All count if the read fails.
-pub(crate) async fn note_lost_settings(write: Write<'_>, settings: &mut PreRead) {
-    let mut lost = settings.take_withheld();
-    if lost.is_empty() {
-        return;
-    }
-    let Some(read) = read_operation(write) else {
-        return;
-    };
-    if let Ok(object) = read_sub_object(write, read).await {
-        let object = pointer::wrap(write.operation.wraps, object);
-        lost.retain(|property| {
-            let after = object.pointer(&property.pointer).unwrap_or(&Json::Null);
-            // A property that the server rejects in requests is one that it computes, and may change by itself.
-            let is_computed = settings.was_rejected(&property.pointer);
-            is_erased(&property.value, after, is_computed)
-        });
-    }
-    // `side_effects::erased` warns of these paths, which lack the leading slash of a pointer.
-    let paths = lost.iter().map(|property| property.pointer[1..].to_owned());
-    write.exchange.omitted_secrets().add_paths(paths);
 }
 
 /// Makes the read before the update include the further reads, if `follow_up` replaces a whole sub-object and would

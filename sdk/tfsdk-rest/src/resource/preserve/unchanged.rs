@@ -13,7 +13,7 @@
 //! lack `exact_writes`, and send `size` too.
 
 use super::{before, read_first};
-use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Safeguard};
+use crate::declaration::{Attribute, Body, Kind, Operation, Resource};
 use crate::resource::ownership::shared_collections;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
 use crate::resource::{RestResource, switches};
@@ -38,7 +38,7 @@ pub(crate) fn spare_unchanged(write: Write<'_>, decision: &mut Decision) {
 }
 
 /// Whether the body replaces a shared collection (`own: listed`), also after its unchanged arguments are taken out.
-pub(super) fn sends_shared_collection(write: Write<'_>) -> bool {
+pub(crate) fn sends_shared_collection(write: Write<'_>) -> bool {
     let (declaration, operation) = (write.resource.declaration, write.operation);
     let has_any = |decision: &Decision| {
         !shared_collections::shared_in(declaration, operation, decision).is_empty()
@@ -68,14 +68,10 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
         return Vec::new();
     }
     // A body that lists its attributes loses all unchanged ones. Any other loses only the values that someone
-    // else has changed. Without the safeguard, an unconfigured one returns to its default.
+    // else has changed.
     if !matches!(kind(operation), Body::Only(_)) {
         let before = before::before_writes(resource, exchange);
-        unchanged.retain(|attribute| {
-            let is_configured = !member(decision.content().config, attribute.name).is_null();
-            let is_kept = is_configured || exchange.has(Safeguard::UnmanagedValues);
-            is_kept && before.has_drifted(attribute.name)
-        });
+        unchanged.retain(|attribute| before.has_drifted(attribute.name));
     }
     unchanged.iter().map(|attribute| attribute.name).collect()
 }
@@ -127,7 +123,8 @@ pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision)
     if !changes_map_or_object || has_expression {
         return;
     }
-    Box::pin(read_first::read_baseline(write)).await;
+    // Without a read, the patch replaces the whole value, which `read_first` has allowed.
+    _ = Box::pin(read_first::read_baseline(write)).await;
     let read = exchange
         .pre_read()
         .latest()

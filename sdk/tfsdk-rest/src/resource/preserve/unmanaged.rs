@@ -1,19 +1,17 @@
 //! Decides whether a write could erase unmanaged properties. If so, reads the object, and records what to send back.
-//! `side_effects::erased` warns of those that were lost anyway.
 //!
 //! ```text
-//! GET /pets/1  {"name": "a", "owner": "ann", "pin": "****"}    only `name` is an attribute
-//! PUT /pets/1  {"name": "b", "owner": "ann"}                   `owner` is kept, and `pin` withheld
+//! GET /pets/1  {"name": "a", "owner": "ann"}    only `name` is an attribute
+//! PUT /pets/1  {"name": "b", "owner": "ann"}                   `owner` is kept
 //! ```
 //!
-//! A property is *unmanaged* if the resource has no argument for it, and *withheld* if requests cannot send it back.
+//! A property is *unmanaged* if the resource has no argument for it.
 //! A partial body needs this too if it replaces a nested object.
 
 use super::further::needs_further_reads;
 use super::reads::{self, Awaited};
 use super::{read_first, unchanged};
-use crate::declaration::{Attribute, Body, Resource, Sent};
-use crate::exchange::Exchange;
+use crate::declaration::{Attribute, Body, Part, Resource, Sent};
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::{self, in_parent};
@@ -21,14 +19,14 @@ use crate::resource::write::{self, Write};
 use crate::resource::{RestResource, switches};
 use crate::value::{at, pointer, untyped};
 use crate::wire::request::kept::{self, Kept, Reason};
-use crate::wire::request::{Decision, Phase, View, carries, is_form, is_json_object, kind};
+use crate::wire::request::{Phase, View, carries, is_json_patch, kind};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 /// Reads the object if `write` could erase unmanaged properties and can send them back, and records them in the
 /// exchange's `PreRead`. Returns the object, or `None` if no read was needed or the object is gone.
 pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>, Failure> {
-    let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
+    let exchange = write.exchange;
     // These two hold for any read before this write, also for one that another module sends.
     if resets_omitted(write) {
         exchange.pre_read().mark_blanks_omitted();
@@ -44,17 +42,13 @@ pub(crate) async fn read_before_write(write: Write<'_>) -> Result<Option<Value>,
         return Ok(None);
     };
     read_first::note_changes_of_others(write, &read.value);
-    let json = shared_object::without_secrets_of_elements(write, read.captured.json);
-    keep_unmanaged(resource, exchange, decision, &json);
-    if is_form_with_computed_fields(write) {
-        exchange.pre_read().keep_only_computed();
-    }
+    keep_unmanaged(write, &read.captured.json);
     Ok(Some(read.value))
 }
 
 /// A body that replaces the whole object may erase any property. A partial one may erase only what is inside the values
 /// that it replaces.
-fn may_erase_unmanaged(write: Write<'_>) -> bool {
+pub(super) fn may_erase_unmanaged(write: Write<'_>) -> bool {
     let (declaration, operation) = (write.resource.declaration, write.operation);
     if has_full_body(write) || resets_omitted(write) {
         let phase = write.decision.content().phase;
@@ -81,7 +75,14 @@ fn may_erase_unmanaged(write: Write<'_>) -> bool {
 /// Whether the JSON that a body replaces with `attribute` may hold more than Terraform's value.
 pub(super) fn may_contain_unmanaged(write: Write<'_>, attribute: &Attribute) -> bool {
     let has_nested_objects = !attribute.kind.members().is_empty();
-    if has_nested_objects || shares_property_with_computed(write.resource.declaration, attribute) {
+    // A body with `/spec/size` may replace all of `spec`.
+    let is_in_object = pointer::in_request(attribute).rfind('/') > Some(0);
+    let may_replace_object =
+        View::of(write.operation) != View::Merge && !is_json_patch(write.operation);
+    if has_nested_objects
+        || is_in_object && may_replace_object
+        || shares_property_with_computed(write.resource.declaration, attribute)
+    {
         return true;
     }
     if !kept::is_subset(attribute) {
@@ -114,47 +115,24 @@ pub(super) fn resets_omitted(write: Write<'_>) -> bool {
 }
 
 pub(super) fn has_full_body(write: Write<'_>) -> bool {
-    kind(write.operation) == Body::Full || is_echo_in_create(write)
+    kind(write.operation) == Body::Full
 }
 
-/// A create has no prior state to find its changes by, so its echo is a full body.
-fn is_echo_in_create(write: Write<'_>) -> bool {
-    kind(write.operation) == Body::Echo && write.decision.content().phase == Phase::Create
-}
-
-/// Whether the body's format has room for properties that are no arguments.
-fn can_send_back(write: Write<'_>) -> bool {
-    is_json_object(write.operation)
-        || is_echo_in_create(write)
-        || is_form_with_computed_fields(write)
-}
-
-/// A form body has only what the document describes, so it can send back only computed attributes.
-fn is_form_with_computed_fields(write: Write<'_>) -> bool {
-    is_form(write.operation)
-        && write
-            .resource
-            .declaration
-            .attributes
-            .iter()
-            .any(Attribute::is_sent_back)
+/// Whether the body has room for properties that are no arguments. An echo has them anyway.
+pub(crate) fn can_send_back(write: Write<'_>) -> bool {
+    kind(write.operation) != Body::Echo && write.operation.content.is_none()
 }
 
 /// The write of an element, and that of a shared collection (`own: listed`), read the object themselves.
 fn is_read_by_each_attempt(write: Write<'_>) -> bool {
     let declaration = write.resource.declaration;
-    let updates_shared_collection = write.decision.content().phase == Phase::Update
-        && unchanged::sends_shared_collection(write);
-    declaration.binding.element.is_some() || updates_shared_collection
+    declaration.binding.element.is_some() || unchanged::sends_shared_collection(write)
 }
 
-/// Records which properties of the object `json` requests send back, and which they cannot.
-pub(crate) fn keep_unmanaged(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    decision: &Decision,
-    json: &Json,
-) {
+/// Records which properties of the object `json` requests send back.
+pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
+    let (resource, exchange, decision) = (write.resource, write.exchange, write.decision);
+    let json = &shared_object::without_secrets_of_elements(write, json.clone());
     let (declaration, content) = (resource.declaration, decision.content());
     let attributes = declaration.attributes;
     let mut pre_read = exchange.pre_read();
@@ -162,15 +140,17 @@ pub(crate) fn keep_unmanaged(
     pre_read.renew();
     for property in kept::of(attributes, content, &without_read_only(resource, json)) {
         // A property that an earlier attempt has withheld stays withheld.
-        if pre_read.is_withheld(&property) {
-            continue;
-        }
-        if property.can_be_sent(attributes, content) {
+        if !pre_read.is_withheld(&property) && property.can_be_sent(attributes, content) {
             pre_read.keep([property]);
-        } else {
-            pre_read.withhold([property]);
         }
     }
+    // A read has a file's name or URL, which must not become its content.
+    let files = write
+        .operation
+        .parts
+        .iter()
+        .filter(|(_, part)| matches!(part, Part::File(_)));
+    pre_read.forget(&Vec::from_iter(files.map(|(name, _)| pointer::of(name))));
     if content.phase == Phase::Update {
         // A set under `members` that only the create takes is no argument of the update, but a body without it may
         // empty it. So it goes back as it was read, and its own requests change it afterwards.
@@ -187,7 +167,7 @@ pub(crate) fn keep_unmanaged(
     // properties.
     for list in in_parent::lists_in_update(declaration) {
         let place = pointer::in_request(list.attribute);
-        let elements = in_parent::list_to_send_back(resource, exchange, decision, &list, json);
+        let elements = in_parent::list_to_send_back(resource, decision, &list, json);
         pre_read.keep(elements.map(|elements| Kept::new(place, elements, Reason::Elements)));
     }
 }

@@ -45,8 +45,7 @@ pub(crate) fn plan_repair(
         return None;
     }
     let goal = Goal::if_missed(written, observed)?;
-    // Sending a secret that the server has lost overwrites nothing, so it needs no warning.
-    resent_secrets::note_lost(resource.declaration, exchange, &goal.differences);
+
     let causes = causes::causes(written, observed, &goal, operation);
     let mut repair = clear_kept(written, observed, &goal, operation, round);
     // The second round only clears the removed keys that have survived the first.

@@ -14,7 +14,6 @@ use crate::convergence::{ignored, variants};
 use crate::declaration::Resource;
 use crate::hooks;
 use crate::private_state::Record;
-use crate::resource::ownership::foreign_secrets;
 use crate::resource::plan::{self, failed_status, provider_defaults, write_only_versions};
 use crate::resource::state::applied;
 use crate::resource::{RestResource, delete, members, switches, write};
@@ -43,14 +42,14 @@ pub(super) async fn run(
 
     adjust_plan(resource, &record, request, response).await;
 
-    let has_shared_collections = !declaration.binding.owns_listed.is_empty();
-    if has_shared_collections {
-        // The warning builds the apply's requests, which take the private state from `resource`.
+    if response.requires_replace.is_empty() {
+        // The check builds the apply's requests, which take the private state from `resource`.
+        *resource.private.get() = Record::load(&response.private);
+        let checked = write::check::check_planned_secrets(resource, request, &response.plan);
+        if let Err(failure) = Box::pin(checked).await {
+            failure.report(resource.cannot("plan"), &mut response.diagnostics);
+        }
         resource.private.get().clone_from(&record);
-        Box::pin(foreign_secrets::warn_of_foreign_secrets(
-            resource, request, response,
-        ))
-        .await;
     }
     if is_update && response.requires_replace.is_empty() {
         check_update(resource, &record, request, response);

@@ -3,75 +3,19 @@
 //!
 //! | Function | Evidence | Example |
 //! | --- | --- | --- |
-//! | `warn_of_overwritten` | The baseline and the ledger | Someone had changed `note`, and a `PUT` had the planned value |
 //! | `warn_of_rounded` | One more read | 1500 MB have become 1000, and the attribute says 1 GB for both |
 //! | `warn_of_reset` | The last response | It has another `color`, which is not configured |
 
 use super::unplanned::{hidden_by_conversions, warn_of_each};
 use crate::convergence::unconfigured;
-use crate::convergence::unplanned::{self, Sides};
 use crate::exchange::Exchange;
-use crate::exchange::ledger::Entry;
 use crate::resource::preserve::before;
 use crate::resource::state::settle;
 use crate::resource::{RestResource, read};
 use crate::value::{member, projection};
-use crate::wire::request::{Content, View};
+use crate::wire::request::Content;
 use crate::wire::response;
-use std::collections::BTreeSet;
 use tfsdk::{Diagnostics, Value};
-
-/// Warns of each argument that someone else had changed since the plan, and that a request has replaced with the
-/// planned value.
-pub(crate) fn warn_of_overwritten(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    content: Content<'_>,
-    diagnostics: &mut Diagnostics,
-) {
-    let before = before::before_writes(resource, exchange);
-    let replaced = replaced_attributes(exchange);
-    let mut arguments = Vec::from_iter(before::readable_arguments(resource.declaration));
-    arguments
-        .retain(|argument| before.has_drifted(argument.name) && replaced.contains(argument.name));
-    // No read shows the object afterwards, so it is assumed to be as planned, with the unconfigured values of others
-    // that the requests have sent back.
-    let mut expected = content.plan.clone();
-    if let Some(changes_of_others) = exchange.concurrent_changes().unconfigured() {
-        changes_of_others.put_into(&mut expected);
-    }
-    let sides = Sides {
-        plan: content.plan,
-        prior: content.prior,
-        refreshed: &before.state,
-        before: &before.state,
-        after: &expected,
-    };
-    let overwritten = unplanned::find(resource.declaration.attributes, &arguments, content, sides);
-    for address in overwritten.keys() {
-        diagnostics.warning(
-            format!("The update may have overwritten `{address}`"),
-            format!(
-                "The read before the update showed that `{address}` had changed since the plan, and no read shows \
-                 what the update has left of that change. Check the value in the API."
-            ),
-        );
-    }
-}
-
-/// The top-level attributes that the requests so far have replaced, also by edits of single members. A merge patch has
-/// only the changes, and overwrites nothing else.
-fn replaced_attributes(exchange: &Exchange<'_>) -> BTreeSet<&'static str> {
-    let ledger = exchange.ledger();
-    let replacing = ledger
-        .entries()
-        .iter()
-        .filter(|entry| View::of(entry.operation) != View::Merge);
-    replacing
-        .flat_map(Entry::names)
-        .chain(ledger.edited_collections())
-        .collect()
-}
 
 /// Reads the object, and warns of the changes that a conversion would hide from every later plan. That needs a resource
 /// with expressions or hooks (`transforms`), and a baseline to compare with.

@@ -12,37 +12,38 @@ use super::AfterWrites;
 use super::blame::Writes;
 use crate::exchange::Exchange;
 use crate::resource::preserve::reads;
-use crate::value::hidden::Change;
+use crate::resource::write::DESCEND;
+use crate::value::pointer;
+use crate::wire::request::Effect;
 use tfsdk::value::json::Json;
 
-struct Loss {
-    change: Change,
-    path: String,
-}
-
-/// Returns the paths of the overwritten and removed properties, and puts those of the other losses into the ledger.
-///
-/// The two go different ways because `erased` drops a returned path if the plan removes an attribute on it. `losses`
-/// warns of the paths in the ledger even then.
-pub(super) async fn hidden_losses(rpc: AfterWrites<'_>) -> Vec<String> {
+/// Puts the paths of the losses into the ledger, for `losses` to warn of.
+pub(super) async fn note_hidden_losses(rpc: AfterWrites<'_>) {
     let Some(writes) = Writes::with_conversions(rpc) else {
-        return Vec::new();
+        return;
     };
-    let mut properties = Vec::new();
-    for Loss { change, path } in confirmed_losses(rpc, &writes).await {
-        match change {
-            Change::Overwritten | Change::PropertyRemoved => properties.push(path),
-            Change::Rounded | Change::ElementRemoved | Change::Reordered => {
-                rpc.exchange.ledger().add_side_effects([path]);
-            }
+    let mut removed = Vec::new();
+    rpc.decision.walk(&mut |attribute, _, step| {
+        if step.effect(attribute) == Effect::Remove {
+            removed.push(pointer::of_attribute(attribute));
         }
-    }
-    properties
+        DESCEND
+    });
+    let mut paths = confirmed_losses(rpc, &writes).await;
+    // The plan removes these properties on purpose.
+    paths.retain(|path| {
+        !path.split('/').any(|step| {
+            removed
+                .iter()
+                .any(|place| place.ends_with(&pointer::of(step)))
+        })
+    });
+    rpc.exchange.ledger().add_side_effects(paths);
 }
 
 /// The losses according to a read. No read is sent if the last response shows none. If the read fails, the losses
 /// that the response suggests stand, although a response may simply omit properties.
-async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<Loss> {
+async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<String> {
     let exchange = rpc.exchange;
     let mut suspected = Vec::new();
     // An `original` is the JSON before the conversions.
@@ -64,7 +65,7 @@ async fn confirmed_losses(rpc: AfterWrites<'_>, writes: &Writes) -> Vec<Loss> {
 
 /// Compares the baseline with `after`, the last object that was received. Both are taken as the API sent them, before
 /// any expression.
-fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<Loss> {
+fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<String> {
     let before = exchange.pre_read().original();
     let (Some(transforms), Some(before)) = (exchange.transforms, before) else {
         return Vec::new();
@@ -73,10 +74,7 @@ fn losses_in(exchange: &Exchange<'_>, writes: &Writes, after: &Json) -> Vec<Loss
     let mut losses = Vec::new();
     transforms.find_hidden(&before, &after, &mut |difference| {
         if writes.have_caused(difference) {
-            losses.push(Loss {
-                change: difference.change,
-                path: difference.place.steps.join("/"),
-            });
+            losses.push(difference.place.steps.join("/"));
         }
     });
     losses

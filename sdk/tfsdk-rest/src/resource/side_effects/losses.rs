@@ -33,12 +33,8 @@ enum Source {
     ResponseToWrite,
 }
 
-/// Warns of the lost unmanaged properties and of the losses in the ledger, unless another warning has `named` them.
-pub(super) async fn warn_of_losses(
-    rpc: AfterWrites<'_>,
-    named: &BTreeSet<String>,
-    diagnostics: &mut Diagnostics,
-) {
+/// Warns of the lost unmanaged properties and of the losses in the ledger.
+pub(super) async fn warn_of_losses(rpc: AfterWrites<'_>, diagnostics: &mut Diagnostics) {
     let exchange = rpc.exchange;
     // The losses that were noticed earlier in this RPC, as by `note_lost_foreign`.
     let mut paths = exchange.ledger().take_side_effects();
@@ -49,23 +45,16 @@ pub(super) async fn warn_of_losses(
     } else {
         // The response to a write may omit anything, so a read must confirm the losses that it suggests.
         let suspected = lost_unmanaged(rpc, &last_object, Source::ResponseToWrite);
-        if suspected.iter().any(|path| !is_named(path, named))
+        if !suspected.is_empty()
             && let Ok(Some(read)) = reads::read_object(rpc.resource, exchange, rpc.known).await
         {
             paths.extend(lost_unmanaged(rpc, read.json(), Source::Read));
         }
     }
-    for path in paths.iter().filter(|path| !is_named(path, named)) {
+    for path in &paths {
         warn_without_values(exchange.shown_text(path).as_str(), diagnostics);
     }
     warn_of_takeovers(exchange, diagnostics);
-}
-
-/// Whether another warning has named a property on `path`. Only property names are compared, since one warning may say
-/// `rules/*/note` and another `rules/0/note`.
-fn is_named(path: &str, named: &BTreeSet<String>) -> bool {
-    let mut properties = named.iter().filter_map(|other| other.rsplit('/').next());
-    properties.any(|property| path.split('/').any(|step| step == property))
 }
 
 /// The paths of the unmanaged properties that the baseline had, and `after` has lost.

@@ -6,35 +6,27 @@
 //! *conversion* is an expression in the mapping that turns a property into an attribute, and may hide a part of it.
 //!
 //! A *mask* is what a response has in place of a secret, such as `"****"`. An *unmanaged* property is one for which the
-//! resource has no argument. It is *withheld* if a request could not send it back.
+//! resource has no argument.
 //!
 //! | Question | Module |
 //! | --- | --- |
 //! | Which arguments have changed without a plan? | `unplanned` |
 //! | What can still be said if the update has ended without that comparison? | `after_failure` |
-//! | Was the read before the write missing or outdated? | `unchecked` |
-//! | Which values are lost that a request could not send back? | `erased` |
-//! | Has the object lost a withheld property? | `withheld` |
+//! | Which checks run after the writes? | `erased` |
 //! | Does the new value of a property look like a reset? | `reset` |
-//! | Which of the lost values are secrets that reads mask? | `masked` |
-//! | Which does the plan remove on purpose? | `intended` |
 //! | Which other unmanaged properties, or elements of others, are lost? | `losses` |
 //! | What has changed in the parts of the object that a conversion hides? | `hidden_losses` |
 //! | Which of those changes have the writes caused? | `blame` |
-//! | Which secrets were sent again, although the plan did not change them? | `resent_secrets` |
+//! | What has become of the secrets that the plan did not change? | `resent_secrets` |
 
 pub(crate) mod after_failure;
 mod blame;
 pub(crate) mod erased;
 mod hidden_losses;
-mod intended;
 pub(crate) mod losses;
-mod masked;
 pub(crate) mod resent_secrets;
 pub(crate) mod reset;
-pub(crate) mod unchecked;
 pub(crate) mod unplanned;
-mod withheld;
 
 use super::RestResource;
 use crate::exchange::Exchange;

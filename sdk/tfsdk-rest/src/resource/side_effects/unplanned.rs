@@ -6,7 +6,6 @@
 //! | `color` | `"blue"` | `"red"` | It is not configured |
 //! | `size`, in whole GB | `1500` MB | `1000` MB | The conversion gives 1 for both |
 
-use super::unchecked;
 use crate::convergence::unplanned::{self, Converted, Sides, Unplanned};
 use crate::convergence::{observations, unconfigured};
 use crate::declaration::Resource;
@@ -43,8 +42,6 @@ pub(crate) fn warn_of_unplanned(
     changes.extend(changed_arguments(written, &observed.stored));
     changes.retain(|address, _| !named.iter().any(|outer| is_within(address, outer)));
     warn_of_each(exchange, changes, diagnostics);
-    unchecked::warn_of_blind_repeats(written, diagnostics);
-    unchecked::warn_of_failed_read(declaration, exchange, diagnostics);
     // This keeps `after_failure` from repeating the warnings.
     exchange.concurrent_changes().mark_reported();
 }

@@ -12,7 +12,7 @@ use super::unconfirmed;
 use crate::convergence::ignored::Ignored;
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Followers, Memory, reduce_to_managed_part, restore_unknown_secrets};
-use crate::declaration::{Attribute, Body, Operation, Resource, When};
+use crate::declaration::{Attribute, Body, Clear, Operation, Resource, When};
 use crate::resource::plan::replacement::is_already_stored;
 use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::unchanged;
@@ -20,7 +20,7 @@ use crate::resource::write::{self, FollowUp, follow_ups};
 use crate::resource::{RestResource, switches};
 use crate::value::{member, put};
 use crate::wire;
-use crate::wire::request::{Content, Decision, Phase, carries, explicit_null, kind};
+use crate::wire::request::{Content, Decision, Phase, View, carries, explicit_null, kind};
 use tfsdk::Value;
 
 /// The requests of an update.
@@ -49,8 +49,11 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
     let prior = prior_to_change(resource.declaration, &memory, planned);
     let mut decision = Decision::between(attributes, planned, wanted, prior, ignored);
     decision.record_removals(planned.plan, &with_removals);
-    // With `exact_writes`, even a full body omits a write-only value whose version is unchanged.
-    decision.spares_secrets = resource.options.has_exact_writes;
+
+    // `exact_writes: false` states that a full update needs them.
+    let is_full = |update: &Operation| View::of(update) == View::Whole;
+    decision.repeats_secrets = !resource.options.has_exact_writes
+        && resource.declaration.binding.update.iter().any(is_full);
     // A write-only value is null in the plan and in the state, so comparing those cannot show its removal.
     for secret in write_only_versions::removed_secrets(resource, planned) {
         if !decision.is_ignored(secret) {
@@ -113,13 +116,36 @@ pub(crate) fn update_requests(resource: &RestResource, decision: &Decision) -> R
         let carried = changes_carried_by(resource, operation, decision, &changes);
         let mut settable = write::attributes_set_by_follow_up(declaration, operation);
         let completes_main = main.is_some() && settable.next().is_none();
-        if !carried.is_empty() || completes_main {
+        if (!carried.is_empty() || completes_main)
+            && !only_lacks_unread(declaration, operation, decision)
+        {
             follow_ups.push(follow_up(declaration, operation, carried));
         }
     }
     let has_requests = main.is_some() || !follow_ups.is_empty();
     switches::add_switches(resource, decision.content(), has_requests, &mut follow_ups);
     Requests { main, follow_ups }
+}
+
+/// Whether the body of `follow_up` would be empty, because it has only values that no read shows, and the plan removes
+/// those. `POST /users/1/password` with `{}` removes no password.
+fn only_lacks_unread(
+    declaration: &'static Resource,
+    follow_up: &Operation,
+    decision: &Decision,
+) -> bool {
+    let attributes = Vec::from_iter(write::in_body(declaration, follow_up));
+    let is_omitted = |attribute: &&Attribute| {
+        let can_be_cleared = matches!(
+            attribute.clear,
+            Clear::Null | Clear::Empty | Clear::AlwaysNull
+        );
+        write::is_unreadable(&[attribute])
+            && !can_be_cleared
+            && member(decision.wanted(), attribute.name).is_null()
+    };
+    let has_whole_body = kind(follow_up) != Body::None && View::of(follow_up) == View::Whole;
+    has_whole_body && !attributes.is_empty() && attributes.iter().all(is_omitted)
 }
 
 /// Those of the `changes` that `follow_up` sends, in its body or as a parameter.

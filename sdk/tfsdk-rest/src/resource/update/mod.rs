@@ -22,13 +22,11 @@
 //! | Does the response show the final object, or must it be read? | `read_back` |
 //! | Does a read show the update yet? | `shown` |
 //! | Is the object as planned, and what is the new state? | `verify` |
-//! | Has a property that was sent back undone the change? | `aliases` |
 //! | Does the state get a value that no request has sent? | `unsent` |
 //! | Does the object contradict such a value under a similar name? | `namesakes` |
 //! | What does the state say after an error? | `failed` |
 //! | Which values may a request have changed, although no read shows that? | `unconfirmed` |
 
-mod aliases;
 pub(crate) mod decide;
 mod failed;
 mod moved;
@@ -47,7 +45,7 @@ use super::concurrency::{lock, shared_object};
 use super::identity::instances;
 use super::members::{self, PendingMembers};
 use super::plan::write_only_versions;
-use super::side_effects::{after_failure, resent_secrets, unchecked};
+use super::side_effects::resent_secrets;
 use super::state::settle::Written;
 use super::waiting::{consistency, saved};
 use super::write::renewed_secrets;
@@ -59,7 +57,6 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::member;
 use crate::wire::request::{Content, Decision};
-use tfsdk::Diagnostics;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
 /// Why an object is updated.
@@ -123,6 +120,9 @@ pub(super) async fn update_locked(
     exchange.concurrent_changes().check_against(prior.clone());
     let is_planned = matches!(occasion, Occasion::Planned(_));
 
+    if is_planned {
+        exchange.concurrent_changes().set_planned(config, plan);
+    }
     let unchanged = write_only_versions::unchanged(declaration, plan, prior);
     let content = Content {
         unchanged: &unchanged,
@@ -150,10 +150,11 @@ pub(super) async fn update_locked(
         &mut response.state,
         &mut response.diagnostics,
     );
-    warn_of_risks(update, &mut response.diagnostics);
+    resent_secrets::warn_of_resent_secrets(resource, exchange, &mut response.diagnostics);
     if let Err(failure) = outcome {
         return Err(failed::complete_state(update, &members, failure, response).await);
     }
+    resent_secrets::check_not_reset(resource, exchange, decision, &mut response.state)?;
     // A new secret is an error only if a plan has promised the old one.
     renewed.retain(|name| is_planned && member(plan, name).is_wholly_known());
     renewed_secrets::check_not_renewed(declaration, &renewed)
@@ -200,17 +201,4 @@ async fn send_and_verify(
         may_be_stale: false,
     };
     verify::verify(written, finished.progress, response).await
-}
-
-/// The warnings that apply whether the update has succeeded or not.
-fn warn_of_risks(update: Update<'_>, diagnostics: &mut Diagnostics) {
-    let (resource, exchange) = (update.resource, update.exchange);
-    let (content, decision) = (update.content, update.decision);
-    // If `verify` has compared the object before and after the update, it has already named the overwritten values.
-    let was_compared = exchange.concurrent_changes().is_reported();
-    if !was_compared {
-        after_failure::warn_of_overwritten(resource, exchange, content, diagnostics);
-    }
-    unchecked::warn_of_outdated_read(resource.declaration, exchange, diagnostics);
-    resent_secrets::warn_of_resent_secrets(resource, exchange, decision, diagnostics);
 }

@@ -6,8 +6,8 @@
 //! PATCH  [{"op": "add", "path": "/limits", "value": {}}, {"op": "add", "path": "/limits/cpu", "value": 2}]
 //! ```
 
-use crate::declaration::{Attribute, Safeguard};
-use crate::exchange::{Exchange, Refusal, Reply};
+use crate::declaration::Attribute;
+use crate::exchange::{Refusal, Reply};
 use crate::failure::Failure;
 use crate::resource::preserve::before;
 use crate::resource::preserve::reads::{self, unread};
@@ -29,7 +29,7 @@ pub(crate) struct Parents {
 
 impl Parents {
     /// After a rejection, takes the innermost uncertain parent for missing. Returns whether to send the patch again.
-    pub(crate) fn assume_missing(&mut self, exchange: &Exchange<'_>, reply: &Reply) -> bool {
+    pub(crate) fn assume_missing(&mut self, reply: &Reply) -> bool {
         if !may_be_about_missing_parent(reply) {
             return false;
         }
@@ -44,8 +44,7 @@ impl Parents {
             .all(|other| is_inside(&innermost, other));
         // A conflict may pass by itself, so the next success would not show that the parent was missing.
         let name = pointer::unescape(innermost.rsplit('/').next().unwrap_or_default());
-        let is_unproven = exchange.has(Safeguard::UnmanagedValues)
-            && matches!(reply, Reply::Refused(_, Refusal::Conflict))
+        let is_unproven = matches!(reply, Reply::Refused(_, Refusal::Conflict))
             && !reply.rejection().mentions(&name);
         if is_ambiguous || is_unproven {
             self.uncertain.clear();

@@ -23,8 +23,8 @@ use crate::resource::state::interrupted;
 use crate::resource::state::settle::plan_or_prior;
 use crate::resource::write::{self, FollowUp, Write, attempts, check, follow_ups, refusals};
 use crate::resource::{read, waiting};
+use tfsdk::Value;
 use tfsdk::resource::UpdateResponse;
-use tfsdk::{Diagnostics, Value};
 
 pub(super) enum Ending {
     Finished(Box<Finished>),
@@ -47,10 +47,9 @@ pub(super) async fn send_requests(
     response: &mut UpdateResponse,
 ) -> Result<Ending, Failure> {
     let (resource, exchange) = (update.resource, update.exchange);
-    let (request, decision) = (update.request, update.decision);
+    let decision = update.decision;
     let declaration = resource.declaration;
     check::check_updatable_at_all(resource, decision)?;
-    let omitted_secrets = find_and_warn_of_omitted_secrets(update, &mut response.diagnostics);
     let requests = decide::update_requests(resource, decision);
     let due = &requests.follow_ups;
     let mut progress = Progress {
@@ -88,8 +87,7 @@ pub(super) async fn send_requests(
     if progress.has_follow_ups {
         send_follow_ups(update, due, &mut progress, &mut response.state).await?;
     }
-    // The requests were accepted without these secrets, so later plans need not warn of them again.
-    check::note_left_out(&resource.private, request.config, omitted_secrets);
+
     rename::confirm_rename(update, &mut response.state).await?;
 
     let mut known = progress::known_after(update, &progress, &response.state);
@@ -99,18 +97,6 @@ pub(super) async fn send_requests(
         progress.returned = None;
     }
     Ok(Ending::Finished(Box::new(Finished { known, progress })))
-}
-
-/// The secrets that the requests may erase by omitting them. The plan has warned of these, except for those under
-/// `ignore_changes`, which it cannot see. Those get their warning here.
-fn find_and_warn_of_omitted_secrets(
-    update: Update<'_>,
-    diagnostics: &mut Diagnostics,
-) -> Vec<String> {
-    let announced = check::secrets_at_risk(update.resource, update.decision);
-    let ignored =
-        check::warn_of_ignored_secrets(update.resource, update.decision, &announced, diagnostics);
-    [announced, ignored].concat()
 }
 
 /// The steps before the first write: gets the ETag, checks that a new

@@ -3,11 +3,11 @@
 //!
 //! For an update of `name` from `a` to `b`, and of `size` from 1 to 2:
 //!
-//! | The read | `shows_update` | `lacks_update` | `ignored_changes` | `may_be_stale` |
-//! | --- | --- | --- | --- | --- |
-//! | `b`, 2 | Yes | No | None | No |
-//! | `b`, 1 | Yes | No | `size` | Yes |
-//! | `a`, 1 | No | Yes | `name`, `size` | Yes |
+//! | The read | `lacks_update` | `ignored_changes` | `may_be_stale` |
+//! | --- | --- | --- | --- |
+//! | `b`, 2 | No | None | No |
+//! | `b`, 1 | No | `size` | Yes |
+//! | `a`, 1 | Yes | `name`, `size` | Yes |
 
 use crate::declaration::Attribute;
 use crate::resource::RestResource;
@@ -15,15 +15,6 @@ use crate::resource::state::settle::{self, Observed, Written};
 use crate::value::member;
 use crate::wire::request::{Decision, Phase};
 use tfsdk::Value;
-
-/// Whether `stored` differs from the prior state in an attribute that the update changes.
-pub(crate) fn shows_update(resource: &RestResource, decision: &Decision, stored: &Value) -> bool {
-    let prior = decision.content().prior;
-    let refreshed = settle::refreshed(resource, prior, stored.clone());
-    decision
-        .changes_from(prior)
-        .any(|attribute| !agree_in(attribute, &refreshed, prior))
-}
 
 /// Whether `stored` has none of the changes, so that it is worth reading again. Secrets do not count, since a mask
 /// looks the same before and after.

@@ -12,7 +12,7 @@
 //! `known` is the state so far, with the secrets from the responses to the writes. `stored` is the object as read.
 
 use super::progress::Progress;
-use super::{aliases, decide, read_back, unsent};
+use super::{decide, read_back, unsent};
 use crate::convergence::Carried;
 use crate::declaration::Body;
 use crate::exchange::ledger::Entry;
@@ -23,7 +23,7 @@ use crate::resource::preserve::before;
 use crate::resource::side_effects::erased;
 use crate::resource::state::interrupted;
 use crate::resource::state::settle::{self, Written, plan_or_prior};
-use crate::resource::write::{Write, check, renewed_secrets};
+use crate::resource::write::{check, renewed_secrets};
 use crate::value::{declared, member, put};
 use crate::wire::request::{Content, Phase, is_merge_patch, kind};
 use std::collections::BTreeSet;
@@ -73,11 +73,7 @@ async fn compare_with_plan(
     let (resource, exchange, content) = (written.resource, written.exchange, written.content);
     let (decision, known) = (written.decision, written.known);
     let (attributes, diagnostics) = (resource.declaration.attributes, &mut response.diagnostics);
-    let Progress {
-        main,
-        has_follow_ups,
-        ..
-    } = progress;
+    let has_follow_ups = progress.has_follow_ups;
     let read = read_back::updated_object(written, progress, &mut response.state).await;
     // Ctrl-C has ended the read. The server has accepted every write, so the state gets the planned values, with a
     // warning.
@@ -88,16 +84,12 @@ async fn compare_with_plan(
     }
     // The source of the values that no read returns. The response to a follow-up may have had new secrets.
     let last_known = if has_follow_ups { known } else { content.prior };
-    let Some(mut stored) = read? else {
+    let Some(stored) = read? else {
         // The resource has no read, so the plan is all that is known.
         response.state = plan_or_prior(attributes, content.plan, last_known);
         return Ok(Problems::default());
     };
-    // A property that the main request has sent back, such as `disabled`, may have undone a change of `enabled`.
-    if let Some(main) = main {
-        let write = Write::new(resource, exchange, main, known, decision);
-        stored = Box::pin(aliases::retry_without_aliases(write, stored)).await;
-    }
+
     check_types(exchange, &stored)?;
     warn_of_misfits(exchange, &stored, diagnostics);
 

@@ -1,38 +1,37 @@
 //! The loop that sends every update-like request (the main one, a follow-up, a repair, or the request for a member) until
 //! the server accepts it, or no other body is left. `object_attempt` and `members::attempt` send the single requests.
 //!
-//! A *way* is one body that expresses the decision. The *plainest* body has all arguments and no unmanaged property.
+//! A *way* is one body that expresses the decision. A later request has no more secrets and no fewer values than the first,
+//! except for a property that the server has named.
 //!
 //! ```text
 //! {"note": null, "created": 1}  400 "created is read-only"  1. the same way, without the named property (`rejection`)
 //! {"note": null}                400 "invalid"               2. the next of the `ways`
-//! {"note": ""}                  400 "invalid"               3. all ways again, with the plainest body
-//! {"note": null, "name": "a"}   200
+//! {"note": ""}                  200
 //! ```
 
-use super::Write;
-use super::object_attempt::{Attempt, attempt_object, is_invalid_request};
-use super::rejection::{self, Fallbacks};
+use super::delayed::Restarts;
+use super::object_attempt::{Attempt, attempt_object};
+use super::rejection;
 use super::ways::{self, Way};
+use super::{Write, acceptance};
 use crate::client::observe::Adaptation;
 use crate::declaration::Body;
 use crate::exchange::ledger::Outcome;
-use crate::exchange::{Guarded, Omission, Refusal, Reply};
+use crate::exchange::{Guarded, Refusal, Reply};
 use crate::failure::{Failure, Rejection};
 use crate::resource::members::MemberWrite;
 use crate::resource::members::attempt::attempt_member;
 use crate::resource::preserve::repeat::{self, Unreturned};
-use crate::resource::preserve::sub_objects;
+use crate::resource::preserve::{read_first, sub_objects};
 use crate::resource::update::patch_parents;
 use crate::wire::request::kind;
 use std::sync::Arc;
 
-/// What a write is for. That decides how one attempt is sent, and what happens when the server has rejected every way.
+/// What a write is for, which decides how one attempt is sent.
 pub(crate) enum Target<'t, 'm> {
-    /// A planned request. As a last resort, all ways are tried again with the plainest body, which may erase unmanaged
-    /// properties unless a safeguard keeps them in it.
     Planned,
-    /// A repair, or the reset of values by a destroy. Neither is worth erasing the object's unmanaged properties.
+    /// A repair, or the reset of values by a destroy.
     Correction,
     /// The request for one element of a collection under `members`, which builds and sends its own attempts.
     Member(&'t mut MemberWrite<'m>),
@@ -83,26 +82,52 @@ pub(crate) async fn send_attempts<'a>(
     ways: &'a [Way],
     mut target: Target<'_, '_>,
 ) -> Result<Reply, Failure> {
+    if let Target::Member(_) = target {
+        return try_ways(write, ways, &mut target).await;
+    }
+    let mut restarts = Restarts::of(write);
+    let result = loop {
+        match try_ways(write, ways, &mut target).await {
+            Err(failure) if restarts.allow(&failure).await => {}
+            result => break result,
+        }
+        if let Err(failure) = Box::pin(read_first::read_again(write)).await {
+            break Err(failure);
+        }
+    };
+    let is_recorded = Outcome::of(&result).is_some();
+    if is_recorded || !restarts.is_doubtful {
+        return result;
+    }
+    let result = restarts.conclude(result);
+    acceptance::record_write(write, &result, false);
+    result
+}
+
+async fn try_ways<'a>(
+    write: Write<'a>,
+    ways: &'a [Way],
+    target: &mut Target<'_, '_>,
+) -> Result<Reply, Failure> {
     let in_first_way = write.with(&ways[0].decision);
     let mut attempt = Attempt::default();
     // The request for a member keeps its own state in `MemberWrite`.
     if !matches!(target, Target::Member(_)) {
-        attempt.fallbacks = Fallbacks::as_accepted(write);
+        attempt.demanded = rejection::demanded_earlier(write);
         attempt.other_settings = Box::pin(sub_objects::read_other_settings(write)).await?;
         attempt.parents = Box::pin(patch_parents::find_parents(in_first_way)).await?;
     }
     let (mut way_index, mut first_rejection) = (0, None);
     loop {
-        let mut reply = send_way(write, &ways[way_index], &mut target, &mut attempt).await?;
+        let mut reply = send_way(write, &ways[way_index], target, &mut attempt).await?;
         let is_last_way = way_index + 1 == ways.len();
         // A JSON Patch may have failed in every way because an object around its value does not exist.
-        if is_last_way && attempt.parents.assume_missing(write.exchange, &reply) {
+        if is_last_way && attempt.parents.assume_missing(&reply) {
             write.exchange.adapt(Adaptation::AddParent);
             way_index = 0;
             continue;
         }
-        // The plainer body is chosen by the last rejection, whereas an error reports the first.
-        let rejection = reply.rejection();
+
         // Another way cannot mend a conflict or a 5xx, so only other rejections move on to it.
         if matches!(reply, Reply::Refused(_, Refusal::Other)) {
             if !is_last_way {
@@ -112,21 +137,8 @@ pub(crate) async fn send_attempts<'a>(
             }
             reply = first_rejection.take().unwrap_or(reply);
         }
-        let has_plainer_body = simplify_body(
-            in_first_way,
-            (&reply, &rejection),
-            &mut target,
-            &mut attempt,
-        );
-        if !has_plainer_body {
-            let guarded = guarded(write, &target, &attempt, &reply.rejection());
-            return Ok(rejection::with_omission_advice(
-                in_first_way,
-                reply,
-                &guarded,
-            ));
-        }
-        (way_index, first_rejection) = (0, None);
+        let guarded = guarded(write, target, &attempt, &reply.rejection());
+        return Ok(rejection::with_body_advice(in_first_way, reply, &guarded));
     }
 }
 
@@ -164,27 +176,5 @@ async fn send_way<'a>(
         if let Attempted::Final(reply) = attempted {
             return Ok(reply);
         }
-    }
-}
-
-/// Returns whether `reply` is a rejection, and a plainer body is left with which to try all ways again.
-fn simplify_body(
-    write: Write<'_>,
-    (reply, rejection): (&Reply, &Rejection),
-    target: &mut Target<'_, '_>,
-    attempt: &mut Attempt<'_>,
-) -> bool {
-    let omission = Omission::after(rejection, write.exchange);
-    // The unmanaged properties of a sub-object that a follow-up replaces are given up first, whatever the target.
-    if is_invalid_request(reply) && attempt.other_settings.withhold_all(omission) {
-        write.exchange.adapt(Adaptation::DropUnmanaged);
-        return true;
-    }
-    match target {
-        Target::Planned => {
-            rejection::simplify_body(write, (reply, rejection), &mut attempt.fallbacks)
-        }
-        Target::Correction => false,
-        Target::Member(member) => member.simplify_body(write.exchange, reply),
     }
 }

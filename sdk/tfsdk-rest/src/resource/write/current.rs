@@ -1,5 +1,4 @@
-//! Sends a request whose expression in the mapping may name `$current`: the object as the API has it now. That object is
-//! read before each attempt.
+//! Builds, checks and sends one request. If an expression in the mapping names `$current`, the object is read first.
 //!
 //! | The read finds | `$current` |
 //! | --- | --- |
@@ -7,41 +6,71 @@
 //! | Nothing, in a create | Null |
 //! | Nothing, in any other write | The request is not sent, and the object counts as gone |
 
-use super::Write;
+use super::{Write, check, delayed};
 use crate::exchange::{Reply, further_reads};
 use crate::failure::{Failure, RETRY};
 use crate::resource::identity;
 use crate::resource::preserve::reads::{self, Awaited, ObjectRead};
 use crate::resource::read::{self, Lookup};
-use crate::wire::request::Phase;
+use crate::wire::request::{Phase, Request};
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
-/// Sends `write` once. `echoed` is given only for `body: echo`: it is the object as just read, to which the body
-/// applies the changes.
-pub(crate) async fn send_with_current(
+/// Sends a request that replaces nothing of the object: its create, its delete, or the request for a member.
+pub(crate) async fn send_with_current(write: Write<'_>) -> Result<Reply, Failure> {
+    let Some(current) = current_for(write).await? else {
+        return Box::pin(unfound(write)).await;
+    };
+    let request = build(write, None, current.as_ref())?;
+    write.exchange.send_built(write.operation, request).await
+}
+
+/// Sends a request for an existing object, unless it may erase a secret or undo someone's change. `echoed` is given only
+/// for `body: echo`: it is the object as just read, to which the body applies the changes.
+pub(crate) async fn send_checked(
     write: Write<'_>,
     echoed: Option<&Json>,
 ) -> Result<Reply, Failure> {
-    let (exchange, operation) = (write.exchange, write.operation);
-    let (arguments, decision) = (write.arguments, write.decision);
-    let mut current = None;
-    if exchange.needs_current(operation, decision) {
-        current = match Box::pin(read_current(write)).await? {
-            Some(object) => Some(object),
-            None if decision.phase == Phase::Create => Some(Json::Null),
-            None => return Box::pin(unfound(write)).await,
-        };
-    }
-    let current = current.as_ref();
-    exchange
-        .call_onto(operation, arguments, Some(decision), echoed, current)
-        .await
+    let Some(current) = current_for(write).await? else {
+        return Box::pin(unfound(write)).await;
+    };
+    check::check_changes_of_others(write)?;
+    check::check_object(write, echoed)?;
+    let request = build(write, echoed, current.as_ref())?;
+    check::check_rewritten(write, &request)?;
+    Box::pin(delayed::send_while_current(write, request)).await
 }
 
-/// The reply for an object that `read_current` has not found. The caller of a delete must check the origin of a 404, so
+fn build(
+    write: Write<'_>,
+    echoed: Option<&Json>,
+    current: Option<&Json>,
+) -> Result<Request, Failure> {
+    (write.exchange).build_onto(
+        write.operation,
+        write.arguments,
+        Some(write.decision),
+        echoed,
+        current,
+    )
+}
+
+/// The value of `$current`, if an expression needs one. `None` if the object is gone.
+async fn current_for(write: Write<'_>) -> Result<Option<Option<Json>>, Failure> {
+    if !write
+        .exchange
+        .needs_current(write.operation, write.decision)
+    {
+        return Ok(Some(None));
+    }
+    let current = Box::pin(read_current(write)).await?;
+    let of_new_object = (write.decision.phase == Phase::Create).then_some(Json::Null);
+    Ok(current.or(of_new_object).map(Some))
+}
+
+/// The reply for an object that the read before the write has not found. The caller of a delete must check the origin of a 404, so
 /// the read is repeated for its response.
-async fn unfound(write: Write<'_>) -> Result<Reply, Failure> {
+pub(super) async fn unfound(write: Write<'_>) -> Result<Reply, Failure> {
     let declaration = write.resource.declaration;
     let failure = Failure::new("The read before the request did not find the object.");
     if !identity::is_complete(declaration, write.arguments) {

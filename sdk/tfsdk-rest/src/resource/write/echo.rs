@@ -4,11 +4,10 @@
 //!
 //! ```text
 //! plan         name = "a" -> "b"
-//! GET /pets/1  {"name": "a", "owner": "ann", "token": "****"}
-//! PUT /pets/1  {"name": "b", "owner": "ann"}                    a mask is never sent back
+//! GET /pets/1  {"name": "a", "owner": "ann"}
+//! PUT /pets/1  {"name": "b", "owner": "ann"}
 //! ```
 
-use super::echo_decision::decision_for_echo;
 use super::element::{self, Intent};
 use super::{Write, current};
 use crate::declaration::{Body, Operation};
@@ -18,38 +17,70 @@ use crate::resource::concurrency::etag::explain_version_conflict;
 use crate::resource::concurrency::shared_object;
 use crate::resource::members::in_parent;
 use crate::resource::ownership::shared_collections;
-use crate::resource::preserve::reads::unread;
+use crate::resource::preserve::reads::{WITHOUT_MEMBER, unread};
 use crate::resource::preserve::{before, masks, read_first, unchanged};
 use crate::resource::waiting::consistency;
 use crate::value::pointer;
-use crate::wire::request::{Decision, kind};
+use crate::wire::request::{Decision, Phase, kind};
 use crate::wire::response;
 use tfsdk::value::json::Json;
 
-/// Sends the update, after reading the values that it must send back unchanged.
+/// What the body of one attempt is built from.
+pub(crate) enum Prepared {
+    /// `echoed` is the object as just read, for an echo.
+    Body {
+        decision: Box<Decision>,
+        echoed: Option<Json>,
+    },
+    /// The read has not found the object.
+    Gone(Reply),
+}
+
+/// Sends an update or the first write of a singleton, after reading the values that it must send back unchanged.
 pub(crate) async fn send_update_once(write: Write<'_>) -> Result<Reply, Failure> {
-    let binding = write.resource.declaration.binding;
-    let decision_with_foreign_elements = with_foreign_elements(write).await?;
-    let write = write.with(
-        decision_with_foreign_elements
-            .as_ref()
-            .unwrap_or(write.decision),
-    );
-    if binding.element.is_some() {
+    if write.resource.declaration.binding.element.is_some() {
+        let decision = with_foreign_elements(write).await?;
+        let write = write.with(decision.as_ref().unwrap_or(write.decision));
         return element::send_or_edit_parent(write, Intent::Put).await;
     }
-    match (kind(write.operation), &binding.read) {
-        (Body::Echo, Some(read)) => read_and_echo(write, read).await,
-        _ => {
-            let mut decision = read_first::keeping_changes_of_others(write);
-            // A JSON Patch may need a read, so that it can change `/tags/a` without replacing all of `/tags`.
-            unchanged::narrow_json_patch(write, &mut decision).await;
-            // If an expression of the mapping names `$current`, this reads the object for it first.
-            let no_echo = None;
-            let reply = current::send_with_current(write.with(&decision), no_echo).await?;
+    match prepare(write).await? {
+        Prepared::Body { decision, echoed } => {
+            let reply = current::send_checked(write.with(&decision), echoed.as_ref()).await?;
             Ok(explain_version_conflict(reply, write.operation))
         }
+        Prepared::Gone(reply) => Ok(reply),
     }
+}
+
+/// Adds to the decision of `write` what belongs to others.
+pub(crate) async fn prepare(write: Write<'_>) -> Result<Prepared, Failure> {
+    // Settings that were never written may not exist yet.
+    let is_new =
+        write.decision.phase == Phase::Create && write.exchange.pre_read().baseline().is_none();
+    if is_new {
+        return Ok(Prepared::Body {
+            decision: Box::new(write.decision.clone()),
+            echoed: None,
+        });
+    }
+    let with_foreign = with_foreign_elements(write).await?;
+    if with_foreign.is_none() && unchanged::sends_shared_collection(write) {
+        return Box::pin(current::unfound(write)).await.map(Prepared::Gone);
+    }
+    let write = write.with(with_foreign.as_ref().unwrap_or(write.decision));
+    if let (Body::Echo, Some(read)) = (
+        kind(write.operation),
+        &write.resource.declaration.binding.read,
+    ) {
+        return read_to_echo(write, read).await;
+    }
+    let mut decision = read_first::keeping_changes_of_others(write);
+    // A JSON Patch may need a read, so that it can change `/tags/a` without replacing all of `/tags`.
+    unchanged::narrow_json_patch(write, &mut decision).await;
+    Ok(Prepared::Body {
+        decision: Box::new(decision),
+        echoed: None,
+    })
 }
 
 /// The decision with the elements that others have added to shared collections (`own: listed`), which takes a read.
@@ -64,25 +95,28 @@ async fn with_foreign_elements(write: Write<'_>) -> Result<Option<Decision>, Fai
     decision
 }
 
-/// Reads the object, again while it has an older revision than the state or lacks a member, and echoes it.
-async fn read_and_echo(write: Write<'_>, read: &'static Operation) -> Result<Reply, Failure> {
+/// Reads the object, again while it has an older revision than the state or lacks a member.
+async fn read_to_echo(write: Write<'_>, read: &'static Operation) -> Result<Prepared, Failure> {
     let (declaration, exchange) = (write.resource.declaration, write.exchange);
     let mut retries = consistency::read_retries(declaration, exchange);
     let object = loop {
         let accepted = match exchange.call(read, write.arguments, None).await? {
-            gone @ Reply::Gone(_) => return Ok(gone),
+            gone @ Reply::Gone(_) => return Ok(Prepared::Gone(gone)),
             reply => reply.accepted().map_err(unread)?,
         };
         let object = object_in_response(write, read, &accepted)?;
         let stored = response::decode(declaration.attributes, &object, "").value;
-        if before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await {
+        if before::awaits_newer_read(declaration, exchange, &stored, &mut retries).await? {
             continue;
         }
-        if !lacks_members(write, &object) || !retries.pause().await {
+        if !lacks_members(write, &object) {
             break object;
         }
+        if !retries.pause().await {
+            return Err(before::lagging(declaration, WITHOUT_MEMBER));
+        }
     };
-    echo(write, object).await
+    echo(write, object)
 }
 
 /// Whether an echo of `object` would delete an element under `members` that the plan keeps.
@@ -123,8 +157,8 @@ fn object_in_response(
     }
 }
 
-/// Sends `object` back with the changes.
-async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
+/// Prepares `object` to be sent back.
+fn echo(write: Write<'_>, mut object: Json) -> Result<Prepared, Failure> {
     let (resource, exchange) = (write.resource, write.exchange);
     let attributes = resource.declaration.attributes;
     // The read may lag behind what other resources of this run have written to the object.
@@ -138,16 +172,19 @@ async fn echo(write: Write<'_>, mut object: Json) -> Result<Reply, Failure> {
     exchange.mask_secrets_of(&stored);
     read_first::note_changes_of_others(write, &stored);
 
-    let decision = decision_for_echo(write);
-    let masks = masks::of_read(write.with(&decision), &stored);
-    let mut body = masks::unmasked(exchange, &masks, &object);
+    let decision = read_first::keeping_changes_of_others(write);
+    let mut masks = masks::of_read(write.with(&decision), &stored);
+    masks.is_echo = true;
+    let mut body = masks.strip(&object);
     // A list under `members` is changed by requests of its own, so the body must keep its current elements.
     for list in in_parent::lists_in_update(resource.declaration) {
-        let elements = in_parent::list_to_send_back(resource, exchange, &decision, &list, &object);
+        let elements = in_parent::list_to_send_back(resource, &decision, &list, &object);
         if let Some(elements) = elements {
             body.insert(&pointer::of_attribute(list.attribute), elements);
         }
     }
-    let reply = current::send_with_current(write.with(&decision), Some(&body)).await?;
-    Ok(explain_version_conflict(reply, write.operation))
+    Ok(Prepared::Body {
+        decision: Box::new(decision),
+        echoed: Some(body),
+    })
 }

@@ -22,15 +22,15 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which operations can carry an attribute? | `carriers` |
-//! | Does some request carry each planned change, and may one erase a secret? | `check` |
+//! | Does some request carry each planned change, and may one erase a secret or undo a change? | `check` |
 //! | Which bodies can express a decision? | `ways` |
 //! | In which order are they tried? | `attempts` |
 //! | How is one request sent, and when is it sent again? | `object_attempt` |
 //! | Which changes fit into one request? | `batches` |
 //! | What does the next attempt drop or add? | `rejection` |
 //! | How is a body built on top of the object that a read returns? | `echo` |
-//! | Which values of that read are outdated? | `echo_decision` |
-//! | Which object does an expression see as `$current`? | `current` |
+//! | What happens to a request that has waited for a retry? | `delayed` |
+//! | How is one request built and checked, and which object is its `$current`? | `current` |
 //! | How is a resource written that is one element of its parent? | `element` |
 //! | Which follow-ups are due, and how are they sent? | `follow_ups` |
 //! | Is a successful response really a refusal? | `reported_error` |
@@ -44,8 +44,8 @@ mod batches;
 mod carriers;
 pub(crate) mod check;
 pub(crate) mod current;
+pub(crate) mod delayed;
 pub(crate) mod echo;
-mod echo_decision;
 pub(crate) mod element;
 pub(crate) mod follow_ups;
 mod object_attempt;

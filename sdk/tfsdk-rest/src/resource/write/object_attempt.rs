@@ -9,14 +9,14 @@
 //! | Any other | Return it |
 
 use super::attempts::Attempted;
-use super::rejection::{self, Fallbacks};
-use super::{Write, acceptance, batches, reported_error};
+use super::rejection;
+use super::{Write, acceptance, batches, check, reported_error};
 use crate::client::observe::Adaptation;
 use crate::declaration::{Attribute, Step};
 use crate::exchange::{Omission, PreRead, Reply, Retries};
 use crate::failure::{Failure, Rejection};
 use crate::resource::concurrency::{etag, shared_object};
-use crate::resource::preserve::{sub_objects, unmanaged};
+use crate::resource::preserve::{read_first, unmanaged};
 use crate::resource::update::patch_parents::Parents;
 use crate::resource::waiting::{self, references};
 use crate::wire::request::Decision;
@@ -24,7 +24,8 @@ use crate::wire::request::Decision;
 /// What the next request of a write takes over from the earlier ones.
 #[derive(Default)]
 pub(super) struct Attempt<'a> {
-    pub fallbacks: Fallbacks,
+    /// The unchanged arguments that a rejection has named, which a partial body then has.
+    pub demanded: Vec<&'static str>,
     /// The changes that earlier `batches` have made.
     sent: Vec<&'static Attribute>,
     /// The objects that a JSON Patch must add around its values.
@@ -45,7 +46,7 @@ pub(super) async fn attempt_object<'a>(
     let has_more = !batch.later.is_empty();
     let decision = decision_for_request(way, attempt, &batch.later);
     let write = way.with(&decision);
-    let reply = send_and_record(write, attempt.fallbacks, has_more).await?;
+    let reply = send_and_record(write, !attempt.demanded.is_empty(), has_more).await?;
 
     let rejection = reply.rejection();
     // The server may not know yet of an object that this run has just created, and that the body refers to.
@@ -53,6 +54,9 @@ pub(super) async fn attempt_object<'a>(
     if references::pause_for_reference(resource.declaration, exchange, &decision, rejected, pauses)
         .await
     {
+        if read_first::replaces_values(write) && exchange.pre_read().latest().is_some() {
+            Box::pin(read_first::read_again(write)).await?;
+        }
         return Ok(Attempted::Again);
     }
     if let Some(adaptation) = adapt_to_named_properties(write, &reply, &rejection, attempt).await {
@@ -62,11 +66,7 @@ pub(super) async fn attempt_object<'a>(
     let Reply::Accepted(accepted) = &reply else {
         return Ok(Attempted::Final(reply));
     };
-    Box::pin(sub_objects::note_lost_settings(
-        write,
-        &mut attempt.other_settings,
-    ))
-    .await;
+
     if !has_more {
         return Ok(Attempted::Final(reply));
     }
@@ -90,7 +90,7 @@ async fn adapt_to_named_properties(
     if is_invalid_request(reply) && attempt.other_settings.withhold_mentioned(omission) {
         return Some(Adaptation::DropNamedProperty);
     }
-    rejection::follow_rejection(write, reply, rejection, &mut attempt.fallbacks).await
+    rejection::follow_rejection(write, reply, rejection, &mut attempt.demanded).await
 }
 
 /// The decision of `way` with the additions of `attempt`, without masks, and without the changes of other batches.
@@ -100,10 +100,8 @@ fn decision_for_request(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribu
     decision.add_parents(&attempt.parents.missing);
     // The body has these properties beside its attributes.
     decision.beside = attempt.other_settings.kept().to_vec();
-    if attempt.fallbacks.sends_all_arguments {
-        for attribute in rejection::omitted_arguments(way.with(&decision)) {
-            decision.resend(attribute.name);
-        }
+    for name in &attempt.demanded {
+        decision.resend(name);
     }
     decision
 }
@@ -111,14 +109,13 @@ fn decision_for_request(way: Write<'_>, attempt: &Attempt<'_>, later: &[&Attribu
 /// Sends the request with its ETag, treats an error in a 200 as a refusal, and records the result.
 async fn send_and_record(
     write: Write<'_>,
-    fallbacks: Fallbacks,
+    has_additions: bool,
     has_more: bool,
 ) -> Result<Reply, Failure> {
     let exchange = write.exchange;
-    // The read before the update was made for its first body. A further request, or one with all arguments, may replace
+    // The read before the update was made for its first body. A further request, or one with more arguments, may replace
     // other unmanaged properties.
-    let may_need_new_read =
-        exchange.ledger().has_accepted(write.operation) || fallbacks.sends_all_arguments;
+    let may_need_new_read = exchange.ledger().has_accepted(write.operation) || has_additions;
     if may_need_new_read && !exchange.pre_read().is_current() {
         Box::pin(unmanaged::read_before_write(write)).await?;
     }
@@ -128,11 +125,12 @@ async fn send_and_record(
     };
     if matches!(reply, Ok(Reply::Accepted(_))) {
         shared_object::record_update(write);
+        check::note_unset(write);
     }
     acceptance::record_write(write, &reply, has_more);
     reply
 }
 
-pub(super) fn is_invalid_request(reply: &Reply) -> bool {
+fn is_invalid_request(reply: &Reply) -> bool {
     matches!(reply, Reply::Refused(failure, _) if failure.is_invalid_request())
 }

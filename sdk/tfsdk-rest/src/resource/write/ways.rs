@@ -5,17 +5,14 @@
 //! | --- | --- |
 //! | As planned | `{"name": "b", "note": null}` |
 //! | Another way to clear | `{"name": "b", "note": ""}` |
-//! | A full body without unconfigured zero values | Lacks `"retries": 0` |
 //! | With the old values that the server has derived from `name` | Also has `"slug": "a"` |
-//! | With the unchanged values that `preserve::unchanged` has left out | Also has `"size": 1` |
 
 use super::{Write, in_body};
 use crate::client::observe::Adaptation;
-use crate::convergence::{Memory, removal};
-use crate::declaration::{Body, Kind, Operation, Safeguard};
+use crate::convergence::Memory;
+use crate::declaration::{Body, Operation};
 use crate::resource::preserve::{repeat, unchanged};
 use crate::resource::update::decide;
-use crate::schema::is_valid;
 use crate::value::member;
 use crate::wire::request::{Decision, kind};
 use tfsdk::Value;
@@ -49,13 +46,7 @@ pub(super) fn ways_to_send(write: Write<'_>) -> Vec<Way> {
         in_body(write.resource.declaration, update)
             .any(|attribute| member(plan, attribute.name) != member(first_plan, attribute.name))
     });
-    // The last row of the table. *Spared* values are those that `spare_unchanged` has left out.
-    let with_unchanged = first.decision.unsparing();
-    let has_spared_values = with_unchanged.sent_by(update) != first.decision.sent_by(update)
-        || with_unchanged.secrets_sent_by(update) != first.decision.secrets_sent_by(update);
-    if has_spared_values {
-        ways.push(Way::new(with_unchanged, [Adaptation::AllArguments]));
-    }
+
     ways.insert(0, first);
     ways
 }
@@ -121,7 +112,7 @@ fn first_way(write: Write<'_>, memory: &Memory, base: &Way) -> Way {
     way
 }
 
-/// The ways that clear by another value, that omit unconfigured zero values, and that have the old derived values.
+/// The ways that clear by another value, and that have the old derived values.
 /// `base` is the decision before any value to clear was chosen, and `first` that of the first way.
 fn ways_with_other_values(
     write: Write<'_>,
@@ -141,14 +132,6 @@ fn ways_with_other_values(
         ));
     }
 
-    for zeros in zeros_to_omit(write, first) {
-        let mut without_zeros = first.clone();
-        for name in zeros {
-            without_zeros.omit(name);
-        }
-        ways.push(Way::new(without_zeros, [Adaptation::DropZeros]));
-    }
-
     // A derived value follows a changed argument, as a slug follows a name. The server may require the old one.
     let derived = decide::derived_attributes(declaration, memory, content);
     if derived.names().next().is_some() {
@@ -156,35 +139,6 @@ fn ways_with_other_values(
         with_derived.send_slugs(&derived);
         ways.push(Way::new(with_derived, [Adaptation::ResendDerived]));
     }
-    ways
-}
-
-/// For each way, the unconfigured zero values that its full body lacks. The server may then choose others, so the
-/// safeguard never omits `false`, and omits a valid 0 only alone: an accepted request shows that it was the cause.
-fn zeros_to_omit(write: Write<'_>, first: &Decision) -> Vec<Vec<&'static str>> {
-    let attributes = write.resource.declaration.attributes;
-    let zeros = removal::echoed_zeros(attributes, first.content());
-    if kind(write.operation) != Body::Full || zeros.is_empty() {
-        return Vec::new();
-    }
-    if !write.exchange.has(Safeguard::UnmanagedValues) {
-        return vec![zeros];
-    }
-    let (mut harmless, mut numbers) = (Vec::new(), Vec::new());
-    for attribute in attributes.iter().filter(|one| zeros.contains(&one.name)) {
-        let value = member(first.content().plan, attribute.name);
-        match attribute.kind {
-            Kind::Boolean => {}
-            Kind::Integer | Kind::Number if is_valid(attribute, value) => {
-                numbers.push(attribute.name)
-            }
-            _ => harmless.push(attribute.name),
-        }
-    }
-    let with_number = |number| [&harmless[..], &[number]].concat();
-    let mut ways = vec![harmless.clone()];
-    ways.extend(numbers.into_iter().map(with_number));
-    ways.retain(|names| !names.is_empty());
     ways
 }
 

@@ -51,6 +51,22 @@ pub(crate) fn is_hash(text: &str) -> bool {
     has_scheme || text.starts_with('$') && text.matches('$').count() > 2
 }
 
+/// Whether `text` could be a digest by MD5, SHA-1 or SHA-2. So could many a real key.
+pub(crate) fn is_digest(text: &str) -> bool {
+    let digits = text.rsplit(':').next().unwrap_or_default();
+    matches!(digits.len(), 32 | 40 | 64 | 96 | 128)
+        && digits.chars().all(|sign| sign.is_ascii_hexdigit())
+}
+
+/// Whether `text` looks like a generated password, and like no mask or checksum.
+pub(crate) fn is_random(text: &str) -> bool {
+    let has = |class: fn(char) -> bool| text.contains(class);
+    (8..=24).contains(&text.len())
+        && has(char::is_numeric)
+        && has(|sign| sign.is_alphabetic() && !sign.is_ascii_hexdigit())
+        && !stands_in("password", text)
+}
+
 /// Whether `text` has a run of fillers and little else, as `xxxxxxxx1234` does.
 pub(crate) fn is_crossed_out(text: &str) -> bool {
     const MOST_SHOWN: usize = 16;
@@ -113,13 +129,13 @@ pub(crate) fn subject<'a>(object: &'a Json, name: &'a str) -> &'a str {
     keys.find_map(|(_, key)| key.as_str()).unwrap_or(name)
 }
 
-/// Whether `text`, such as `***` or `****-####`, is taken as a value although it could be a mask: its runs of stars are
-/// short, and `name` is the property of a string among `attributes` that nothing ties to a secret.
+/// Whether `text`, such as `[REDACTED]` or `****-####`, is taken as a value although it could be a mask: it is a word or has only
+/// short runs of stars, and `name` is the property of a string among `attributes` that nothing ties to a secret.
 pub(crate) fn is_plain_value(attributes: &[Attribute], name: &str, text: &str) -> bool {
     const MAY_HOLD_ANYTHING: &str = "code config content data key uri url value";
     let is_ornament =
         text.contains("***") && !text.contains("*****") && !text.contains(char::is_alphanumeric);
-    is_ornament
+    (is_ornament || is_word(text) || is_redaction(text))
         && declares_openly(attributes, name, &|attribute| {
             let noun = attribute.name.rsplit('_').next().unwrap_or_default();
             matches!(attribute.kind, Kind::String)

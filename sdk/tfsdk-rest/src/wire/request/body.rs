@@ -89,10 +89,10 @@ pub(super) fn build(
                 .then(|| encoded(operation, body))
                 .transpose();
         }
-        Some(decision) => decision.seen_by(operation),
+        Some(decision) => decision.without_unchanged_secrets(),
         None if is_stated => {
             of_read = Decision::of(attributes, Content::unchanged(source.arguments));
-            of_read.seen_by(operation)
+            of_read.without_unchanged_secrets()
         }
         None => return Ok(None),
     };
@@ -188,6 +188,32 @@ pub(super) fn unwrapped(
         }
     };
     others.add_to(&mut json, "");
+    Ok(json)
+}
+
+/// The part of the object that `operation` sends, with each attribute in its own place, and before any expression.
+pub(crate) fn object_body(
+    operation: &Operation,
+    decision: &Decision,
+    others: Others<'_>,
+) -> Result<Json, Failure> {
+    let decision = &*decision.without_unchanged_secrets();
+    let has_own_shape = is_json_patch(operation) || matches!(operation.body, Body::Fixed(_));
+    if !has_own_shape && kind(operation) != Body::None {
+        return unwrapped(operation, decision, others);
+    }
+    let mut json = encode::object(
+        decision.replaced_by(operation),
+        decision.root(),
+        View::Whole,
+        &[],
+    )?;
+    let blanks_omitted = others.blanks_omitted || kind(operation) == Body::Full;
+    Others {
+        blanks_omitted,
+        ..others
+    }
+    .add_to(&mut json, "");
     Ok(json)
 }
 

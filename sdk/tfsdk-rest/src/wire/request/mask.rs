@@ -13,7 +13,7 @@ pub(super) fn query(operation: &Operation, decision: Option<&Decision>) -> Pairs
         (Some(Mask::Repeated(name)), Some(decision)) => (name, None, decision),
         _ => return Vec::new(),
     };
-    let names = names(&decision.seen_by(operation));
+    let names = names(&decision.without_unchanged_secrets());
     styled::query(name, &names.into_iter().map(Json::String).collect(), style)
 }
 

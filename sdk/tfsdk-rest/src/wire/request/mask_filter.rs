@@ -4,8 +4,8 @@
 use super::{Content, Decision, address, encoded};
 use crate::declaration::{Attribute, Kind};
 use crate::value::secrets::{mask, may_be_secret};
-use crate::value::{configured, embedded, pointer};
-use std::cell::{Cell, RefCell};
+use crate::value::{configured, embedded, places, pointer};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -21,7 +21,6 @@ pub(crate) struct MaskFilter {
     in_place: Properties,
     /// What expressions have made of masks.
     converted: RefCell<BTreeSet<String>>,
-    has_dropped: Cell<bool>,
 }
 
 impl MaskFilter {
@@ -38,6 +37,16 @@ impl MaskFilter {
             }
         }
         shown.extend(reads.iter().flat_map(|read| masks_in_pairs(read)));
+        let omitted = strings_in(decision.attributes, reads, Attribute::is_kept_by_omission);
+        shown.extend(
+            omitted
+                .into_iter()
+                .filter(|(_, text)| mask::is_digest(text)),
+        );
+        for sent_back in strings_in(decision.attributes, reads, Attribute::is_kept_by_mask) {
+            shown.remove(&sent_back);
+            values.insert(sent_back.1);
+        }
         shown.retain(|(_, text)| !states(text));
         if shown.is_empty() {
             return filter;
@@ -55,11 +64,6 @@ impl MaskFilter {
             }
         }
         filter
-    }
-
-    /// Whether any body had a mask.
-    pub(crate) fn has_dropped(&self) -> bool {
-        self.has_dropped.get()
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -114,12 +118,10 @@ impl MaskFilter {
 
     fn drops(&self, name: &str, value: &Json) -> bool {
         let values = value.as_array().unwrap_or(std::slice::from_ref(value));
-        let has_mask = values.iter().filter_map(Json::as_str).any(|text| {
+        values.iter().filter_map(Json::as_str).any(|text| {
             let mut in_place = self.in_place.iter();
             self.drops_anywhere(text) || in_place.any(|(own, mask)| own == name && mask == text)
-        });
-        self.has_dropped.set(self.has_dropped() || has_mask);
-        has_mask
+        })
     }
 }
 
@@ -134,6 +136,20 @@ fn strings(name: &str, json: &Json) -> Properties {
         );
     });
     found
+}
+
+/// The strings that `reads` have in the attributes that `apply`.
+fn strings_in(
+    attributes: &'static [Attribute],
+    reads: &[&Json],
+    applies: fn(&Attribute) -> bool,
+) -> Properties {
+    let values = reads
+        .iter()
+        .flat_map(|read| places::in_json(attributes, read, applies));
+    values
+        .flat_map(|(attribute, json)| strings(&property_name(attribute), json))
+        .collect()
 }
 
 /// The masks in `read` that only the key of their pair gives away, as in `{"name": "TOKEN", "value": "xxxxxx"}`.

@@ -1,5 +1,4 @@
-//! Strips the masks and hashes from an object that was read, so that no write sends them back as values. Afterwards,
-//! finds which of these secrets the write has erased.
+//! Strips the masks and hashes from an object that was read, so that no write sends them back as values.
 
 use super::decision::Transition;
 use super::{Content, Phase};
@@ -16,14 +15,8 @@ pub(crate) struct Masks {
     evidence: Vec<(&'static Attribute, bool)>,
     /// Whether the values are in others' elements, where nothing that reads should not return is sent back.
     pub is_foreign: bool,
-}
-
-/// When a masked property counts as lost.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Loss {
-    Emptied,
-    /// It is empty, or has any value but a mask.
-    Unmasked,
+    /// Whether the mapping says that the object goes back as it was read, so that a value may be real although it is not read.
+    pub is_echo: bool,
 }
 
 impl Masks {
@@ -52,6 +45,7 @@ impl Masks {
             attributes,
             evidence,
             is_foreign: false,
+            is_echo: false,
         }
     }
 
@@ -76,18 +70,6 @@ impl Masks {
         self.strip_inside(json, attribute.kind.members(), Some(attribute))
     }
 
-    /// The paths of the properties that `strip_value` takes out of `json`.
-    pub(crate) fn masked_in(&self, json: &Json, attribute: &'static Attribute) -> Vec<String> {
-        let (mut names, stripped) = (Vec::new(), self.strip_value(json, attribute));
-        collect_erased(
-            [json, &stripped, &stripped, &stripped],
-            "",
-            Loss::Emptied,
-            &mut names,
-        );
-        names
-    }
-
     /// A property that is none of `members` is a map key or undocumented, and so a part of `owner`.
     fn strip_inside(
         &self,
@@ -95,6 +77,9 @@ impl Masks {
         members: &'static [Attribute],
         owner: Option<&'static Attribute>,
     ) -> Json {
+        if owner.is_some_and(Attribute::is_kept_by_mask) {
+            return json.clone();
+        }
         let object = json;
         let property = |(name, json): (&String, &Json)| {
             if json.as_str() == Some("") && self.may_read_blank(members, name) {
@@ -104,6 +89,9 @@ impl Masks {
                 Some(own) => (own.kind.members(), Some(own)),
                 None => (members, owner.filter(|one| one.kind.members().is_empty())),
             };
+            if owner.is_some_and(Attribute::is_kept_by_mask) {
+                return Some((name.clone(), json.clone()));
+            }
             let strings = json.as_array().unwrap_or(std::slice::from_ref(json)).iter();
             // Only the masked members of a document are left out, unless it is a secret as a whole.
             let is_whole = |json: &&Json| {
@@ -152,33 +140,12 @@ impl Masks {
             .iter()
             .filter(|(one, _)| std::ptr::eq(*one, owner));
         let is_unread = owner.write_only || !owner.returned;
-        let presumed = is_unread && (self.is_foreign || may_be_secret(owner));
+        let looks_real = self.is_echo && owner.is_kept_unread() && mask::is_random(text);
+        let presumed = is_unread && !looks_real && (self.is_foreign || may_be_secret(owner));
         let looks_hidden =
             || mask::is_stand_in(text) || mask::is_crossed_out(text) || mask::stands_in(name, text);
         let is_hidden = known.map(|(_, is_hidden)| *is_hidden).min();
         mask::covers(text, "") || is_hidden.unwrap_or_else(|| presumed || looks_hidden())
-    }
-
-    /// The paths of the properties that `before` has only as a mask or hash, and that `after` has lost.
-    pub(crate) fn erased(&self, before: &Json, after: &Json) -> Vec<String> {
-        self.lost(before, after, Loss::Emptied)
-    }
-
-    /// Like `erased`, also for those that now have a plain value, such as a default.
-    pub(crate) fn overwritten(&self, before: &Json, after: &Json) -> Vec<String> {
-        self.lost(before, after, Loss::Unmasked)
-    }
-
-    fn lost(&self, before: &Json, after: &Json, loss: Loss) -> Vec<String> {
-        let mut names = Vec::new();
-        let stripped = [before, after].map(|json| self.strip(json));
-        collect_erased(
-            [before, &stripped[0], after, &stripped[1]],
-            "",
-            loss,
-            &mut names,
-        );
-        names
     }
 }
 
@@ -217,36 +184,6 @@ fn unquoted(owner: Option<&Attribute>, text: &str) -> String {
     }
 }
 
-/// The secrets among `members` that no element in `json` shows or even masks, whatever the document says. Nothing can
-/// tell whether a write that replaces others' elements, which are `at` that path, erases them.
-pub(crate) fn unseen_secrets(members: &'static [Attribute], json: &Json, at: &str) -> Vec<String> {
-    unseen_inside(members, json, &format!("{at}/*"))
-}
-
-fn unseen_inside(members: &'static [Attribute], json: &Json, at: &str) -> Vec<String> {
-    let mut unseen = Vec::new();
-    for one in members.iter().filter(|one| one.is_argument()) {
-        let path = format!("{at}/{}", one.name);
-        let holds_unread = !one.returned && one.kind.has(may_be_secret);
-        if shows(json, one) {
-            unseen.extend(unseen_inside(one.kind.members(), json, &path));
-        } else if may_be_secret(one) || one.is_kept_unread() || holds_unread {
-            unseen.push(path);
-        }
-    }
-    unseen
-}
-
-/// Whether `json` has a value for `attribute` at any depth. Some APIs show an empty string in place of a secret.
-fn shows(json: &Json, attribute: &'static Attribute) -> bool {
-    let is_own = |name| find(std::slice::from_ref(attribute), name).is_some();
-    let is_set = |value: &Json| !value.is_null() && value.as_str() != Some("");
-    let mut properties = json.as_object().into_iter().flatten();
-    let mut elements = json.as_array().unwrap_or_default().iter();
-    properties.any(|(name, one)| is_own(name) && is_set(one) || shows(one, attribute))
-        || elements.any(|one| shows(one, attribute))
-}
-
 /// The attribute of the property `name`, in the API's spelling or in Terraform's.
 fn find(members: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
     members.iter().find_map(|one| match one.inline {
@@ -254,72 +191,6 @@ fn find(members: &'static [Attribute], name: &str) -> Option<&'static Attribute>
         false => {
             let place = pointer::of_attribute(one);
             (one.name == name || place.rsplit('/').next() == Some(name)).then_some(one)
-        }
-    })
-}
-
-/// Each of the two objects comes with its stripped copy, by which the elements of arrays are matched.
-fn collect_erased(
-    [before, shown, after, left]: [&Json; 4],
-    path: &str,
-    loss: Loss,
-    names: &mut Vec<String>,
-) {
-    if let [Some(before), Some(shown), Some(after), Some(left)] =
-        [before, shown, after, left].map(embedded::document)
-    {
-        return collect_erased([&before.0, &shown.0, &after.0, &left.0], path, loss, names);
-    }
-    if let (Json::Array(all), Json::Array(later)) = (before, after) {
-        let [shown, left] = [shown, left].map(|one| one.as_array().unwrap_or_default());
-        for (one, shown) in all.iter().zip(shown).filter(|(one, shown)| one != shown) {
-            if let Some((at, key)) = successor(shown, left) {
-                let path = format!("{path}{}/", key.unwrap_or_else(|| at.to_string()));
-                collect_erased([one, shown, &later[at], &left[at]], &path, loss, names);
-            }
-        }
-    }
-    for (name, one) in before.as_object().into_iter().flatten() {
-        let path = format!("{path}{name}");
-        match [shown, after, left].map(|object| object.get(name)) {
-            _ if one.as_str() == Some("") => {}
-            [None, None | Some(Json::Null), _] => names.push(path),
-            [None, Some(now), _] if now.as_str() == Some("") => names.push(path),
-            [None, Some(now), None] if is_other_mask([one, now]) => names.push(path),
-            [None, Some(_), Some(_)] if loss == Loss::Unmasked => names.push(path),
-            [Some(shown), Some(after), Some(left)] if shown != one => {
-                collect_erased([one, shown, after, left], &(path + "/"), loss, names)
-            }
-            _ => {}
-        }
-    }
-}
-
-/// A server masks a property in one way. If `[REDACTED]` has become `*****`, both were values.
-fn is_other_mask(values: [&Json; 2]) -> bool {
-    let [before, after] = values.map(|json| json.as_str().unwrap_or_default());
-    let are_masks = mask::stands_in("", before) && mask::stands_in("", after);
-    are_masks && before.contains('*') != after.contains('*')
-}
-
-/// The position of `element` in the `later` array, and its key. An edit, or the server, may have changed its other values.
-fn successor(element: &Json, later: &[Json]) -> Option<(usize, Option<String>)> {
-    let named = ["name", "id", "key", "label"].into_iter();
-    let mut keys = Vec::from_iter(named.filter_map(|name| Some((name, element.get(name)?))));
-    keys.retain(|(_, key)| key.scalar_text().is_some());
-    if let Some(at) = later.iter().position(|other| other == element) {
-        return Some((at, keys.first().and_then(|(_, key)| key.scalar_text())));
-    }
-    if keys.is_empty() {
-        let properties = element.as_object().into_iter().flatten();
-        let texts = properties.filter(|(_, value)| value.as_str().is_some());
-        keys.extend(texts.map(|(name, value)| (name.as_str(), value)));
-    }
-    keys.into_iter().find_map(|(name, key)| {
-        let mut holders = (0..later.len()).filter(|at| later[*at].get(name) == Some(key));
-        match (holders.next(), holders.next()) {
-            (Some(at), None) => Some((at, key.scalar_text())),
-            _ => None,
         }
     })
 }

@@ -13,6 +13,7 @@
 //! | What if the body is not JSON? | `form`, `multipart` with `upload`, `whole` |
 //! | What goes back as it was read? | `kept`; `version` for optimistic locking; `order` for the elements of a shared set |
 //! | Which secrets does it have, or must it not have? | `sent_secrets`, `masked_secrets`, `mask_filter` |
+//! | Which secrets would it erase? | `losses` |
 //! | Do two requests send the same? | `payload` |
 
 mod arguments;
@@ -26,6 +27,7 @@ mod form;
 mod json_patch;
 pub(crate) mod kept;
 mod key;
+pub(crate) mod losses;
 mod mask;
 mod mask_filter;
 mod masked_secrets;
@@ -47,13 +49,15 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::{addresses as parameter_addresses, parameter_attribute};
 pub(crate) use body::{
-    element_body, is_form, is_further_read, is_json_object, is_json_patch, is_merge_patch,
+    element_body, is_further_read, is_json_object, is_json_patch, is_merge_patch, object_body,
 };
-pub(crate) use decision::{Content, Decision, Effect, Phase, explicit_null, is_of_another_variant};
+pub(crate) use decision::{
+    Content, Decision, Effect, Phase, explicit_null, is_of_another_variant, is_sendable,
+};
 pub(crate) use element::Element;
 pub(crate) use encode::encoded;
 pub(crate) use mask_filter::MaskFilter;
-pub(crate) use masked_secrets::{Masks, unseen_secrets};
+pub(crate) use masked_secrets::Masks;
 pub(crate) use order::Order;
 pub(crate) use part::misses_change;
 pub(crate) use path::argument;

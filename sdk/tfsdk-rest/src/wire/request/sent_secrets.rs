@@ -39,14 +39,15 @@ impl Decision {
     pub(crate) fn secrets_sent_by(&self, operation: &Operation) -> SecretValues {
         let (sent, repeated) = (self.sent_by(operation), self.repeated_by(operation));
         let is_list = |one: &&Attribute| matches!(one.kind, Kind::List(_) | Kind::Set(_));
-        self.seen_by(operation).secrets(|attribute, chain, step| {
-            let is_whole = View::of(operation) != View::Merge
-                || repeated.contains(&chain[0].name)
-                || chain[..chain.len() - 1].iter().any(is_list);
-            sent.contains(&chain[0].name)
-                && carries_nested(operation, chain, step.phase)
-                && (is_whole || step.effect(attribute).is_change())
-        })
+        self.without_unchanged_secrets()
+            .secrets(|attribute, chain, step| {
+                let is_whole = View::of(operation) != View::Merge
+                    || repeated.contains(&chain[0].name)
+                    || chain[..chain.len() - 1].iter().any(is_list);
+                sent.contains(&chain[0].name)
+                    && carries_nested(operation, chain, step.phase)
+                    && (is_whole || step.effect(attribute).is_change())
+            })
     }
 
     /// The wanted secrets for which `includes` holds, as it does for each attribute around them.

@@ -7,15 +7,14 @@
 //! | `Merge` | Merge patch (RFC 7396) | The changes at every depth, and changed lists whole | Null |
 
 use super::body::Encoding;
-use super::decision::{Decision, Effect, is_explicit_null, is_sendable};
-use super::{Masks, Phase, encode, stated};
-use crate::declaration::{Attribute, Body, Kind, Method, Operation};
-use crate::value::secrets::may_be_secret;
-use crate::value::{is_empty, pointer, secrets::mask};
-use std::borrow::Cow;
+use super::decision::{Decision, Effect, is_sendable};
+use super::{Phase, stated};
+use crate::declaration::{Attribute, Body, Method, Operation};
+use crate::value::pointer;
 use tfsdk_conventions::placeholder::has_others;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Each replaces less than the one before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum View {
     Whole,
     Top,
@@ -63,17 +62,9 @@ pub(crate) fn carries_nested(operation: &Operation, chain: &[&Attribute], phase:
 }
 
 impl Decision {
-    /// The decision for the body of `operation`. A partial one lacks the write-only values that may not have changed.
-    pub(crate) fn seen_by(&self, operation: &Operation) -> Cow<'_, Self> {
-        match View::of(operation) {
-            View::Whole if !self.spares_secrets => Cow::Borrowed(self),
-            _ => self.without_unchanged_secrets(),
-        }
-    }
-
     /// The top-level attributes that the body of `operation` sets, removes or repeats.
     pub(crate) fn sent_by(&self, operation: &Operation) -> Vec<&'static str> {
-        let decision = self.seen_by(operation);
+        let decision = self.without_unchanged_secrets();
         let sent = decision.replaced_by(operation).into_iter().filter(|one| {
             let effect = decision.effect(one);
             effect.is_change() || effect == Effect::Keep && kind(operation) != Body::Echo
@@ -116,52 +107,6 @@ impl Decision {
             names.extend(along.map(|one| one.name));
         }
         names
-    }
-
-    /// The addresses of the secrets that `operation` lacks, and may erase if the server takes it as `view`. With
-    /// `replaces_all`, the server is known to erase whatever a partial body lacks.
-    pub(crate) fn omitted_secrets(
-        &self,
-        operation: &Operation,
-        view: View,
-        replaces_all: bool,
-    ) -> Vec<String> {
-        let (replaced, mut found) = (self.replaced_by(operation), Vec::new());
-        let is_merged = |outer: &&Attribute| !matches!(outer.kind, Kind::List(_) | Kind::Set(_));
-        let repeated = self.repeated_by(operation);
-        let shares_object = |top: &Attribute| {
-            (self.content().unchanged.iter()).any(|(secret, _)| *secret == top.name)
-                && repeated.contains(&top.name)
-                && !operation.always.contains(&top.name)
-        };
-        self.walk(&mut |attribute, chain, step| {
-            let is_replaced = (replaces_all
-                || replaced.iter().any(|one| one.name == chain[0].name))
-                && carries_nested(operation, chain, step.phase);
-            let outer = &chain[..chain.len() - 1];
-            let is_kept = match view {
-                View::Whole => false,
-                View::Top => {
-                    outer.iter().all(|one| one.inline) && !replaces_all && !shares_object(chain[0])
-                }
-                View::Merge => outer.iter().all(is_merged),
-            };
-            let is_unread = is_empty(step.wanted) && is_empty(step.prior)
-                || attribute.write_only && step.wanted.is_null()
-                || step.wanted == step.prior && step.prior.as_str().is_some_and(mask::is_stand_in);
-            let drops_mask = matches!(attribute.kind, Kind::Json | Kind::Dynamic) && {
-                let json = |value| encode::json(&attribute.kind, value, step.phase);
-                let [old, new] = [step.prior, step.wanted].map(|one| json(one).unwrap_or_default());
-                !Masks::default().erased(&old, &new).is_empty()
-            };
-            let is_lost = !is_kept && is_unread && !is_explicit_null(step.wanted);
-            let is_hidden = || may_be_secret(attribute) || attribute.is_kept_unread();
-            if is_replaced && (drops_mask || is_lost && is_hidden()) {
-                found.push(address(chain));
-            }
-            is_replaced && !step.prior.is_null()
-        });
-        found
     }
 }
 

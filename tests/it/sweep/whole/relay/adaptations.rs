@@ -33,9 +33,7 @@ fn has_cause(adaptation: Adaptation, script: &Script, step: &Step) -> bool {
         RecentEdits => lags || shape.rewrite == Rewrite::OntoCurrent,
         NewVersion => lags && shape.rewrite == Rewrite::NextRevision,
         ResendUnconfirmed => script.steps.iter().any(fails_writes),
-        AllArguments | ClearRejected | DropUnmanaged | DropZeros | OnlyCollection => {
-            fails_writes(step)
-        }
+        ClearRejected => fails_writes(step),
         _ => false,
     }
 }

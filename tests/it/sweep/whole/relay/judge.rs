@@ -3,6 +3,7 @@
 use super::paths::{MAIN, Values, argument, last_name};
 use super::run::Step;
 use super::server::Trouble;
+use super::shape::Feature;
 use super::shape::{MASK, Role, Secrets, Shape, is_duration, is_secret};
 use crate::sweep::judge::{Fault, Kind, require};
 use crate::sweep::values::SECRET;
@@ -88,18 +89,13 @@ impl Judge<'_> {
         } else {
             shape.reads_as(path, after, planned)
         };
-        let is_told = is_unchanged && self.is_reported_undone(path) || self.is_told_loss(path);
+        let is_told = is_unchanged && self.is_reported_undone(path);
         self.require(is_stored || is_told, Kind::ChangeNotStored, path)
     }
 
     fn is_reported_undone(&self, path: &str) -> bool {
         let may_fail = self.step.trouble.is_some() || !self.configured.has(path);
         !self.outcome.is_success() || may_fail && self.is_named(path)
-    }
-
-    /// The write of one element erases the secrets of the others, also those that this apply has set.
-    fn is_told_loss(&self, path: &str) -> bool {
-        self.shape.role == Role::Element && self.is_hidden(path) && self.is_named(path)
     }
 
     fn check_left_alone(&self, path: &str) -> Result<(), Fault> {
@@ -113,26 +109,15 @@ impl Judge<'_> {
         } else {
             Kind::UnconfiguredValueChanged
         };
-        self.require(self.is_named(path), silent, path)?;
-        self.require(self.may_change(path), Kind::NeedlessOverwrite, path)
+        self.require(self.is_unknowable(path), silent, path)
     }
 
-    /// Whether a warning is the best that a provider can do.
-    fn may_change(&self, path: &str) -> bool {
-        let shape = self.shape;
-        let planned = self.planned.get(path).as_str();
-        let is_in_plan = planned.is_some_and(|text| text != UNKNOWN && text != MASK);
-        let is_known = is_in_plan && shape.role != Role::Element;
-        let is_unknown_secret = self.is_hidden(path) && !is_known;
+    /// Whether no read before the write has shown the value that it has lost.
+    fn is_unknowable(&self, path: &str) -> bool {
         let is_stale = matches!(self.step.trouble, Some(Trouble::Stale(_)));
-        let is_read_stale = is_stale && !self.configured.has(path);
-        let is_old_secret = self.is_hidden(path)
-            && *self.after.get(path) == shape.encoded(path, self.planned.get(path));
-        let is_restored = self.is_as_configured(path) || is_old_secret;
-        // Some servers fail with 500 on a property that they do not take, so the last attempt has none.
-        let is_crashing = matches!(self.step.trouble, Some(Trouble::Crash(_)));
-        let is_dropped = is_crashing && !self.planned.has(path) && !self.after.has(path);
-        is_restored || is_unknown_secret || is_read_stale || is_dropped
+        // The first update is what shows that a `PATCH` resets this list, and a warning must say so.
+        let is_first_reset = self.shape.has(Feature::ResetsFilters) && last_name(path) == "filters";
+        (is_stale && !self.configured.has(path) || is_first_reset) && self.is_named(path)
     }
 
     fn is_as_configured(&self, path: &str) -> bool {

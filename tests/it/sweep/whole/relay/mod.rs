@@ -1,4 +1,4 @@
-//! A relay with expressions and secrets: what a plan leaves alone stays as it is, or a warning names it.
+//! A relay with expressions and secrets: what a plan leaves alone stays as it is, or the provider stops.
 //!
 //! A seed gives a `shape`, which has a `document` and a `server`, and a script from `episodes`. `run` takes its steps,
 //! and after each `judge` compares the server's true values with the plan, by their `paths`.
@@ -64,6 +64,14 @@ fn the_draws_that_once_failed_pass() {
         811_142_795, // The same after a failed update.
         811_142_149, // A repair hid that the update had erased the masked secret of a member.
         811_141_526, // The echo of a stale read deleted a member.
+        295_183_114, // A value that someone had just set was reset, and not restored.
+        295_183_722, // A rotated secret counted as a digest, so a sibling lost its own.
+        811_142_698, // The same under `ignore_changes`.
+        811_142_458, // A repair sent the children back without a secret.
+        811_142_962, // A full body restored a child's rotated secret.
+        314_244_010, // A sibling lost its secret to a rotation since the plan.
+        314_244_410, // The same.
+        314_244_938, // A `PATCH` reset an unconfigured value.
     ]);
 }
 

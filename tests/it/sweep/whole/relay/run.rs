@@ -4,6 +4,7 @@ use super::adaptations;
 use super::judge::Judge;
 use super::paths::{MAIN, Values, argument, label, last_name, set};
 use super::server::{Server, Trouble};
+use super::shape::Feature;
 use super::shape::{Conversion, Role, Secrets, Shape, is_secret};
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
@@ -66,14 +67,19 @@ impl Script {
             run.shape.conversion = Conversion::None;
         }
         run.generate()?;
-        run.take(create).await?;
+        if run.take(create).await?.has_stopped_for_secret() {
+            return Ok(());
+        }
         run.terraform.has_warned = false;
         if self.is_remapped {
             run.shape = self.shape.clone();
             run.generate()?;
         }
         for step in updates {
-            run.take(step).await?;
+            // Only another configuration gets past that.
+            if run.take(step).await?.has_stopped_for_secret() {
+                return Ok(());
+            }
         }
         run.settle().await
     }
@@ -167,14 +173,46 @@ impl<'a> Run<'a> {
         self.terraform
             .remark(&format!("trouble: {:?}", step.trouble));
         self.api.state().begin_apply(step.trouble);
-        let mut outcome = self.terraform.apply(plan.succeeded()?).await?;
+        let mut outcome = self.terraform.apply(plan).await?;
         self.api.state().end_apply();
-        if step.trouble.is_none() {
+        if outcome.has_stopped_for_secret() {
+            require(
+                self.may_lack_secret(step, &before),
+                Kind::NeedlessStop,
+                || outcome.text(),
+            )?;
+        } else if outcome.has_stopped_for_change() {
+            let has_cause = !step.race.is_empty()
+                || matches!(step.trouble, Some(Trouble::Stale(_) | Trouble::Lag(_)));
+            require(has_cause, Kind::NeedlessStop, || outcome.text())?;
+        } else if step.trouble.is_none() && !self.may_report_reset(&outcome) {
             outcome = outcome.succeeded()?;
         }
         self.judge(step, before, &outcome)?;
         adaptations::require_causes(self.script, step, &outcome.adaptations)?;
         Ok(outcome)
+    }
+
+    /// Whether the server has a secret that the writing resource does not know, or no read shows that it has none.
+    fn may_lack_secret(&self, step: &Step, stored: &Values) -> bool {
+        let is_imported = step.imports || self.script.steps.iter().any(|step| step.imports);
+        let configured = Values::of(&self.wanted);
+        let is_shared = self.shape.role == Role::Element;
+        let is_unknown = |path: &str| {
+            is_shared || !configured.has(path) || self.script.ignored.contains(&argument(path))
+        };
+        let has_unknown = stored
+            .paths()
+            .any(|path| is_secret(path) && is_unknown(path));
+        let has_others = stored.paths().any(|path| path.contains("foreign"));
+        let is_unseen = self.shape.secrets != Secrets::Returned
+            && (is_shared || has_others || self.shape.role == Role::Singleton);
+        has_unknown && self.shape.secrets != Secrets::Returned || is_imported || is_unseen
+    }
+
+    /// Whether the error is that of a server which has reset a value, and may have done so with a secret.
+    fn may_report_reset(&self, outcome: &Outcome) -> bool {
+        self.shape.has(Feature::ResetsFilters) && outcome.names("password")
     }
 
     fn judge(&mut self, step: &Step, before: Values, outcome: &Outcome) -> Result<(), Fault> {
@@ -204,6 +242,9 @@ impl<'a> Run<'a> {
         let last = self.script.steps.last().unwrap();
         let is_disturbed = last.trouble.is_some() || !last.race.is_empty();
         let mut outcome = self.take(&Step::default()).await?;
+        if outcome.has_stopped_for_secret() {
+            return Ok(());
+        }
         if outcome.has_changes && is_disturbed {
             outcome = self.take(&Step::default()).await?;
         }

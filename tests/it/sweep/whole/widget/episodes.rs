@@ -26,12 +26,14 @@ impl Widget<'_> {
         let mut block = config(&self.draw, &settings);
         block["lifecycle"] = json!({"ignore_changes": self.addresses_of_subject()});
         let before = self.subjects();
-        let outcome = self
-            .terraform
-            .run(&only(block.clone()))
-            .await?
-            .succeeded()?;
+        let outcome = self.terraform.run(&only(block.clone())).await?;
         let after = self.subjects();
+        if self.has_stopped_for_secret(&outcome) {
+            return require(before == after, Kind::UnchangedValueLost, || {
+                format!("{before:?} became {after:?}")
+            });
+        }
+        let outcome = outcome.succeeded()?;
         let stored = self.api.state().server.widget();
         self.require_note(&stored, &block)?;
         let subject = &self.draw.fields[0];
@@ -40,7 +42,7 @@ impl Widget<'_> {
             let is_taken = edit != Step::Remove && *new == ignored && *old != ignored;
             // Nothing but the manual can say that an import lacks a value which is no secret.
             let is_unknowable = is_imported && subject.is_hidden() && !subject.is_secret();
-            let is_kept = same_value(old, new) || self.is_named(&outcome, subject) || is_unknowable;
+            let is_kept = same_value(old, new) || is_unknowable;
             let is_default = is_unknowable && subject.key_of(Group::Removal).is_some();
             require(!is_taken || is_default, Kind::IgnoredValueSent, || {
                 format!("`{}` {slot} is {new}", subject.name)
@@ -94,34 +96,37 @@ impl Widget<'_> {
         }
         let before = self.api.state().server.stored.clone();
         let theirs = self.subjects();
-        let outcome = self.terraform.apply(planned).await?.succeeded()?;
+        let outcome = self.terraform.apply(planned).await?;
         let after = self.api.state().server.stored.clone();
-        self.require_note(&self.api.state().server.widget(), &block)?;
+        let is_contested = is_late && is_theirs && self.must_be_sent(&subject, is_ignored);
+        let has_stopped = self.has_stopped_for_secret(&outcome)
+            || is_contested && outcome.has_stopped_for_change();
+        if !has_stopped {
+            require(outcome.is_success(), Kind::Error, || outcome.text())?;
+            self.require_note(&self.api.state().server.widget(), &block)?;
+        }
         let transition = transition([self.first, settings]);
         self.judge_of(&transition, &Json::Null, false)
             .others(&before, &after)?;
         order_of_elements(&self.draw, &before, &after)?;
         let mut values = theirs.iter().zip(self.subjects());
         let is_kept = values.all(|((_, old), (_, new))| *old == new);
-        let is_planned = is_late && self.must_be_sent(&subject, is_ignored);
+        // No read shows that someone has changed such a value.
+        let is_unseen = is_contested && subject.is_hidden();
         let detail = || format!("{theirs:?} became {:?}", self.subjects());
-        let is_right = !is_theirs || is_kept || is_planned;
-        let is_told = self.is_named(&outcome, &subject) && self.looks_reset(&theirs);
-        require(is_right || is_told, Kind::ForeignValueOverwritten, detail)
+        let is_right = !is_theirs || is_kept || is_unseen;
+
+        require(is_right, Kind::ForeignValueOverwritten, detail)
     }
 
-    /// The manual's limit: a request that repeats an unchanged value has the planned one, if that is configured or
-    /// in an element of a set.
+    /// Whether a request would have the planned value in place of theirs: it repeats one that is configured, or in an element
+    /// of a set.
     fn must_be_sent(&self, subject: &Field, is_ignored: bool) -> bool {
         let is_repeated = subject.is_nested
             || self.draw.update.is_full()
             || matches!(self.draw.update, Update::Names | Update::Template);
         let is_in_set = subject.is_nested && self.draw.has(Feature::HolderUnique);
         is_repeated && (is_ignored || subject.has(Key::Default) || is_in_set)
-    }
-
-    fn looks_reset(&self, theirs: &[(String, Json)]) -> bool {
-        theirs.iter().any(|(_, value)| *value == false)
     }
 
     /// An apply is cut short after the server has stored a write. The next has the same or the earlier configuration.
@@ -155,7 +160,11 @@ impl Widget<'_> {
         self.terraform.keeps_secrets = true;
         self.generate(&self.draw.clone())?;
         let block = config(&self.draw, &self.first);
-        self.terraform.run(&only(block)).await?.succeeded()?;
+        let outcome = self.terraform.run(&only(block)).await?;
+        if self.has_stopped_for_secret(&outcome) {
+            return Ok(());
+        }
+        outcome.succeeded()?;
         let is_same = self.api.state().server.created == 1;
         require(is_same, Kind::NeedlessReplacement, String::new)?;
         let before = self.api.state().server.widget();

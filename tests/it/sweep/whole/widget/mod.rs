@@ -178,6 +178,16 @@ impl Widget<'_> {
         names.iter().any(|name| outcome.names(name))
     }
 
+    /// Whether the provider has stopped for a field that is a secret or hidden, and has named it.
+    fn has_stopped_for_secret(&self, outcome: &Outcome) -> bool {
+        let mut hidden = self
+            .draw
+            .fields
+            .iter()
+            .filter(|one| one.is_hidden() || one.is_secret());
+        outcome.has_stopped_for_secret() && hidden.any(|one| self.is_named(outcome, one))
+    }
+
     fn require_note(&self, stored: &Json, block: &Json) -> Result<(), Fault> {
         require(
             stored["note"] == block["note"],
@@ -201,11 +211,11 @@ impl Widget<'_> {
     ) -> Result<(), Fault> {
         let block = config(&self.draw, &settings[1]);
         let created = self.api.state().server.created;
-        let outcome = self
-            .terraform
-            .run(&only(block.clone()))
-            .await?
-            .succeeded()?;
+        let outcome = self.terraform.run(&only(block.clone())).await?;
+        if self.has_stopped_for_secret(&outcome) {
+            return Ok(());
+        }
+        let outcome = outcome.succeeded()?;
         let is_new = self.api.state().server.created != created;
         self.judge(
             if is_new { &Json::Null } else { before },

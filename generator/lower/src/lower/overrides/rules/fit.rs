@@ -69,6 +69,7 @@ pub fn keys<'r>(
         "version" => is_tracked && outcome.is_some_and(|one| one.write_only),
         "block" => target.is_followed && can_be_block(attribute, rule.block),
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
+        "kept_by" => owner == Owner::Resource && is_input,
         "undocumented" => attribute.is(Fact::MappedSchema),
         "type" if rule.reference_key().is_some() => attribute.is(Fact::MappedReference),
         "type" if converts && attribute.kind.is_scalar() => true,

@@ -41,17 +41,13 @@ pub(super) async fn look_up(
     Ok(lookup)
 }
 
-/// A sentence that names the arguments which have neither their prior nor their planned value in `current`; `None` if
-/// there are none. Keys are skipped, since the read has found the object by them.
+/// A sentence that names the arguments that are [`changed_by_others`]; `None` if there are none.
 pub(super) fn describe_changes_of_others(
     resource: &RestResource,
     content: Content<'_>,
     current: &Value,
 ) -> Option<String> {
-    let unlike_plan = drifted_arguments(resource, content.plan, current);
-    let mut names = drifted_arguments(resource, content.prior, current);
-    let identity = wire::identity(resource.declaration);
-    names.retain(|name| unlike_plan.contains(name) && !identity.contains(name));
+    let names = changed_by_others(resource, content, current);
     if names.is_empty() {
         return None;
     }
@@ -59,6 +55,20 @@ pub(super) fn describe_changes_of_others(
         "Changed outside Terraform: `{}`.",
         names.join("`, `")
     ))
+}
+
+/// The arguments that have neither their prior nor their planned value in `current`. Keys are skipped, since the read has
+/// found the object by them.
+pub(crate) fn changed_by_others(
+    resource: &RestResource,
+    content: Content<'_>,
+    current: &Value,
+) -> Vec<&'static str> {
+    let unlike_plan = drifted_arguments(resource, content.plan, current);
+    let mut names = drifted_arguments(resource, content.prior, current);
+    let identity = wire::identity(resource.declaration);
+    names.retain(|name| unlike_plan.contains(name) && !identity.contains(name));
+    names
 }
 
 /// Whether `current` shows every change that `update` sends, and at least one.

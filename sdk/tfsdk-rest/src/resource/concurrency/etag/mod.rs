@@ -16,7 +16,7 @@
 mod drift;
 mod tag;
 
-pub(crate) use drift::is_applied;
+pub(crate) use drift::{changed_by_others, is_applied};
 pub(crate) use tag::renew_etag;
 
 use crate::client::observe::Adaptation;
@@ -76,6 +76,15 @@ pub(crate) async fn send_write(write: Write<'_>) -> Result<Reply, Failure> {
         }
     }
     Box::pin(send_once(write.with(&decision))).await
+}
+
+/// Whether the request has a version, in its body or as an ETag.
+pub(crate) fn is_conditional(write: Write<'_>) -> bool {
+    match write.operation.if_match {
+        None => false,
+        Some(IfMatch::Field(name)) => !at(write.decision.content().prior, name).is_null(),
+        Some(_) => write.resource.private.etag().is_some(),
+    }
 }
 
 async fn send_once(write: Write<'_>) -> Result<Reply, Failure> {

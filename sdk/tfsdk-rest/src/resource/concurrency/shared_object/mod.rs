@@ -11,13 +11,10 @@
 //! | --- | --- |
 //! | Which object is shared, and whose turn is it? | This file |
 //! | Which edits has an accepted request made? | `record` |
-//! | Which secrets in the elements of other resources can a write not send back? | `secrets` |
 
 mod record;
-mod secrets;
 
 pub(crate) use record::{record_member, record_update};
-pub(crate) use secrets::{unseen_secrets_of_other_types, without_secrets_of_elements};
 
 use super::lock::{self, Lock};
 use crate::client::edits::Recorded;
@@ -28,10 +25,14 @@ use crate::resource::lookup::in_list::in_path;
 use crate::resource::waiting::consistency;
 use crate::resource::write::Write;
 use crate::resource::{RestResource, members};
+use crate::value::pointer;
 use crate::value::{at, untyped};
 use crate::wire;
+use crate::wire::request::losses::Collection;
+use crate::wire::request::{Content, Masks, View};
 use crate::wire::request::{Request, path};
 use tfsdk::Value;
+use tfsdk::value::json::Json;
 
 /// Waits until no other resource of this process writes the object. `None` if it is not shared.
 pub(crate) async fn take_turn(
@@ -148,6 +149,56 @@ fn element_types(resource: &RestResource) -> Vec<ElementType> {
         }
     }
     types
+}
+
+/// The collections in the object that `resource` reads whose elements are resources.
+pub(crate) fn collections_in(resource: &RestResource) -> Vec<Collection<'static>> {
+    let collection = |one: ElementType| Collection {
+        type_name: one.declaration.type_name,
+        attributes: one.declaration.attributes,
+        pointer: pointer::of(one.element.at),
+        config: &Value::Null,
+    };
+    element_types(resource)
+        .into_iter()
+        .map(collection)
+        .collect()
+}
+
+/// The resource type that manages the parent of the element `resource`, if the provider has one.
+pub(crate) fn parent_type(resource: &RestResource) -> Option<&'static Resource> {
+    let own_read = resource.declaration.binding.read.as_ref()?;
+    let mut types = resource
+        .client
+        .as_ref()?
+        .provider?
+        .resources
+        .iter()
+        .copied();
+    types.find(|one| {
+        let mut read = one.binding.read.iter();
+        one.binding.element.is_none()
+            && read.any(|read| read.among.is_empty() && has_same_path(own_read, read))
+    })
+}
+
+/// `object`, as just read, without the masks in the elements that other resource types manage. Only their declarations
+/// say which properties are secrets.
+pub(crate) fn without_secrets_of_elements(write: Write<'_>, mut object: Json) -> Json {
+    if View::of(write.operation) != View::Whole || !write.is_main() {
+        return object;
+    }
+    for one in collections_in(write.resource) {
+        if let Some(collection) = object.pointer_mut(&one.pointer) {
+            let masks = Masks::of(
+                one.attributes,
+                Content::unchanged(&Value::Null),
+                &Value::Null,
+            );
+            *collection = masks.strip(collection);
+        }
+    }
+    object
 }
 
 /// Whether both operations have one path, apart from the names of its parameters.

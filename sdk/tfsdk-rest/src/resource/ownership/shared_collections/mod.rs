@@ -16,18 +16,16 @@ mod order;
 mod overwritten;
 mod send_back;
 
-pub(super) use overwritten::resends_foreign;
 pub(crate) use overwritten::shared_in;
 pub(crate) use send_back::decision_with_foreign_elements;
 
 use super::system_keys;
 use crate::declaration::{Attribute, Resource};
 use crate::resource::{RestResource, members};
-use crate::value::{at, declared, nothing, pointer, put, untyped};
+use crate::value::{at, declared, nothing, put};
 use crate::wire::request::kept::is_subset;
 use elements::{joined, partition, respelled_elements};
 use tfsdk::Value;
-use tfsdk::value::json::Json;
 
 /// The shared collections with their dotted addresses.
 fn shared_collections(
@@ -46,33 +44,6 @@ pub(crate) fn is_shared(declaration: &'static Resource, attribute: &Attribute) -
     is_subset(attribute)
         || attribute.kind.has(is_subset)
         || listed.any(|name| name.split('.').next() == Some(attribute.name))
-}
-
-/// Whether a `path` such as `accounts/ann/password` leads into a shared element whose key `state` lacks.
-pub(crate) fn is_in_foreign_element(
-    declaration: &'static Resource,
-    path: &str,
-    state: &Value,
-) -> bool {
-    // The path does not say which member is the key, so the key is sought as a JSON string anywhere in the state.
-    let state_text = untyped::json(state).unwrap_or_default().to_string();
-    let shared_pointers =
-        shared_collections(declaration).map(|(_, attribute)| pointer::of_attribute(attribute));
-    // A resource that is itself one element of its parent shares that collection.
-    let in_parent = declaration
-        .binding
-        .element
-        .map(|element| pointer::of(element.at));
-    let path = format!("/{path}");
-    shared_pointers.chain(in_parent).any(|collection| {
-        let Some((_, inside_collection)) = path.split_once(&(collection + "/")) else {
-            return false;
-        };
-        let Some((key, _)) = inside_collection.split_once('/') else {
-            return false;
-        };
-        !state_text.contains(&Json::from(key).to_string())
-    })
 }
 
 /// The managed and the foreign elements of the collection `stored`. `owned` has that collection in the plan and the state.

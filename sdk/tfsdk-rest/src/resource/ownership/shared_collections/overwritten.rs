@@ -2,8 +2,8 @@
 
 use super::shared_collections;
 use crate::declaration::{Attribute, Operation, Presence, Resource};
-use crate::value::{at, is_empty};
-use crate::wire::request::{Decision, View, is_of_another_variant};
+use crate::value::at;
+use crate::wire::request::{Decision, is_of_another_variant};
 use tfsdk::Value;
 
 /// The shared collections that `update` replaces. A nested one is sent whenever its top-level attribute is.
@@ -57,10 +57,4 @@ fn is_dropped_with_parent(
             is_of_another_variant(attribute, plan)
                 || is_dropped_with_parent(members, rest, planned, before)
         })
-}
-
-/// Whether `operation` has the `foreign` elements of a collection that it changes. A merge patch omits those of a map.
-pub(crate) fn resends_foreign(operation: &Operation, foreign: &Value) -> bool {
-    let is_map_in_merge_patch = View::of(operation) == View::Merge && foreign.as_map().is_some();
-    !is_empty(foreign) && !is_map_in_merge_patch
 }

@@ -9,9 +9,9 @@
 //! PATCH /teams/7    {"users": ["bob", "eve"]}
 //! ```
 
-use super::elements::{empty, joined};
+use super::elements::empty;
 use super::order::{interleaved, order_of_set, places_of_foreign};
-use super::{resends_foreign, shared_in, split};
+use super::{shared_in, split};
 use crate::convergence::typed;
 use crate::declaration::Attribute;
 use crate::failure::Failure;
@@ -23,7 +23,7 @@ use crate::resource::read;
 use crate::resource::waiting::consistency;
 use crate::resource::write::Write;
 use crate::value::{at, untyped};
-use crate::wire::request::{Decision, Masks, Phase, is_json_object, unseen_secrets};
+use crate::wire::request::{Decision, Masks};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -62,26 +62,18 @@ pub(crate) async fn decision_with_foreign_elements(
     }
     // If the plan removes an object that must stay for its foreign elements, its other members are cleared.
     decision.clear_members_of_removed(content);
-    record_masked_secrets(write, &masks, &json);
     collect_unmanaged_properties(write, &decision, &json);
     Ok(Some(decision))
 }
 
-/// Lets the check after the write notice if a secret that `json` shows as a mask is lost.
-fn record_masked_secrets(write: Write<'_>, masks: &Masks, json: &Json) {
-    // `unmasked` stores `json` in the exchange if it has masks. Only that effect is needed here.
-    let _json_without_masks = masks::unmasked(write.exchange, masks, json);
-}
-
-/// An update with a JSON object as its body also sends back the *unmanaged* properties, which have no attribute. They are
+/// The request also sends back the *unmanaged* properties, which have no attribute. They are
 /// collected for the new `decision`, because foreign elements have some too, and shift the indexes of the managed ones.
 fn collect_unmanaged_properties(write: Write<'_>, decision: &Decision, json: &Json) {
     let (exchange, operation) = (write.exchange, write.operation);
     // If this operation was accepted before, and its read still holds, they have been collected already.
     let is_done = exchange.pre_read().is_current() && exchange.ledger().has_accepted(operation);
-    let is_update = write.decision.content().phase == Phase::Update;
-    if is_update && is_json_object(operation) && !is_done {
-        unmanaged::keep_unmanaged(write.resource, exchange, decision, json);
+    if unmanaged::can_send_back(write) && !is_done {
+        unmanaged::keep_unmanaged(write.with(decision), json);
     }
 }
 
@@ -92,6 +84,7 @@ async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure
     let mut retries = consistency::read_retries(declaration, exchange);
     loop {
         // A lagging read may lack what other resources of this run have written, so the reader adds those edits.
+        exchange.pre_read().mark_tried();
         let reader = exchange.capturing(shared_object::recent_edits(write), needs_further_reads);
         let fetched = read::fetch(declaration, &reader, write.arguments)
             .await
@@ -100,16 +93,14 @@ async fn read_current(write: Write<'_>) -> Result<Option<(Value, Json)>, Failure
             return Ok(None);
         };
         let captured = reader.into_captured();
-        if !before::awaits_newer_read(declaration, exchange, &current.value, &mut retries).await {
+        if !before::awaits_newer_read(declaration, exchange, &current.value, &mut retries).await? {
             exchange.note_read_before_write(&current.value, &captured);
-            // Other resource types may manage single elements of this object, whose masks must not be sent either.
-            let json = shared_object::without_secrets_of_elements(write, captured.json);
-            return Ok(Some((current.value, json)));
+            return Ok(Some((current.value, captured.json)));
         }
     }
 }
 
-/// The foreign elements of `stored` without masks such as `****`. Records the secrets that they lack, for a warning.
+/// The foreign elements of `stored` without masks such as `****`.
 fn sendable_foreign(
     write: Write<'_>,
     address: &str,
@@ -119,18 +110,13 @@ fn sendable_foreign(
 ) -> Value {
     let content = write.decision.content();
     let in_plan_and_state = [at(content.plan, address), at(content.prior, address)];
-    let (managed, foreign) = split(
+    let (_, foreign) = split(
         write.resource,
         (address, attribute),
         &in_plan_and_state,
         stored,
     );
-    if resends_foreign(write.operation, &foreign) {
-        // A secret counts as omitted only if no element at all shows it.
-        let all = untyped::json(&joined(managed, &foreign)).unwrap_or_default();
-        let unseen = unseen_secrets(attribute.kind.members(), &all, address);
-        write.exchange.omitted_secrets().add_paths(unseen);
-    }
+
     let json = untyped::json(&foreign).unwrap_or_default();
     typed(&attribute.kind, &masks.strip_value(&json, attribute))
 }

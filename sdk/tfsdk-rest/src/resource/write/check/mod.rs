@@ -1,22 +1,31 @@
-//! Warns of what the requests of an update cannot do, from the decision and the declared operations. Nothing here sends a
-//! request. This file has the checks of a plan. An apply repeats some of them.
+//! Checks the requests of a write before they are sent. It warns of a change that none can carry, and stops one that would do
+//! harm. The plan and the apply share these checks.
 //!
 //! | Question | Module | Example |
 //! | --- | --- | --- |
 //! | Does some request carry each change? | `uncarried` | `region` changes, and no update has it |
 //! | Which changes need no request? | `exempt` | `force` is only a parameter of the delete |
-//! | May a request erase a secret? | `omitted_secrets` | A `PUT` lacks the `password` that an import could not read |
+//! | May a request erase a secret? | `lost_secrets` | A `PUT` lacks the `password` that an import could not read |
+//! | Can the plan know that? | `planned_secrets` | The object has a mask for `api_key` |
+//! | Would it undo someone's change? | `overwrites` | A list has got an element since the plan |
 
 mod exempt;
-mod omitted_secrets;
+mod lost_secrets;
+mod overwrites;
+mod planned_secrets;
 mod uncarried;
 
-pub(crate) use omitted_secrets::{note_left_out, secrets_at_risk, warn_of_ignored_secrets};
+pub(crate) use lost_secrets::{
+    History, check_object, check_rewritten, dropped_secrets, note_created, note_unset, require_none,
+};
+pub(crate) use overwrites::{changed_outside, check_changes_of_others};
+pub(crate) use planned_secrets::check_planned_secrets;
 pub(crate) use uncarried::{can_update, check_updatable_at_all, warn_of_fixed, warn_of_uncarried};
 
-use super::{FollowUp, follow_ups, in_body};
+use super::{FollowUp, Write, follow_ups, in_body};
 use crate::convergence::expect_new_secrets;
 use crate::declaration::{Method, Operation, Resource, When};
+use crate::failure::Failure;
 use crate::resource::plan::write_only_versions;
 use crate::resource::update::{decide, unconfirmed};
 use crate::resource::{RestResource, switches};
@@ -49,10 +58,18 @@ pub(crate) fn check_planned_update(
     // The update will send those values again, so the following checks include them.
     decide::add_unconfirmed(resource, &mut decision);
     uncarried::warn_of_fixed_changes(resource, &decision, diagnostics);
-    omitted_secrets::warn_of_secrets_at_risk(resource, &decision, planned, diagnostics);
-    omitted_secrets::warn_of_masked_entries(resource, &decision, diagnostics);
     if may_renew_secrets(resource, &decision, request.config) {
         expect_new_secrets(declaration, request.config, &mut response.plan);
+    }
+}
+
+/// The error for a `write` that the provider has stopped for this `reason`.
+pub(crate) fn unsent(write: Write<'_>, reason: &str) -> Failure {
+    let (method, path) = (write.operation.method.http(), write.operation.path);
+    let failure = Failure::new(format!("{method} {path} was not sent, because {reason}."));
+    match write.exchange.ledger().has_written() {
+        true => failure,
+        false => failure.and("Nothing was changed."),
     }
 }
 

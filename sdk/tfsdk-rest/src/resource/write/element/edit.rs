@@ -10,13 +10,15 @@
 
 use super::Intent;
 use super::parent::{Parent, converted};
+use super::secrets;
 use crate::convergence::unplanned::has_another_id;
 use crate::declaration::{Equality, Kind};
 use crate::failure::Failure;
 use crate::resource::identity;
 use crate::resource::lookup::find;
+use crate::resource::preserve::read_first;
 use crate::resource::state::settle;
-use crate::resource::write::{self, Write, echo_decision};
+use crate::resource::write::{self, Write};
 use crate::value::changes::value_changed;
 use crate::value::{decode_quietly, entries, look_up, pointer};
 use crate::wire::request::{Content, Phase, argument, is_merge_patch};
@@ -38,6 +40,8 @@ struct Editor<'a> {
     write: Write<'a>,
     parent: &'a Parent,
     intent: Intent,
+    /// Whether an earlier attempt may have added the element.
+    is_repeat: bool,
     /// Whether an element has the resource's key.
     has_key: &'a dyn Fn(&Json) -> bool,
     /// That key, for messages.
@@ -45,7 +49,12 @@ struct Editor<'a> {
 }
 
 /// Applies `intent` to a copy of `parent`. Fails if the collection has another JSON type than the mapping states.
-pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result<Edited, Failure> {
+pub(super) fn apply(
+    write: Write<'_>,
+    parent: &Parent,
+    intent: Intent,
+    is_repeat: bool,
+) -> Result<Edited, Failure> {
     let (collection, call) = (parent.collection, &parent.read.call);
     let (read, place) = (collection.read, collection.pointer());
     let mut edited = parent.without_masks.clone();
@@ -65,6 +74,7 @@ pub(super) fn apply(write: Write<'_>, parent: &Parent, intent: Intent) -> Result
         write,
         parent,
         intent,
+        is_repeat,
         has_key,
         key,
     };
@@ -161,7 +171,13 @@ impl Editor<'_> {
         let current = keys.iter().find(|key| is_managed(key));
         if self.is_create() {
             let added = self.new_element(current)?.unwrap_or_default();
-            keys.extend(added.pointer(&pointer::of(property)).cloned());
+            let is_new = current.is_none();
+            keys.extend(
+                added
+                    .pointer(&pointer::of(property))
+                    .filter(|_| is_new)
+                    .cloned(),
+            );
         } else if current.is_none() {
             return Ok(Outcome::Missing);
         } else if self.intent == Intent::Remove {
@@ -220,7 +236,7 @@ impl Editor<'_> {
     /// The element that takes the place of `current`; `None` for a removal.
     fn new_element(&self, current: Option<&Json>) -> Result<Option<Json>, Failure> {
         let (write, key, call) = (self.write, self.key, &self.parent.read.call);
-        if self.is_create() && current.is_some() {
+        if self.is_create() && current.is_some() && !self.is_repeat {
             return Err(Failure::new(format!(
                 "An element with {key} already exists in the response to {call}. Import it \
                  instead of creating it."
@@ -235,30 +251,40 @@ impl Editor<'_> {
             }
             return Ok(None);
         }
-        if let Some(current) = current {
+        let with_masks = self.managed_with_masks();
+        let read = current.map(|current| with_masks.as_ref().unwrap_or(current));
+        if let Some(read) = read {
             // The comparison after the write needs the element as it was read. `current` lacks its masks, and with them
             // any secret that someone has rotated.
-            write
-                .exchange
-                .note_json_before_write(self.managed_object_with_masks().unwrap_or(current))?;
+            write.exchange.note_json_before_write(read)?;
         }
-        let decision = echo_decision::decision_for_echo(write);
-        write
+        let decision = read_first::keeping_changes_of_others(write);
+        let element = write
             .exchange
-            .element_to_send(write.operation, &decision, current)
-            .map(Some)
+            .element_to_send(write.operation, &decision, current)?;
+        if let Some(read) = read {
+            secrets::check_element(write.with(&decision), self.parent, [read, &element])?;
+        }
+        Ok(Some(element))
     }
 
-    /// The resource's element as it was read. `None` unless the collection is a list of objects.
-    fn managed_object_with_masks(&self) -> Option<&Json> {
+    /// The resource's element as it was read. `None` in a list of keys.
+    fn managed_with_masks(&self) -> Option<Json> {
         let collection = self.parent.collection;
-        if collection.read.entries.is_some() {
-            return None;
-        }
-        let elements = collection.elements(&self.parent.with_masks);
-        elements
-            .into_iter()
-            .find(|element| self.is_managed(element))
+        let all = self.parent.with_masks.pointer(&collection.pointer())?;
+        let (Some(value_property), Json::Object(map)) = (collection.read.entries, all) else {
+            let mut objects = all
+                .as_array()?
+                .iter()
+                .filter(|_| collection.read.entries.is_none());
+            return objects.find(|element| self.is_managed(element)).cloned();
+        };
+        let &(key_property, _) = collection.read.among.first()?;
+        let mut entries = map.iter();
+        let (_, value) = entries.find(|(key, _)| {
+            (self.has_key)(&entries::element(key.as_str().into(), key_property))
+        })?;
+        Some(entries::element(value.clone(), value_property))
     }
 
     /// Whether `element` is the one that this resource manages.

@@ -10,31 +10,33 @@
 //! | --- | --- |
 //! | Where is the collection, and which parent does the write start from? | `parent` |
 //! | How is the element added, replaced or removed in that JSON? | `edit` |
-//! | Which properties does the body omit after a rejection? | `omitted` |
-//! | Which secrets of siblings may the write have erased? | `secrets` |
+//! | May the write erase a secret? | `secrets` |
 //! | How does the next write of this run learn of the change, if its read lags? | `record` |
 //! | What has the write done to the rest of the parent, and to the siblings? | `neighbours` |
 
 mod edit;
 pub(crate) mod neighbours;
-mod omitted;
 mod parent;
 mod record;
 mod secrets;
 
+use super::check;
+use super::delayed::{self, Restarts};
 use super::{Write, current};
 use crate::client::observe::Adaptation;
+use crate::client::watch::{Event, Watched};
 use crate::declaration::Method;
 use crate::exchange::{Guarded, Omission, Refusal, Reply};
 use crate::failure::Failure;
+use crate::failure::Stop;
 use crate::resource::concurrency::shared_object;
 use crate::resource::waiting::consistency;
 use crate::value::entries;
 use crate::wire::request::is_merge_patch;
 use edit::Edited;
 use neighbours::ParentWrite;
-use omitted::Omitted;
 use parent::{Collection, Parent};
+use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +53,7 @@ pub(crate) async fn send_or_edit_parent(
 ) -> Result<Reply, Failure> {
     let binding = write.resource.declaration.binding;
     match (binding.element, &binding.read) {
-        (None, _) => current::send_with_current(write, None).await,
+        (None, _) => current::send_with_current(write).await,
         (Some(element), Some(read)) => {
             write_element(write, Collection { read, element }, intent).await
         }
@@ -74,19 +76,35 @@ async fn write_element(
     let _turn = shared_object::take_turn(resource, exchange, arguments).await?;
     let mut pauses = consistency::read_retries(resource.declaration, exchange);
     let mut has_retried_conflict = false;
-    let mut omitted = Omitted::default();
+    // The parent's properties that the server has refused to take back.
+    let mut omitted = BTreeSet::new();
+    let mut restarts = Restarts::of(write);
     loop {
         let parent = match exchange.call(collection.read, arguments, None).await? {
             // Without its parent, the element is gone too.
             gone @ Reply::Gone(_) if intent == Intent::Remove => return Ok(gone),
             reply => Parent::from_reply(write, collection, reply)?,
         };
-        let edited = match edit::apply(write, &parent, intent)? {
+        let edited = match edit::apply(write, &parent, intent, restarts.is_doubtful)? {
             Edited::Parent(edited) => edited,
             Edited::ElementMissing(failure) => return Ok(Reply::Gone(failure)),
         };
         let body = body_of(write, &parent, &edited, &omitted);
-        match send_parent(write, &parent, &body).await? {
+        if intent == Intent::Put {
+            check::check_changes_of_others(write)?;
+        }
+        secrets::check_parent(write, &parent, &edited, &body)?;
+        let reply = match Box::pin(send_parent(write, &parent, &body)).await {
+            Err(failure) if restarts.allow(&failure).await => {
+                if !exchange.ledger().has_written() {
+                    exchange.concurrent_changes().start_over();
+                }
+                continue;
+            }
+            Err(failure) => return restarts.conclude(Err(failure.stopping(Stop::Final))),
+            Ok(reply) => reply,
+        };
+        match reply {
             Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                 // If the read lagged behind a write of this run, it had an old ETag too. Such a conflict is no sign of
                 // another client, and does not use up the one retry.
@@ -105,42 +123,42 @@ async fn write_element(
             {
                 let mut others = collection.other_properties(&edited);
                 let omission = Omission::after(failure.rejection(), exchange);
-                let Some(adaptation) = omitted.follow(omission, others.clone()) else {
-                    others.retain(|name| !omitted.contains(name));
+                others.retain(|name| !omitted.contains(name));
+                let mut named = others.clone();
+                named.retain(|name| {
+                    failure.rejection().mentions(name) && omission.allows_top_level(name)
+                });
+                if named.is_empty() {
                     let others = Guarded::named(others, failure.rejection());
                     let reply = Reply::Refused(failure, Refusal::Other);
-                    return Ok(super::rejection::with_omission_advice(
+                    return restarts.conclude(Ok(super::rejection::with_body_advice(
                         write, reply, &others,
-                    ));
-                };
+                    )));
+                }
+                omitted.extend(named);
                 has_retried_conflict = false;
-                exchange.adapt(adaptation);
+                exchange.adapt(Adaptation::DropNamedProperty);
             }
             Reply::Accepted(accepted) => {
                 let returned = collection.parent_after_write(&accepted);
                 let returned = returned.as_ref();
-                secrets::note_erased(write, &parent, intent, &body, returned);
+
                 record::record_edit(write, &parent, &edited, returned);
                 let written = ParentWrite {
                     parent: &parent,
                     edited: &edited,
-                    omitted: &omitted,
                 };
                 Box::pin(neighbours::note_losses(write, &written, returned)).await;
                 return Ok(Reply::Accepted(accepted));
             }
-            // A server that fails with a 5xx may have stored the body first.
-            may_be_applied @ Reply::Refused(_, Refusal::Fault) => {
-                secrets::note_erased(write, &parent, intent, &body, None);
-                return Ok(may_be_applied);
-            }
-            reply => return Ok(reply),
+            reply @ Reply::Refused(_, Refusal::Fault) => return Ok(reply),
+            reply => return restarts.conclude(Ok(reply)),
         }
     }
 }
 
 /// The `edited` parent without the `omitted` properties. A merge patch also gets null for each removed key.
-fn body_of(write: Write<'_>, parent: &Parent, edited: &Json, omitted: &Omitted) -> Json {
+fn body_of(write: Write<'_>, parent: &Parent, edited: &Json, omitted: &BTreeSet<String>) -> Json {
     let mut body = edited.clone();
     if is_merge_patch(write.operation) {
         entries::mark_removed(&mut body, &parent.without_masks);
@@ -151,7 +169,8 @@ fn body_of(write: Write<'_>, parent: &Parent, edited: &Json, omitted: &Omitted) 
     body
 }
 
-/// Sends `body` with the parent's ETag as `If-Match`, unless that is weak (RFC 9110, 13.1.1).
+/// Sends `body` with the parent's ETag as `If-Match`, unless that is weak (RFC 9110, 13.1.1). Fails if the parent changes
+/// while the request waits for a retry.
 async fn send_parent(write: Write<'_>, parent: &Parent, body: &Json) -> Result<Reply, Failure> {
     let mut request = write
         .exchange
@@ -165,7 +184,17 @@ async fn send_parent(write: Write<'_>, parent: &Parent, body: &Json) -> Result<R
     {
         request.headers.push((http::header::IF_MATCH, value));
     }
-    write.exchange.send(&request).await
+    let mut sending = Watched::new(write.exchange.send(&request));
+    loop {
+        let is_doubtful = match sending.next().await {
+            Event::Finished(reply) => return reply,
+            Event::Repeating { is_doubtful } => is_doubtful,
+        };
+        let current = neighbours::read_again(write, parent).await;
+        if current.is_none_or(|current| current != parent.with_masks) {
+            return Err(delayed::with_doubt(delayed::outdated(write), is_doubtful));
+        }
+    }
 }
 
 fn explain_second_conflict(failure: Failure, parent: &Parent) -> Failure {

@@ -7,13 +7,11 @@
 //! after   {"note": "",     "rules": [{"port": 22}, {"port": 443}]}    lost: `note` and `rules/*/log`
 //! ```
 
-use super::omitted::Omitted;
 use super::parent::Parent;
 use crate::convergence::losses::{Evidence, Losses};
 use crate::declaration::Resource;
 use crate::exchange::Accepted;
 use crate::resource::concurrency::shared_object;
-use crate::resource::waiting::consistency;
 use crate::resource::write::Write;
 use crate::value::pointer;
 use crate::wire::response::parse_quietly;
@@ -25,8 +23,6 @@ pub(super) struct ParentWrite<'a> {
     pub parent: &'a Parent,
     /// The parent without its masks, after the element was changed in it.
     pub edited: &'a Json,
-    /// The properties that the body has left out, because the server rejected them.
-    pub omitted: &'a Omitted,
 }
 
 /// Records the losses. If the parent that the write has `returned` is missing or suggests a loss, a read decides. The
@@ -41,14 +37,7 @@ pub(super) async fn note_losses(
     if suspected_losses.is_empty() {
         return;
     }
-    let mut retries = consistency::read_retries(declaration, write.exchange);
-    let mut after = read_again(write, written.parent).await;
-    // A failed or stale read is retried only if the body has omitted properties that the server may have reset.
-    let is_loss_likely = !written.omitted.unnamed.is_empty();
-    while after.is_none() && is_loss_likely && retries.pause().await {
-        after = read_again(write, written.parent).await;
-    }
-    if let Some(after) = after {
+    if let Some(after) = read_again(write, written.parent).await {
         let paths = written.losses(declaration, &after);
         write.exchange.ledger().add_side_effects(paths);
         if written.is_removal_shown_by(&after) {
@@ -75,7 +64,7 @@ pub(crate) fn shows_removal(write: Write<'_>, accepted: &Accepted) -> bool {
 }
 
 /// `None` if the read fails, or lags behind a write of this run.
-async fn read_again(write: Write<'_>, parent: &Parent) -> Option<Json> {
+pub(super) async fn read_again(write: Write<'_>, parent: &Parent) -> Option<Json> {
     let reply = write
         .exchange
         .call(parent.collection.read, write.arguments, None)
@@ -105,11 +94,8 @@ impl ParentWrite<'_> {
         let is_comparable = !self.parent.was_stale;
         let rest = self.rest_of_parent();
         for (name, _) in rest.as_object().into_iter().flatten() {
-            // Any change of an omitted property is a loss. One that was sent back is lost only if it is emptied or
-            // switched off, since it may be a status.
-            if self.omitted.unnamed.contains(name) {
-                losses.compare_property("", name, &rest, after, Evidence::MayBeReset);
-            } else if is_comparable {
+            // A property is lost only if it is emptied or switched off, since it may be a status.
+            if is_comparable {
                 losses.compare_property("", name, &rest, after, Evidence::None);
             }
         }

@@ -15,7 +15,6 @@ use crate::resource::lookup::find;
 use crate::resource::preserve::{masks, read_first};
 use crate::resource::write::Write;
 use crate::value::{decode_quietly, entries, pointer};
-use crate::wire::request::Masks;
 use crate::wire::response::{parent_omits_collection, parse_quietly, unwrap};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -35,8 +34,6 @@ pub(super) struct Parent {
     pub with_masks: Json,
     /// What the write starts from, since a mask that is sent back would become the secret.
     pub without_masks: Json,
-    /// Recognises the masks in a parent, and compares two parents for lost secrets.
-    pub masks: Masks,
     /// Whether the read lacked edits of this run, which were then applied to it. Those values are as they were sent,
     /// and not as the server has stored them.
     pub was_stale: bool,
@@ -71,7 +68,6 @@ impl Parent {
             read,
             with_masks,
             without_masks,
-            masks,
             was_stale,
         })
     }

@@ -71,9 +71,7 @@ pub(crate) async fn after_delete(
 
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
-    // Only `body: echo` takes an object to send back, and none is supplied here.
-    let echoed = None;
-    let mut reply = current::send_with_current(write, echoed).await?;
+    let mut reply = current::send_with_current(write).await?;
     if resource.options.has_exact_writes {
         // A 200 with an error in its body is a refusal, unless reads of the object have that error too. No read can
         // show that such a request was applied. Older mappings rely on that error being ignored.

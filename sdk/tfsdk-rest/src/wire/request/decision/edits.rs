@@ -34,23 +34,9 @@ impl Decision {
         }
     }
 
-    /// Leaves the attribute at `address` out of the request, without removing it.
-    pub(crate) fn omit(&mut self, address: &str) {
-        self.hold(address, &Value::Null);
-    }
-
     /// Leaves these top-level attributes out of a partial body that would have them although they are unchanged.
     pub(crate) fn spare(&mut self, names: Vec<&'static str>) {
         self.spared = names;
-    }
-
-    /// A copy that spares nothing, for a server that needs every value.
-    pub(crate) fn unsparing(&self) -> Self {
-        Self {
-            spared: Vec::new(),
-            spares_secrets: false,
-            ..self.clone()
-        }
     }
 
     /// Sends the top-level attribute although it is unchanged.
@@ -216,7 +202,7 @@ impl Decision {
         let mut stated = unchanged
             .filter(|(_, version)| !at(&self.config, version).is_null())
             .peekable();
-        if stated.peek().is_none() {
+        if stated.peek().is_none() || self.repeats_secrets {
             return Cow::Borrowed(self);
         }
         let mut sides: Sides = self.sides().clone();

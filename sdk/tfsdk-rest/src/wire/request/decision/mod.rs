@@ -51,8 +51,8 @@ pub(crate) struct Decision {
     pub(super) missing_parents: BTreeSet<String>,
     /// The top-level attributes that a partial body leaves out unless they change.
     pub(super) spared: Vec<&'static str>,
-    /// Whether a full body, too, lacks the write-only values whose version stays.
-    pub(crate) spares_secrets: bool,
+    /// Whether bodies have the write-only values whose configured version stays.
+    pub(crate) repeats_secrets: bool,
     /// The unmanaged properties of the sub-object that the request replaces, by their pointers in the body.
     pub(crate) beside: Vec<Kept>,
     /// The object as last read, if a JSON Patch is to change single entries and members of it.
@@ -91,7 +91,7 @@ impl Decision {
             ignored: Arc::default(),
             missing_parents: BTreeSet::new(),
             spared: Vec::new(),
-            spares_secrets: false,
+            repeats_secrets: false,
             beside: Vec::new(),
             stored: None,
             rewritten: RewrittenSecrets::default(),
@@ -158,10 +158,6 @@ impl Decision {
             let rest = address.strip_prefix(one.as_str());
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         })
-    }
-
-    pub(crate) fn has_ignored(&self) -> bool {
-        !self.ignored.is_empty()
     }
 
     fn sides(&self) -> &Sides {

@@ -2,8 +2,9 @@
 
 use super::super::decision::is_sendable;
 use super::super::{Phase, encode};
-use super::{Finder, Kept, is_another, is_follow_up, is_subset};
+use super::{Finder, Kept, Reason, is_another, is_follow_up, is_subset};
 use crate::declaration::{Attribute, Kind, Presence, Validator};
+use crate::value::secrets::may_be_secret;
 use crate::value::{elements, is_empty_for, is_zero_for, member, pair, pointer, put};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -21,7 +22,7 @@ impl Finder {
         let (phase, is_create) = (self.phase, self.phase == Phase::Create);
         let sendable = attributes.iter().filter(|one| {
             one.is_argument()
-                && one.returned
+                && (one.returned || one.is_kept_by_mask())
                 && !one.inline
                 && is_sendable(one, phase)
                 && !conflicts_with_others(one)
@@ -31,8 +32,12 @@ impl Finder {
             let at = format!("{at}{}", pointer::in_request(attribute));
             let mut planned = member(plan, attribute.name).clone();
             // An update gets the server's nested values from the private state, and omits zeros on purpose.
-            let has_value =
-                !is_empty_for(attribute, stored) && is_create || !is_zero_for(attribute, stored);
+            let may_be_empty =
+                attribute.validators.is_empty() && !may_be_secret(attribute) && !stored.is_null();
+            let has_value = match is_create {
+                true => may_be_empty || !is_empty_for(attribute, stored),
+                false => !is_zero_for(attribute, stored),
+            };
             // Other resources may change a collection that the plan leaves open, even during this apply.
             let is_open =
                 planned.is_unknown() && (prior.is_null() || attribute.kind.element().is_some());
@@ -112,7 +117,10 @@ impl Finder {
         // Removing an argument that is not computed removes the whole document.
         let has_subset =
             is_subset(one) && (!plan.is_null() || one.presence == Presence::OptionalComputed);
-        if is_open && is_sent && plan.is_unknown() && !one.inline && !stored.is_null() {
+        let lacks_mask =
+            one.is_kept_by_mask() && values[1].is_null() && (plan.is_null() || plan.is_unknown());
+        let is_left_open = is_open && is_sent && plan.is_unknown();
+        if (is_left_open || lacks_mask) && !one.inline && !stored.is_null() {
             self.add_stored(one, at, stored);
         } else if one.is_argument() && (has_subset || !one.kind.members().is_empty()) {
             self.nested(one, &one.kind, &at, values, is_open);
@@ -120,8 +128,11 @@ impl Finder {
     }
 
     fn add_stored(&mut self, attribute: &Attribute, at: String, stored: &Value) {
-        self.found
-            .extend(Kept::encoded(attribute, at, stored, self.phase));
+        let mut kept = Kept::encoded(attribute, at, stored, self.phase);
+        if attribute.is_kept_by_mask() || attribute.kind.has(Attribute::is_kept_by_mask) {
+            kept.iter_mut().for_each(|kept| kept.reason = Reason::Mask);
+        }
+        self.found.extend(kept);
     }
 
     fn unstated(&mut self, json: &Json, at: &str, documents: [&Json; 2]) {

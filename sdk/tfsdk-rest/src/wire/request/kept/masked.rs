@@ -5,7 +5,7 @@ use crate::value::pointer;
 use crate::value::secrets::mask;
 use tfsdk::value::json::Json;
 
-pub(super) fn has_mask(name: &str, json: &Json) -> bool {
+pub(crate) fn has_mask(name: &str, json: &Json) -> bool {
     match json {
         Json::String(text) => mask::has_stars(text) || mask::stands_in(name, text),
         Json::Array(all) => all.iter().any(|one| has_mask(name, one)),

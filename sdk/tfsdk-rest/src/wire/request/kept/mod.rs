@@ -7,7 +7,9 @@ mod masked;
 mod references;
 mod variants;
 
+pub(super) use masked::has_mask;
 pub(crate) use references::Key;
+pub(super) use variants::changes as is_replaced_variant;
 
 use super::decision::is_sendable;
 use super::{Content, Phase, encode};
@@ -17,9 +19,8 @@ use crate::value::secrets::mask;
 use crate::value::undocumented::Claim;
 use crate::value::{
     Weight, changed, decode_exactly, decode_quietly, decode_value, elements, enum_members,
-    is_empty, is_empty_for, member, pair, pointer, projection, wire_form,
+    is_empty_for, member, pair, pointer, projection, wire_form,
 };
-use masked::has_mask;
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
@@ -41,6 +42,8 @@ pub(crate) struct Kept {
 pub(crate) enum Reason {
     /// The body lacks it.
     Unset,
+    /// The body lacks it, and the server keeps the secrets in it when it gets their masks back.
+    Mask,
     /// The provider cannot read it, so what the body has in its place is at best a part of it.
     Unreadable,
     /// It is inside an attribute that only a follow-up request sends, and belongs in no other body.
@@ -117,7 +120,7 @@ impl Kept {
     }
 
     pub(crate) fn is_masked(&self) -> bool {
-        has_mask(&self.name(), &self.value)
+        self.reason != Reason::Mask && has_mask(&self.name(), &self.value)
     }
 
     pub(crate) fn can_be_sent(
@@ -127,7 +130,7 @@ impl Kept {
     ) -> bool {
         let is_value = |text: &str| mask::is_declared_value(attributes, &self.name(), text);
         let is_masked = self.is_masked() && !self.value.as_str().is_some_and(is_value);
-        !self.is_doubtful && !is_masked && !self.would_undo(attributes, content)
+        !self.is_doubtful && !is_masked && !self.follows_change(attributes, content)
     }
 
     /// Adds it to `json`, the part of a body at the pointer `base`. A partial body only replaces the objects that it has.
@@ -148,7 +151,9 @@ impl Kept {
             }
             _ if pointer.is_empty() => false,
             Reason::Computed if self.value.is_null() => return pointer::remove(json, pointer),
-            Reason::Unset | Reason::Members | Reason::Elements => is_replaced && !has(pointer),
+            Reason::Unset | Reason::Mask | Reason::Members | Reason::Elements => {
+                is_replaced && !has(pointer)
+            }
             Reason::Unreadable | Reason::Computed => is_replaced || has(pointer),
             Reason::FollowUp => has(parent) && !has(pointer),
             Reason::Demanded => json.pointer(pointer).is_none(),
@@ -175,51 +180,11 @@ impl Kept {
         })
     }
 
-    /// Whether it repeats or follows a value that the write changes, so that the server may change it too.
-    pub(crate) fn is_outdated(
-        &self,
-        attributes: &'static [Attribute],
-        content: Content<'_>,
-    ) -> bool {
-        self.follows_change(attributes, content)
-            || attributes
-                .iter()
-                .any(|attribute| self.repeats_old(attribute, content))
-    }
-
-    /// An equal value alone may be chance. If it does undo the change, the update is repeated without it.
-    fn would_undo(&self, attributes: &'static [Attribute], content: Content<'_>) -> bool {
-        let is_alias = |attribute: &Attribute| {
-            self.is_named_like(attribute) && self.repeats_old(attribute, content)
-        };
-        self.follows_change(attributes, content) || attributes.iter().any(is_alias)
-    }
-
-    /// Whether one name contains the other, as in `ttl` and `ttl_ms`.
-    pub(crate) fn is_named_like(&self, attribute: &Attribute) -> bool {
-        let [own, other] = [fold(&self.name()), fold(attribute.name)];
-        own.len().min(other.len()) > 2 && (own.contains(&other) || other.contains(&own))
-    }
-
-    /// Whether it has the value that the write replaces in `attribute`.
-    pub(crate) fn repeats_old(&self, attribute: &Attribute, content: Content<'_>) -> bool {
-        let [plan, prior] =
-            [content.plan, content.prior].map(|object| member(object, attribute.name));
-        let is_distinctive = matches!(
-            self.value,
-            Json::String(_) | Json::Array(_) | Json::Object(_)
-        );
-        self.may_be_derived()
-            && is_distinctive
-            && !is_empty(prior)
-            && changed(attribute, plan, prior)
-            && encode::json(&attribute.kind, prior, content.phase).as_ref() == Ok(&self.value)
-    }
-
+    /// Whether it is a link to the old target of a changed argument, with which a request would undo the change.
     fn follows_change(&self, attributes: &'static [Attribute], content: Content<'_>) -> bool {
         let tie =
             |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
-        self.may_be_derived() && self.value.as_str().and_then(tie) >= Some(Tie::Slug)
+        self.may_be_derived() && self.value.as_str().and_then(tie) == Some(Tie::Link)
     }
 
     fn may_be_derived(&self) -> bool {
@@ -418,7 +383,7 @@ fn is_unreadable(attribute: &Attribute, json: &Json, [plan, prior]: [&Value; 2])
 }
 
 /// Whether the plan removes a nested object, or changes its key or type.
-fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
+pub(super) fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
     let mut keys = members
         .iter()
         .filter(|one| id::KEYS.contains(&one.name) || matches!(one.name, "type" | "kind"));

@@ -64,22 +64,6 @@ impl Key {
         let names = each(stored).iter().flat_map(members).map(|(name, _)| name);
         names.filter(move |name| !self.is_in(name))
     }
-
-    /// Whether a reference that `before` and `after` both have `is_erased` in one of its properties.
-    pub(crate) fn has_lost(
-        self,
-        [before, after]: [&Json; 2],
-        is_erased: impl Fn([&Json; 2]) -> bool,
-    ) -> bool {
-        let mut after = self.index(after);
-        each(before).iter().any(|reference| {
-            let same = (self.value(reference)).and_then(|key| after.get_mut(&key)?.pop());
-            same.is_some_and(|same| {
-                let now = |name| same.get(name).unwrap_or(&Json::Null);
-                members(reference).any(|(name, value)| is_erased([value, now(name)]))
-            })
-        })
-    }
 }
 
 impl Finder {

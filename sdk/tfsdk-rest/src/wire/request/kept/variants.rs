@@ -74,7 +74,7 @@ fn planned<'a>(attributes: &'a [Attribute], plan: &Value) -> Option<&'a Attribut
 }
 
 /// Whether the plan has another variant than the prior value, or another one inside the same.
-pub(super) fn changes(attributes: &[Attribute], objects: Objects<'_>) -> bool {
+pub(crate) fn changes(attributes: &[Attribute], objects: Objects<'_>) -> bool {
     let Some(own) = planned(attributes, objects[0]) else {
         return planned(attributes, objects[1]).is_some();
     };

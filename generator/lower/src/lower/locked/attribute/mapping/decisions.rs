@@ -80,7 +80,8 @@ impl MappedDecisions {
         let mut mapped = Self::default();
         match key {
             // These change none of the decisions, or are handled elsewhere.
-            "description" | "deprecated" | "example" | "ignore" | "block" | "inferred" => {}
+            "description" | "deprecated" | "example" | "ignore" | "block" | "inferred"
+            | "kept_by" => {}
             "rename" => mapped.name = true,
             // Another property may have another type.
             "from" | "to" => (mapped.location, mapped.kind) = (true, true),

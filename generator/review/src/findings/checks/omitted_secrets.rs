@@ -1,0 +1,63 @@
+//! Will an update stop because it replaces a secret whose value Terraform may not know?
+
+use crate::audit::subject::{Member, Subject};
+use crate::audit::{Finding, Kind, Repair};
+use crate::model::{Body, Fact, Presence, Returned, Sent};
+
+pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
+    let secrets = subject
+        .members
+        .iter()
+        .filter(|one| is_undecided_secret(one));
+    let stops = secrets.filter_map(|one| Some(finding(subject, one, occasion(subject, one)?)));
+    stops.collect()
+}
+
+/// The outermost secret that updates send, unless the mapping says how the server keeps it.
+fn is_undecided_secret(member: &Member<'_>) -> bool {
+    let attribute = member.attribute;
+    let is_secret = attribute.sensitive || attribute.write_only;
+    let is_in_updates = member
+        .chain()
+        .all(|one| one.presence.is_argument() && matches!(one.sent, Sent::Always | Sent::OnUpdate));
+    let is_decided = member
+        .chain()
+        .any(|one| one.is(Fact::KeptByOmission) || one.is(Fact::KeptByMask));
+    is_secret && is_in_updates && !is_decided && !member.outer.iter().any(|one| one.sensitive)
+}
+
+/// When an update would lack the secret, as a clause; `None` if that is unlikely.
+fn occasion(subject: &Subject<'_>, secret: &Member<'_>) -> Option<&'static str> {
+    let (resource, attribute) = (subject.resource, secret.attribute);
+    let update = resource.operations.update.as_ref()?;
+    let is_inside = |list: &String| secret.address.starts_with(&format!("{list}."));
+    let is_in_shared_list =
+        resource.element.is_some() || resource.owns_listed.iter().any(is_inside);
+    if is_in_shared_list && (attribute.write_only || attribute.returned != Returned::Always) {
+        return Some("the list has an element that the resource does not manage");
+    }
+    let keeps_omitted = Fact::KeepsOmitted.is_among(&resource.reasons) && secret.outer.is_empty();
+    let is_replaced = (update.sends_full_object() || update.body == Body::Echo) && !keeps_omitted;
+    if !is_replaced {
+        None
+    } else if attribute.write_only {
+        Some("it lacks that write-only value, as it does while a configured version stays")
+    } else if attribute.presence != Presence::Required {
+        Some("it is not configured, and the object was imported or shows a mask for it")
+    } else {
+        None
+    }
+}
+
+fn finding(subject: &Subject<'_>, secret: &Member<'_>, occasion: &str) -> Finding {
+    let address = secret.address.as_str();
+    let position = subject.position(&secret.in_request(subject.api, &subject.sent));
+    let message = format!("an update may erase the secret `{address}`, so it stops if {occasion}");
+    Finding::new(Kind::SecretOmitted, address, &position, message)
+        .repaired_by([Repair::attribute(address, "kept_by", "omission")])
+        .suspected_if(true)
+        .with_outcomes(
+            "updates omit the secret, which is right only if the server then keeps it",
+            "such an update fails until users configure the secret",
+        )
+}

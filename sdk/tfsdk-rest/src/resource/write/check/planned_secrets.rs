@@ -1,0 +1,144 @@
+//! Fails a plan whose apply would stop for a secret. It reads the object, and builds and checks each request as the apply
+//! does. Any other failure is left to the apply, and so are the requests for single elements.
+//!
+//! ```text
+//! configuration: accounts = [{name = "ann", password = "s3"}]
+//! read:          [{"name": "ann"}, {"name": "eve"}]
+//! apply:         PUT [{"name": "ann", "password": "s3"}, {"name": "eve"}]    eve may lose her password
+//! ```
+
+use super::lost_secrets::{check_object, is_tracked};
+use crate::convergence::ignored::Ignored;
+use crate::declaration::{OnDestroy, Operation};
+use crate::failure::{Failure, Stop};
+use crate::hooks::Known;
+use crate::resource::members::adoption;
+use crate::resource::ownership::shared_collections;
+use crate::resource::plan::write_only_versions;
+use crate::resource::preserve::read_first;
+use crate::resource::update::decide;
+use crate::resource::write::echo::{self, Prepared};
+use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
+use crate::resource::{RestResource, delete, identity, import};
+use crate::value::secrets::mask;
+use crate::value::{embedded, is_empty, untyped};
+use crate::wire::request::{Content, Decision, View};
+use tfsdk::Value;
+use tfsdk::resource::ModifyPlanRequest;
+
+/// Checks the write that leads from `request` to `plan`.
+pub(crate) async fn check_planned_secrets(
+    resource: &RestResource,
+    request: &ModifyPlanRequest<'_>,
+    plan: &Value,
+) -> Result<(), Failure> {
+    let (declaration, config) = (resource.declaration, request.config);
+    // Terraform plans again during the apply, when the unknown values are known.
+    if plan == request.prior || !config.is_wholly_known() || declaration.binding.element.is_some() {
+        return Ok(());
+    }
+    let prior = &import::listed::without_unlisted_imports(resource, plan, request.prior);
+    let Some((decision, mut operations)) = planned_write(resource, config, plan, prior) else {
+        return Ok(());
+    };
+    let content = decision.content();
+    let arguments = &match prior {
+        Value::Null => plan.clone(),
+        _ => decide::update_arguments(declaration, content),
+    };
+    operations.retain(|operation| may_lack_secret(resource, operation, &decision));
+    let can_be_read = identity::missing_identity(declaration, arguments).is_empty();
+    let Some(client) = resource.client().ok().filter(|_| can_be_read) else {
+        return Ok(());
+    };
+    let known = Known::nothing()
+        .config(content.config)
+        .plan(content.plan)
+        .prior(prior);
+    for operation in operations {
+        let exchange = &resource
+            .exchange(client, request.context, known)
+            .keeping_originals();
+        exchange.concurrent_changes().check_against(prior.clone());
+        let write = Write::new(resource, exchange, operation, arguments, &decision);
+        if let Err(failure) = Box::pin(rehearse(write)).await
+            && failure.stop() == Some(Stop::Secret)
+        {
+            return Err(failure);
+        }
+    }
+    Ok(())
+}
+
+async fn rehearse(write: Write<'_>) -> Result<(), Failure> {
+    read_first::read_first(write).await?;
+    let mut decision = write.decision.clone();
+    decision.omit_masks(write.decision.content().config);
+    match echo::prepare(write.with(&decision)).await? {
+        Prepared::Body { decision, echoed } => check_object(write.with(&decision), echoed.as_ref()),
+        Prepared::Gone(_) => Ok(()),
+    }
+}
+
+/// `None` unless the apply writes an object that exists: by an update, a reset in place of a delete, or the create of an
+/// object that always exists.
+fn planned_write(
+    resource: &RestResource,
+    config: &Value,
+    plan: &Value,
+    prior: &Value,
+) -> Option<(Decision, Vec<&'static Operation>)> {
+    let (declaration, binding) = (resource.declaration, resource.declaration.binding);
+    if prior.is_null() {
+        let decision = write::decision(declaration, Content::create(config, plan));
+        return adoption::always_exists(declaration)
+            .then(|| (decision, Vec::from_iter(&binding.create)));
+    }
+    let decision = if plan.is_null() {
+        let OnDestroy::Reset(values) = binding.on_destroy else {
+            return None;
+        };
+        let reset = delete::with_values(declaration, prior, values);
+        write::decision(declaration, Content::update(&reset, &reset, prior))
+    } else {
+        let unchanged = &write_only_versions::unchanged(declaration, plan, prior);
+        let content = Content {
+            unchanged,
+            ..Content::update(config, plan, prior)
+        };
+        decide::decide(resource, content, Ignored::new())
+    };
+    let operations = decide::update_requests(resource, &decision)
+        .operations()
+        .collect();
+    Some((decision, operations))
+}
+
+/// Whether the request is worth a read: it replaces elements of others, a mask, or a secret that Terraform does not send.
+fn may_lack_secret(resource: &RestResource, operation: &Operation, decision: &Decision) -> bool {
+    let shared = shared_collections::shared_in(resource.declaration, operation, decision);
+    let mut may_lack = shared
+        .iter()
+        .any(|(_, one)| is_tracked(one) || one.kind.has(is_tracked));
+    let replaced = decision.replaced_by(operation);
+    decision
+        .without_unchanged_secrets()
+        .walk(&mut |attribute, chain, step| {
+            if !replaced.iter().any(|one| one.name == chain[0].name)
+                || attribute.is_kept_by_omission()
+            {
+                return SKIP_MEMBERS;
+            }
+            let is_replaced = View::of(operation) == View::Whole || chain.len() > 1;
+            let is_unset = is_empty(step.wanted) || step.wanted.is_unknown();
+            let texts = embedded::strings(&untyped::json(step.prior).unwrap_or_default());
+            may_lack |= is_replaced
+                && is_unset
+                && (is_tracked(attribute) || attribute.kind.has(is_tracked));
+            may_lack |= texts.iter().any(|text| {
+                mask::is_stand_in(text) || mask::is_digest(text) && is_tracked(attribute)
+            });
+            DESCEND
+        });
+    may_lack
+}
