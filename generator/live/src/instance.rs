@@ -24,6 +24,8 @@ pub struct Origin {
     pub read: Json,
     /// Whether the tests of other types may use it.
     pub is_shareable: bool,
+    /// The arguments that the test has updated since that read.
+    pub updated: Vec<String>,
 }
 
 /// The referenced objects between two parts of a resource's test, or between two tests.

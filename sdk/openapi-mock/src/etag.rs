@@ -22,7 +22,12 @@ pub fn of(request: &Request, entry: &Entry) -> String {
         declared.iter().all(|node| {
             let schema = document.schema(node);
             let value = codec::typed(&schema, json!(tag));
-            (schema.get("format") != "uuid" || tag.len() == 36) && document.allows(node, &value)
+            (!schema
+                .get("format")
+                .as_str()
+                .is_some_and(crate::sample::is_uuid)
+                || tag.len() == 36)
+                && document.allows(node, &value)
         })
     };
     let sampled = declared.iter().filter_map(|node| {

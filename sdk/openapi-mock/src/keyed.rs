@@ -7,6 +7,7 @@
 
 use crate::request::Request;
 use crate::respond::{self, Reply};
+use crate::route::Verb;
 use crate::schema::{Schema, elements};
 use crate::store::{Entry, Store};
 use crate::task::{self, Written};
@@ -157,7 +158,14 @@ impl<'a> Step<'a> {
             pending: None,
             ..store.objects[key].clone()
         };
-        patch::merge(&mut entry.value, &self.values(&self.object()));
+        let values = self.values(&self.object());
+        // A `PUT` replaces each value that it has, where a merge would keep the other keys of a map.
+        if self.request.route.verb == Verb::Put
+            && let Some(stored) = entry.value.as_object_mut()
+        {
+            stored.retain(|name, _| values.get(name).is_none());
+        }
+        patch::merge(&mut entry.value, &values);
         store.write(key, entry.clone(), self.request.faults.stale_reads);
         self.finish(store, key, &entry, false)
     }

@@ -201,7 +201,7 @@ impl Sampler {
             "date-time" => "2030-01-01T00:00:00Z".into(),
             "date" => "2030-01-01".into(),
             "time" => "00:00:00Z".into(),
-            "uuid" | "uuid4" => format!("00000000-0000-4000-8000-{serial:012x}"),
+            format if is_uuid(format) => format!("00000000-0000-4000-8000-{serial:012x}"),
             "ulid" => format!("01{serial:024}"),
             "email" => format!("user{serial}@example.com"),
             "uri" | "url" => format!("https://example.com/{serial}"),
@@ -220,6 +220,11 @@ impl Sampler {
             }
         }
     }
+}
+
+/// `uuid`, `uuid4` and the like, and `guid`.
+pub fn is_uuid(format: &str) -> bool {
+    format == "guid" || format.starts_with("uuid")
 }
 
 fn lengths(schema: &Schema) -> (usize, usize) {

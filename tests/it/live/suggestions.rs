@@ -2,6 +2,7 @@
 
 use super::printed;
 use super::shop::Shop;
+use super::updates::entry;
 use serde_json::json;
 
 fn shop_with(properties: &str) -> Shop {
@@ -25,7 +26,7 @@ fn stable_is_suggested_for_the_outputs_that_no_update_changed() {
     let outputs = ["host", "phase", "updated_at", "heading"]
         .map(|name| format!("{name}: {{type: string, readOnly: true}}"));
     let shop = shop_with(&outputs.join("\n        "));
-    let report = printed(&shop.project.output("shelf --fix --explore --yes", 0));
+    let report = printed(&shop.project.output("shelf --explore --yes", 0));
     let line = report
         .lines()
         .find(|line| line.contains("stable: true"))
@@ -37,6 +38,24 @@ fn stable_is_suggested_for_the_outputs_that_no_update_changed() {
     shop.project.write("mapping.yaml", line.trim());
     let report = printed(&shop.project.output("shelf --explore --yes", 0));
     assert!(!report.contains("stable"), "{report}");
+}
+
+#[test]
+fn fix_writes_stable_only_for_those_outputs() {
+    let outputs = ["host", "phase", "updated_at", "heading"]
+        .map(|name| format!("{name}: {{type: string, readOnly: true}}"));
+    let shop = shop_with(&outputs.join("\n        "));
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(
+        entry(&shop, "shelf")["attributes"],
+        json!({"host": {"stable": true}}),
+        "{report}"
+    );
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(
+        [&report["passed"], &report["fixes"]],
+        [&json!(1), &json!([])]
+    );
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod refusals;
 
 pub use refusals::SHARED_BY;
 
+use crate::draft::Addition;
 use crate::hooks;
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
@@ -61,6 +62,10 @@ pub struct Context<'a> {
     pub sink: String,
     /// Each worker has its own.
     pub kept: Rc<RefCell<Kept>>,
+    /// Whether the screening of this worker's type has failed with some subset of the arguments.
+    pub has_failed_subset: Rc<Cell<bool>>,
+    /// The lines that the report has for an argument that points back, by its type and path.
+    pub ceded_links: Rc<RefCell<BTreeMap<(String, String), Vec<Addition>>>>,
     /// The referenced objects that finished tests have left for later ones.
     pub spare: Rc<RefCell<Vec<Kept>>>,
     url: Url,
@@ -121,6 +126,8 @@ impl<'a> Context<'a> {
             activity: Rc::default(),
             kept: Rc::default(),
             sink,
+            has_failed_subset: Rc::default(),
+            ceded_links: Rc::default(),
             url,
             confirmed: Rc::new(confirmed),
             pending: Rc::default(),
@@ -149,6 +156,7 @@ impl<'a> Context<'a> {
             spared: spared.unwrap_or_default(),
             server: self.server.new_worker(),
             activity: Rc::default(),
+            has_failed_subset: Rc::default(),
             kept: Rc::default(),
             ..self.clone()
         }

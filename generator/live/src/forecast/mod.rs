@@ -14,7 +14,7 @@ use crate::options::{Options, Selection};
 use crate::outcome::Step;
 use crate::plan::{Adjustments, Planner, Sampler, TestPlan, candidates, conflicting_attributes};
 use gen_lower::report::Analysis;
-use gen_model::model::Presence;
+use gen_model::model::{Fact, Presence};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,6 +31,8 @@ pub struct Forecast {
     guesses: guesses::Guesses,
     /// The types that are not tested, with the reason.
     skipped: BTreeMap<String, String>,
+    /// Whether a line in the overrides would let one of those be tested.
+    lacks_types: bool,
 }
 
 /// One argument that lacks the same thing in one or more types.
@@ -52,6 +54,11 @@ struct Cause {
 enum Lack {
     /// An object of an unknown type to refer to, for this reason.
     Target(String),
+    /// An object whose type is named by the argument `kind`, for this reason.
+    TypedTarget {
+        kind: String,
+        reason: String,
+    },
     /// The permission to create an object of this type, for this reason.
     Fixture {
         target: String,
@@ -103,6 +110,10 @@ impl Forecast {
                 .collect(),
             guesses: guesses::Guesses::new(analysis, &planner, &created, &tested),
             skipped: selection.skipped.clone(),
+            lacks_types: !selection
+                .skipped
+                .keys()
+                .all(|name| planner.is_left_out(name)),
         }
     }
 }
@@ -133,6 +144,11 @@ impl Findings {
             return;
         };
         for path in with_sampler(&test_plan, |sampler| sampler.lacking_in_create()) {
+            if test_plan.pair(&path).is_some_and(|[kind, _]| *kind == path)
+                && test_plan.pair_advice(&path).is_some()
+            {
+                continue;
+            }
             let lack = lack(planner, &test_plan, &Json::Null, &path).unwrap_or(Lack::Value);
             self.add(planner, type_name, path, lack);
         }
@@ -149,24 +165,37 @@ impl Findings {
     }
 }
 
-/// The optional arguments that have `always`, and whose removal is neither accepted nor shown by one that takes their place.
+/// The optional arguments that every test object has, and whose removal is neither accepted nor shown by one that takes
+/// their place.
 fn never_removed(test_plan: &TestPlan) -> Vec<String> {
-    let mut paths = Vec::new();
-    for (path, rule) in &test_plan.rules {
-        let is_optional = test_plan
-            .attribute(path)
-            .is_some_and(|attribute| attribute.presence != Presence::Required);
+    let is_untried = |path: &String| {
+        let Some(attribute) = test_plan.attribute(path) else {
+            return false;
+        };
+        let is_optional = attribute.presence != Presence::Required && !attribute.is(Fact::Needed);
+        let is_secret = attribute.sensitive && !test_plan.is_reference(path);
         let is_excluded = test_plan
             .rules
             .values()
             .any(|other| other.companions().excludes.contains(path))
             || is_displaced(test_plan, path);
-        let is_accepted = rule.accept.contains_key(&Step::Remove.to_string());
-        if rule.always && is_optional && !is_excluded && !is_accepted && !test_plan.replaces(path) {
-            paths.push(path.clone());
-        }
-    }
+        let is_accepted = test_plan.rules.get(path).is_some_and(|rule| {
+            rule.skip.is_some() || rule.accept.contains_key(&Step::Remove.to_string())
+        });
+        let is_removable =
+            is_optional && !is_secret && !test_plan.replaces(path) && !test_plan.is_key(path);
+        test_plan.is_always_given(path) && is_removable && !is_excluded && !is_accepted
+    };
+    let given = test_plan.overrides["create"]
+        .as_object()
+        .into_iter()
+        .flat_map(|all| all.keys());
+    let paths = BTreeSet::from_iter(test_plan.rules.keys().chain(given));
     paths
+        .into_iter()
+        .filter(|path| is_untried(path))
+        .cloned()
+        .collect()
 }
 
 /// Whether the test sets a reference that conflicts with this one.
@@ -179,7 +208,7 @@ fn is_displaced(test_plan: &TestPlan, path: &str) -> bool {
 impl Cause {
     fn new(analysis: &Analysis, path: String, lack: Lack, types: &[&String]) -> Self {
         let resources = &analysis.model.resources;
-        let owners = resources
+        let mut owners = resources
             .values()
             .filter(|resource| resource.attributes.find(&path).is_some());
         let requires_it = |type_name: &&String| {
@@ -192,7 +221,7 @@ impl Cause {
         Self {
             values: values_for(attribute),
             hint: attribute.map(text::hint).unwrap_or_default(),
-            is_everywhere: owners.count() == types.len(),
+            is_everywhere: types.len() > 1 && owners.nth(types.len()).is_none(),
             is_required: lack != Lack::SecondValue && types.iter().any(requires_it),
             types: types
                 .iter()
@@ -283,6 +312,16 @@ pub fn is_other_variant(test_plan: &TestPlan, config: &Json, name: &str) -> bool
 
 /// What an argument without a sample needs, if anything.
 fn lack(planner: &Planner, test_plan: &TestPlan, config: &Json, path: &str) -> Option<Lack> {
+    if let Some(([kind, id], reason)) = test_plan.pair(path).zip(test_plan.pair_advice(path))
+        && !test_plan.is_overridden(id)
+        && !test_plan.is_key(id)
+    {
+        // One rule for the id gives both their values.
+        return (path == id).then(|| Lack::TypedTarget {
+            kind: kind.clone(),
+            reason,
+        });
+    }
     if let Some(reason) = test_plan.untried.get(path) {
         let reference = test_plan.unused_references.get(path);
         let (target, reason) = (reference.map(|one| one.type_name.clone()), reason.clone());

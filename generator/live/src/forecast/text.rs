@@ -17,6 +17,8 @@ const HEAD: &str = "\
 # In place of `values` or `reference`, a rule may have:
 #   lookup: DATA_SOURCE, values: [{name: FIRST}, {name: SECOND}]    to use objects that exist
 #   skip: REASON                                                    to leave the argument untested
+# If a target needs other values than in its own test, a `reference` may name a form of it:
+#   fixtures: [{name: FORM, of: RESOURCE, create: {ARGUMENT: VALUE}}]
 ";
 
 impl Forecast {
@@ -76,13 +78,18 @@ impl Forecast {
     /// For a dry run: what the overrides still lack, and the guesses that a reader can check before the server does.
     pub fn preview(&self) -> String {
         let mut text = String::new();
-        if !self.causes.is_empty() || !self.skipped.is_empty() {
+        if !self.causes.is_empty() || self.lacks_types {
             text += "\nNot every resource can pass yet. Add to the overrides:\n";
             text += &self.overrides_with(&(&self.fixtures | &self.parents));
         } else if !self.parents.is_empty() {
             let names = Vec::from_iter(self.parents.iter().map(String::as_str)).join(", ");
             text += "\n`--fix` also tests the types that the named ones need. To only create them, add to the overrides:\n";
             text += &format!("fixtures: [{names}]\n");
+        }
+        if self.causes.is_empty() && !self.lacks_types {
+            for (type_name, reason) in &self.skipped {
+                text += &format!("\n{type_name} is not tested: {}\n", one_line(reason));
+            }
         }
         text + &self.guesses.text()
     }
@@ -105,6 +112,7 @@ impl Cause {
     fn reason(&self) -> &str {
         match &self.lack {
             Lack::Target(reason)
+            | Lack::TypedTarget { reason, .. }
             | Lack::Scope(reason)
             | Lack::Fixture { reason, .. }
             | Lack::Existing { reason, .. } => reason,
@@ -115,7 +123,7 @@ impl Cause {
                 "it conflicts with the arguments that this run sets (another `oneOf` variant)"
             }
             Lack::Removal => {
-                "unsetting it is untested, because `always: true` sets it in every test object"
+                "unsetting it is untested, because the overrides set it in every test object"
             }
         }
     }
@@ -131,6 +139,9 @@ impl Cause {
             Lack::Fixture { .. } => return None,
             Lack::Existing { target, .. } => &format!("skip: the test cannot create {target}"),
             Lack::Target(_) => "reference: RESOURCE",
+            Lack::TypedTarget { kind, .. } => {
+                &format!("typed_by: {kind}, targets: {{VALUE: RESOURCE}}")
+            }
             Lack::Value | Lack::SecondValue | Lack::Scope(_) => self.values,
             Lack::Always => "always: true",
             Lack::Variant => SKIP_VARIANT,

@@ -41,7 +41,7 @@ impl Lifecycle<'_> {
         let (config, id) = (self.subject.config.clone(), self.id());
         let state = self.fixture.terraform.state(&self.subject.address);
         let blamed = if samples.len() > 1 { samples } else { &outside };
-        let changed = self.update(&outside).await;
+        let changed = self.update_after_import(&outside).await;
         self.record_failure(Step::Drift, blamed, changed)?;
         if self.id() != id {
             for sample in &own {

@@ -3,11 +3,10 @@
 
 use super::Lifecycle;
 use super::raw_reads::Seen;
-use super::remove::KEEPS_NAME;
 use super::samples::{Sample, Source};
 use crate::body;
 use crate::fix::derive::ArgumentStatus;
-use crate::outcome::{Cause, Cell, Checked, Failure, Step};
+use crate::outcome::{Cause, Cell, Checked, FailedGroup, Failure, Step};
 use crate::plan::is_stated;
 use crate::table::blame::named_arguments;
 use gen_model::model::{Kind, Presence};
@@ -35,7 +34,7 @@ impl Lifecycle<'_> {
             || self.can_recreate() && doubtful.iter().filter(|one| has_passed(one)).count() > 1;
         paths.retain(|path| {
             is_needed
-                && (!doubtful.contains(path) || has_passed(path) && !self.changes_others(path))
+                && (!doubtful.contains(path) || has_passed(path) && self.may_join_others(path))
         });
         // The name comes last, because the object's URL may change.
         let name = (self.test_plan.name.iter())
@@ -95,9 +94,17 @@ impl Lifecycle<'_> {
                 || self.is_expected_to_fail(path)
                 || self.is_unremovable(path)
                 || self.may_be_source(path)
-                || self.changes_others(path)
+                || !self.may_join_others(path)
         };
         paths.iter().filter(is_suspect).cloned().collect()
+    }
+
+    /// Whether it can be updated and removed in a group. A change that replaces the object would fail the whole group.
+    pub(super) fn may_join_others(&self, path: &str) -> bool {
+        let mut around = body::parents(path)
+            .chain([path])
+            .filter_map(|own| self.test_plan.attribute(own));
+        around.all(|one| one.replaces_when.is_empty()) && !self.changes_others(path)
     }
 
     /// Whether its value would replace the samples of others: it has companions besides the objects around it, or it is an
@@ -291,6 +298,12 @@ impl Lifecycle<'_> {
     ) -> Checked {
         let Err(failure) = result else { return Ok(()) };
         let failure = self.with_evidence(failure);
+        let paths = samples.iter().map(|one| one.path.clone()).collect();
+        self.outcome.failed_groups.push(FailedGroup {
+            step,
+            paths,
+            failure: failure.clone(),
+        });
         match (samples, failure.cause) {
             (_, Cause::Overwritten) => {
                 self.record(Step::Update, &failure.attribute, Err(failure.clone()))
@@ -334,10 +347,6 @@ impl Lifecycle<'_> {
             }
             (Cause::InvalidConfiguration, source, _) => {
                 source != Source::Valid || !self.test_plan.is_overridden(&sample.path)
-            }
-            // No new object has shown that the name is optional.
-            (_, _, Step::Remove) if self.test_plan.name.as_ref() == Some(&sample.path) => {
-                return Some(Cell::not_applicable(KEEPS_NAME));
             }
             (_, _, Step::Remove) if is_refused && is_overridden_in_create => {
                 return Some(Cell::Limited(failure.clone().into()));

@@ -1,12 +1,14 @@
-//! Checks in the live test that the object can be imported, and that the plan after the import is empty.
+//! Checks in the live test that the object can be imported, that the plan after the import is empty, and that an
+//! update works from the imported state.
 //! The report has one *row* for each argument path, with a [`Cell`] for the result of each step. [`Seen`] says how the
 //! raw reads, which bypass the provider, showed an argument's value.
 
 use super::Lifecycle;
 use super::raw_reads::Seen;
+use super::samples::Sample;
 use crate::body;
-use crate::fixture::Planned;
-use crate::outcome::{Cause, Cell, Checked, Step};
+use crate::fixture::{Instance, Planned};
+use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use crate::plan::import_id;
 use gen_model::model::Equality;
 use serde_json::Value as Json;
@@ -16,6 +18,7 @@ use tfsdk_testing::changes::{Change, Summary};
 impl Lifecycle<'_> {
     /// Imports the test object under a second address, and records a failure for each avoidable change in its plan.
     pub(super) async fn import(&mut self) {
+        self.is_importable = false;
         if self.try_begin(Step::Import) && !self.outcome.has_failed(Step::Import, "") {
             let address = format!("{}.imported", self.test_plan.type_name);
             let result = self.import_as(&address).await;
@@ -44,6 +47,8 @@ impl Lifecycle<'_> {
             }
         }
         let imported = self.fixture.terraform.attributes(address);
+        let has_same_id = import_id(&self.test_plan.resource, &imported) == id;
+        self.is_importable = !has_fault && has_same_id && plan.action != Action::Replace;
         for row in self.configured_rows("") {
             let is_changed = |(path, ..): &Change| body::is_related(path, &row);
             self.note_imported(
@@ -54,6 +59,47 @@ impl Lifecycle<'_> {
         }
         let warning = self.record_warning(Step::Import, self.unless_reported(warning));
         if has_fault { Ok(()) } else { warning }
+    }
+
+    /// Updates the subject from the state of an import, which lacks all that only a create has returned or stored. If the
+    /// update works only from the state of the create, the import has failed.
+    pub(super) async fn update_after_import(&mut self, samples: &[Sample]) -> Checked {
+        if !self.is_importable {
+            return self.update(samples).await;
+        }
+        let Instance {
+            address, config, ..
+        } = self.subject.clone();
+        let state = self.fixture.terraform.state(&address);
+        let id = import_id(&self.test_plan.resource, &self.state());
+        let result = match self.fixture.terraform.import(&address, &id).await {
+            Ok(()) => self.update(samples).await,
+            failure => failure,
+        };
+        let Err(failure) = result else {
+            return Ok(());
+        };
+        let failure = self.with_evidence(failure);
+        let may_have_written = failure
+            .traffic
+            .iter()
+            .any(|one| one.is_write() && one.status < 400);
+        if may_have_written || failure.cause == Cause::Timeout {
+            return Err(failure);
+        }
+        self.fixture.terraform.set_state(&address, state);
+        self.subject.config = config;
+        self.update(samples).await?;
+        let message = format!("after an import, the update fails: {}", failure.message);
+        self.record(
+            Step::Import,
+            "",
+            Err(Box::new(Failure {
+                message,
+                ..*failure
+            })),
+        );
+        Ok(())
     }
 
     /// Records the import's result for one argument. A value that only the import shows also proves its create and update.

@@ -42,7 +42,69 @@ impl Lifecycle<'_> {
             || self.test_plan.overrides["create"][name].is_number();
         let value = &self.subject.config[name];
         let is_in_every_object = !self.base[name].is_null();
-        is_reference && is_in_every_object && body::text(value.get(0).unwrap_or(value)).is_some()
+        !self.lacks_parent_filters
+            && is_reference
+            && is_in_every_object
+            && body::text(value.get(0).unwrap_or(value)).is_some()
+    }
+
+    /// Whether a list gets the subject's value for this optional argument.
+    fn is_filter(&self, name: &str) -> bool {
+        self.names_parent(name)
+            || self.filters_by_name && self.test_plan.name.as_deref() == Some(name)
+    }
+
+    /// Whether the list is long, its filter finds the subject by name, and the provider follows its first pages. The
+    /// other pages would show nothing new.
+    async fn may_filter_by_name(&mut self, collection: &Operation) -> Option<bool> {
+        let server = &self.context.server;
+        let object = server.object(server.latest(&self.subject.marker)?);
+        let count = object.long_list()?;
+        server
+            .list_namesakes(&object)
+            .await
+            .filter(|all| !all.is_empty())?;
+        let config = self.list_arguments(collection)?;
+        let limit = i64::try_from(count).ok()?;
+        let listed = self
+            .fixture
+            .terraform
+            .list(&self.test_plan.type_name, config, limit)
+            .await
+            .ok()?;
+        Some(body::elements(&listed).len() == count)
+    }
+
+    /// Lists the subject by the data source, or else by the list resource. The filter `plan` may take the name of a parent
+    /// whose id the argument `plan` holds, so a failure counts only if the list also fails without its optional filters.
+    async fn expect_listed_somehow(
+        &mut self,
+        source: Option<(&str, &DataSource)>,
+        collection: &Operation,
+    ) -> Option<Checked<Json>> {
+        let arguments = |this: &Self| match source {
+            Some((_, source)) => this.arguments(source, collection),
+            None => this.list_arguments(collection),
+        };
+        let (name, config) = (source.map(|(name, _)| name), arguments(self)?);
+        let failure = match self.expect_listed(name, &config).await {
+            Ok(listed) => return Some(Ok(listed)),
+            Err(failure) => self.with_evidence(failure),
+        };
+        let lacked_filters = std::mem::replace(&mut self.lacks_parent_filters, true);
+        if let Some(plain) = arguments(self).filter(|plain| *plain != config)
+            && let Ok(listed) = self.expect_listed(name, &plain).await
+        {
+            let mut filters = config
+                .as_object()?
+                .keys()
+                .filter(|key| plain.get(key).is_none());
+            let filter = filters.next()?;
+            self.outcome.note(format!("the list's filter `{filter}` does not take the value of the argument `{filter}`, so the list was tested without it"));
+            return Some(Ok(listed));
+        }
+        self.lacks_parent_filters = lacked_filters;
+        Some(Err(failure))
     }
 
     /// The data source's arguments, from the subject's state; `None` if that lacks one.
@@ -75,7 +137,7 @@ impl Lifecycle<'_> {
             .clone()
             .chain(source.read.among.values())
             .chain(source.arguments.keys().filter(|name| {
-                source.lookup != Lookup::One && self.names_parent(name)
+                source.lookup != Lookup::One && self.is_filter(name)
                     || self.test_plan.is_optional_scope(name)
             }))
             .map(|name| (name, name))
@@ -128,7 +190,7 @@ impl Lifecycle<'_> {
         let Some(index) = server.latest(&self.subject.marker) else {
             return false;
         };
-        let listed = server.list(&server.object(index)).await;
+        let listed = server.list_for(&server.object(index)).await;
         let is_marked = body::mentions(&self.subject.config, &self.subject.marker);
         listed.is_some_and(|(all, is_complete)| {
             is_marked && is_complete && !body::mentions(&all.into(), &self.subject.marker)
@@ -160,11 +222,14 @@ impl Lifecycle<'_> {
     /// Checks that each plural data source has the subject with its values, and that the list resource has it.
     pub(super) async fn lists(&mut self) {
         let collection = self.collection();
+        self.filters_by_name =
+            self.try_begin(Step::List) && self.may_filter_by_name(&collection).await == Some(true);
         for (name, source) in self.sources_with(Some(&collection), true) {
-            if let Some(config) = self.arguments(&source, &collection)
-                && self.try_begin(Step::List)
+            if self.try_begin(Step::List)
+                && let Some(listed) = self
+                    .expect_listed_somehow(Some((&name, &source)), &collection)
+                    .await
             {
-                let listed = self.expect_listed(Some(&name), &config).await;
                 let result =
                     listed.and_then(|listed| self.expect_listed_values(&name, &source, &listed));
                 self.record_listing(&name, result).await;
@@ -216,31 +281,44 @@ impl Lifecycle<'_> {
         groups
     }
 
-    async fn list_resource(&mut self, collection: &Operation) {
-        let schemas = self.fixture.terraform.core.schemas();
-        let Some(schema) = schemas.lists.get(&self.test_plan.type_name) else {
-            return;
-        };
-        if !self.try_begin(Step::List) {
-            return;
-        }
+    /// The arguments of the list resource, from the subject's state; `None` if there is no list resource.
+    fn list_arguments(&self, collection: &Operation) -> Option<Json> {
+        let schema = self
+            .fixture
+            .terraform
+            .core
+            .schemas()
+            .lists
+            .get(&self.test_plan.type_name)?;
         let state = self.state();
         let needed = schema.block.attributes.iter().filter(|(name, argument)| {
             argument.required
-                || self.names_parent(name)
+                || self.is_filter(name)
                 || self.test_plan.is_optional_scope(name)
                 || collection.path_parameters.values().any(|own| own == *name)
         });
-        let config: Json = needed
-            .map(|(name, _)| (name.clone(), state[name].clone()))
-            .collect();
+        Some(
+            needed
+                .map(|(name, _)| (name.clone(), state[name].clone()))
+                .collect(),
+        )
+    }
+
+    async fn list_resource(&mut self, collection: &Operation) {
+        let Some(config) = self
+            .list_arguments(collection)
+            .filter(|_| self.try_begin(Step::List))
+        else {
+            return;
+        };
         if self.lacks_scope(&config) {
             let reason = "the list needs a header, which a `list` block can take only from the provider configuration";
             self.record(Step::List, "", Cell::not_applicable(reason));
             return;
         }
-        let result = self.expect_listed(None, &config).await;
-        self.record_listing("", result.map(drop)).await;
+        if let Some(result) = self.expect_listed_somehow(None, collection).await {
+            self.record_listing("", result.map(drop)).await;
+        }
     }
 
     /// Whether the subject is configured with a scope that its list takes, and that `config` lacks.
@@ -282,7 +360,7 @@ impl Lifecycle<'_> {
                 None => {
                     self.fixture
                         .terraform
-                        .list(&self.test_plan.type_name, config.clone())
+                        .list(&self.test_plan.type_name, config.clone(), i64::MAX)
                         .await?
                 }
             };

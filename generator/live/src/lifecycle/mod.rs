@@ -13,6 +13,7 @@
 //! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
 //! | Does the server keep the order of a list? | `order` |
 //! | Does a destroy delete the object? | `destroy` |
+//! | Can its parents be updated and deleted while it exists? | `parents` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
 //! | Does the provider wait until a write has finished? | `wait` |
 //! | Does an argument work alone if the server derives another from it? | `derived`, `subsets` |
@@ -33,6 +34,7 @@ mod import;
 mod listed_values;
 mod lists;
 mod order;
+mod parents;
 mod raw_reads;
 mod removal_result;
 mod remove;
@@ -96,6 +98,12 @@ struct Lifecycle<'a> {
     sources: BTreeSet<String>,
     /// The further arguments with which an object has been compared in the plural data sources.
     listed: BTreeSet<String>,
+    /// Whether the lists get the subject's name, because they are long.
+    filters_by_name: bool,
+    /// Whether the lists have worked only without the subject's parents as filters.
+    lacks_parent_filters: bool,
+    /// Whether the latest import has had no fault, so that an update may follow it.
+    is_importable: bool,
     subject: Instance,
     /// The smallest configuration.
     base: Json,
@@ -149,6 +157,9 @@ pub async fn run(
         statuses: derive::statuses(table, analysis, test_plan),
         sources: derived::sources(table, test_plan),
         listed: BTreeSet::new(),
+        filters_by_name: false,
+        lacks_parent_filters: false,
+        is_importable: false,
         subject: Instance::default(),
         base: Json::Null,
         initial: Json::Null,
@@ -245,6 +256,10 @@ impl Lifecycle<'_> {
         self.create_with_arguments().await;
         self.update_without_needed().await;
         self.suspect_unread();
+        if !self.is_screening && !self.is_over() {
+            self.outcome.blame_failed_groups();
+        }
+        self.check_parents().await;
     }
 
     async fn destroy_if_there(&mut self, is_known_to_exist: bool) {

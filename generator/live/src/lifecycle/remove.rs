@@ -16,11 +16,6 @@ impl Lifecycle<'_> {
     /// The cell for an argument whose removal is not tried; `None` if it is tried.
     pub(super) fn why_not_removed(&self, path: &str) -> Option<Cell> {
         let attribute = self.test_plan.attribute(path)?;
-        let create_override = body::get(&self.test_plan.overrides["create"], path);
-        let is_text = self
-            .fixture
-            .test_values("", path)
-            .is_some_and(|one| one.is_text());
         let adjustments = self.context.adjustments(&self.test_plan.type_name);
         Some(match () {
             () if attribute.presence == Presence::Required || attribute.is(Fact::Needed) => {
@@ -30,8 +25,11 @@ impl Lifecycle<'_> {
                 Cell::not_applicable("unsetting it leaves its elements on the server")
             }
             () if self.stays_switched(path) => Cell::not_applicable("no operation can unset it"),
-            () if attribute.sensitive && !self.test_plan.is_reference(path) => {
-                Cell::not_applicable("the test never unsets a secret")
+            () if attribute.sensitive
+                && !self.test_plan.is_reference(path)
+                && !self.may_unset_secret(path) =>
+            {
+                Cell::not_applicable("the test never unsets this secret")
             }
             () if adjustments.added.iter().any(|name| name == path) => {
                 let rejected = adjustments.rejected(path, "it");
@@ -41,15 +39,20 @@ impl Lifecycle<'_> {
             () if self.test_plan.name.as_deref() == Some(path) && !self.has_assigned_id() => {
                 Cell::not_applicable(KEEPS_NAME)
             }
-            () if (create_override.is_string() || create_override.is_object()) && !is_text
-                || self.test_plan.rules.get(path).is_some_and(|one| one.always) =>
-            {
-                Cell::not_tried(
-                    "unsetting it is untested: the overrides set it in every test object",
-                )
-            }
+            () if self.test_plan.is_always_given(path) => Cell::not_tried(
+                "unsetting it is untested: the overrides set it in every test object",
+            ),
             () => return self.ruled_out(Step::Remove),
         })
+    }
+
+    /// Whether a new object has done without the secret, and the state would show its removal.
+    fn may_unset_secret(&self, path: &str) -> bool {
+        let is_in_state = self
+            .test_plan
+            .attribute(path)
+            .is_some_and(|one| !one.write_only);
+        is_in_state && !self.test_plan.is_singleton() && body::get(&self.base, path).is_null()
     }
 
     fn stays_switched(&self, path: &str) -> bool {

@@ -116,6 +116,21 @@ impl Lifecycle<'_> {
             let written = self.outcome.adaptations.entry(adaptation).or_default();
             written.extend(hard.iter().cloned());
         }
+        let accepted = writes.iter().rfind(|write| write.is_success());
+        for path in hard
+            .iter()
+            .filter(|path| body::get(&self.subject.config, path).is_null())
+        {
+            let sent = accepted.and_then(|write| {
+                Some(select(
+                    &write.sent,
+                    &self.tracer(path, &Json::Null).own_keys(&write.sent)?,
+                ))
+            });
+            self.outcome
+                .clearings
+                .extend(sent.map(|value| (path.clone(), value)));
+        }
         self.outcome.hard_to_clear.extend(hard);
     }
 
@@ -128,7 +143,7 @@ impl Lifecycle<'_> {
             .latest(&self.subject.marker)
             .filter(|_| refreshes_from_list && self.is_decisive)?;
         let read = self.read().await;
-        let (elements, _) = server.list(&server.object(index)).await?;
+        let (elements, _) = server.list_for(&server.object(index)).await?;
         let element = elements
             .into_iter()
             .find(|one| body::is_marked(one, &self.subject.marker))?;

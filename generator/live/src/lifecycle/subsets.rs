@@ -7,7 +7,7 @@
 use super::Lifecycle;
 use super::samples::{Sample, Source};
 use crate::body;
-use crate::outcome::{Cause, Cell, Step};
+use crate::outcome::{Cause, Cell, Failure, Step};
 use crate::plan::is_stated;
 use serde_json::Value as Json;
 
@@ -15,12 +15,8 @@ impl Lifecycle<'_> {
     /// Returns whether a usable object is left.
     pub(super) async fn apply_subsets(&mut self) -> bool {
         let mut paths = self.sampled_paths();
-        paths.retain(|path| self.has_passed_update(path) && !self.changes_others(path));
-        if !self.is_screening
-            || self.outcome.has_interplay
-            || paths.len() < 2
-            || paths.iter().all(|path| self.is_recorded(path))
-        {
+        paths.retain(|path| self.has_passed_update(path) && self.may_join_others(path));
+        if paths.len() < 2 || !self.needs_subsets(&paths) {
             return true;
         }
         let (base, adaptations) = (
@@ -47,8 +43,10 @@ impl Lifecycle<'_> {
                 }
                 result => failure = result.err(),
             }
-            self.outcome.has_interplay |= failure.is_some();
-            if self.outcome.has_interplay || self.is_over() {
+            if let Some(failure) = &failure {
+                self.note_failed_subset(&chosen, failure);
+            }
+            if failure.is_some() || self.outcome.has_interplay || self.is_over() {
                 break;
             }
         }
@@ -56,6 +54,38 @@ impl Lifecycle<'_> {
         // These updates mix removals with new values, so they do not show which argument an adaptation is for.
         self.outcome.adaptations = adaptations;
         is_usable
+    }
+
+    /// A later lifecycle with all checks repeats the subsets if they have failed, because no other step would.
+    fn needs_subsets(&self, paths: &[String]) -> bool {
+        match self.is_screening {
+            true => !self.outcome.has_interplay && !paths.iter().all(|path| self.is_recorded(path)),
+            false => self.outcome.scope.is_none() && self.context.has_failed_subset.get(),
+        }
+    }
+
+    fn note_failed_subset(&mut self, chosen: &[Sample], failure: &Failure) {
+        if self.is_screening {
+            self.outcome.has_interplay = true;
+            return self.context.has_failed_subset.set(true);
+        }
+        let Some(first) = chosen.first().filter(|_| !self.is_over()) else {
+            return;
+        };
+        let paths = Vec::from_iter(chosen.iter().map(|one| one.path.as_str())).join("`, `");
+        let message = format!(
+            "with `{paths}` and without the other optional arguments: {}",
+            failure.message
+        );
+        let failure = Box::new(Failure {
+            message,
+            ..failure.clone()
+        })
+        .of(&first.path);
+        let path = self.attribute_prefix(&failure.attribute).to_owned();
+        self.outcome
+            .joint_failures
+            .push(((Step::Update, path), failure));
     }
 
     /// Whether a fresh record has the argument as proven.

@@ -112,6 +112,10 @@ impl Outcome {
         let is_kept = |path: &String| !later.includes(&(Step::Update, path.clone()));
         outcome.ordered_lists.retain(is_kept);
         outcome.ordered_lists.extend(later.ordered_lists);
+        outcome.clearings.extend(later.clearings);
+        for (name, is_unchanged) in later.unchanged_outputs {
+            *outcome.unchanged_outputs.entry(name).or_insert(true) &= is_unchanged;
+        }
         outcome
     }
 
@@ -135,6 +139,8 @@ impl Outcome {
         outcome.unreturned.extend(later.unreturned);
         outcome.hard_to_clear.extend(later.hard_to_clear);
         outcome.listed.extend(later.listed);
+        outcome.failed_groups.extend(later.failed_groups);
+        outcome.joint_failures.extend(later.joint_failures);
         outcome.is_finished = later.is_finished;
         outcome
     }

@@ -41,6 +41,8 @@ pub enum Cause {
     SharedValue,
     /// The server returns the elements of a list in another order.
     Reordered,
+    /// A parent cannot be updated while it has the object, or its update changes the object.
+    WithChildren,
 }
 
 impl Cause {

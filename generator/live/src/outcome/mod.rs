@@ -2,13 +2,16 @@
 
 mod comparison;
 mod failure;
+mod groups;
 mod symptoms;
 
 pub use failure::{Cause, Checked, Failure};
+pub use groups::FailedGroup;
 pub use symptoms::Symptom;
 
 use crate::table::Listed;
 use serde::Serialize;
+use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::observe::Adaptation;
 
@@ -167,6 +170,15 @@ pub struct Outcome {
     pub is_absence_guessed: bool,
     /// They do not count in trials, because no line of this resource ends them.
     pub conflicts: Vec<Conflict>,
+    /// Every write that has failed, also those whose arguments were then tried in smaller groups.
+    pub failed_groups: Vec<FailedGroup>,
+    /// The failures that need several arguments, or a parent with its child. The short lifecycle of a trial cannot repeat
+    /// them, so they become cells only at the end of the test.
+    pub joint_failures: Vec<(Key, Box<Failure>)>,
+    /// What the provider has sent in the end to remove each argument, if its first request did not work.
+    pub clearings: BTreeMap<String, Json>,
+    /// By computed attribute, whether it has had the same value before and after every update.
+    pub unchanged_outputs: BTreeMap<String, bool>,
     /// For a resource that refreshes from its list: some reads, each with the list's element.
     pub listed: Vec<Listed>,
     /// Whether all steps were reached.

@@ -35,18 +35,18 @@ impl Memo {
             .clone()
     }
 
-    /// The references of `resource`, by argument path.
+    /// The references of the type, by argument path.
     pub(super) fn references(
         &self,
         model: &Provider,
         type_name: &str,
-        resource: &Resource,
+        find: impl FnOnce() -> BTreeMap<String, Reference>,
     ) -> BTreeMap<String, Reference> {
         let mut known = self.references.borrow_mut();
         if let Some(found) = known.get(type_name).filter(|found| found.holds_in(model)) {
             return found.references.clone();
         }
-        let references = references::of(model, type_name, resource);
+        let references = find();
         let names = references.values().map(|one| one.type_name.as_str());
         let resources = names
             .chain([type_name])

@@ -91,6 +91,8 @@ pub struct TestPlan {
     pub provided: BTreeSet<String>,
     /// Whether the command line names it.
     pub is_named: bool,
+    /// Whether the document says that the create updates an existing object, and not that it goes by the name.
+    pub may_upsert: bool,
     /// The words of the API's paths in the singular, and whether an id follows them.
     nouns: std::rc::Rc<BTreeMap<String, bool>>,
     nouns_with_uuids: std::rc::Rc<BTreeSet<String>>,
@@ -341,13 +343,26 @@ impl TestPlan {
         self.resource.operations.delete.is_some() && self.resource.on_destroy == OnDestroy::Delete
     }
 
+    /// Why the run leaves the resource out, whatever the overrides have.
+    fn why_excluded(&self, is_searched: bool) -> Option<String> {
+        let why = match () {
+            () if gen_declared::lacks_hooks(&self.resource) => {
+                return Some("its hooks need the compiled crate: add `--lock CRATE`".to_owned());
+            }
+            () if self.is_named => return None,
+            () if self.is_singleton() => "it is a singleton (one object that always exists)",
+            () if is_searched => return None,
+            () if !self.can_delete() => "it cannot be deleted",
+            () if self.resource.deletes_others() => "its delete may remove other objects",
+            () => return None,
+        };
+        Some(format!(
+            "{why}, so it is tested only when you name it on the command line"
+        ))
+    }
+
     fn why_untestable(&self, is_searched: bool) -> Option<String> {
         let resource = &self.resource;
-        let by_name = |what: &str| {
-            Some(format!(
-                "{what}, so it is tested only when you name it on the command line"
-            ))
-        };
         match self.overrides["skip"].as_str() {
             Some(reason) => Some(reason.to_owned()),
             None if let Some((step, name)) = self.unknown_override() => Some(format!(
@@ -357,18 +372,7 @@ impl TestPlan {
             None if let Some(name) = self.unknown_placeholder() => Some(format!(
                 "`{name}` in the `--overrides` file names no resource; `gen model` lists them"
             )),
-            None if gen_declared::lacks_hooks(resource) => {
-                Some("its hooks need the compiled crate: add `--lock CRATE`".to_owned())
-            }
-            None if self.is_singleton() && !self.is_named => {
-                by_name("it is a singleton (one object that always exists)")
-            }
-            None if !self.can_delete() && !self.is_named && !is_searched => {
-                by_name("it cannot be deleted")
-            }
-            None if resource.deletes_others() && !self.is_named && !is_searched => {
-                by_name("its delete may remove other objects")
-            }
+            None if let Some(why) = self.why_excluded(is_searched) => Some(why),
             None => self.missing_parent().map(|name| {
                 let untried = self.untried.get(name).map(|why| format!(" ({why})"));
                 format!(

@@ -1,12 +1,13 @@
 //! Builds each resource's [`TestPlan`], and finds the other types that its test creates.
 
+use super::references::Finders;
 use super::{Memo, alternatives, constraints, is_stated, pairs};
 use super::{Reference, Rule, Rules, TestPlan, arguments, names, references, referring, values};
 use crate::body;
 use gen_lower::report::Analysis;
 use gen_model::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use serde_json::Value as Json;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -37,6 +38,7 @@ pub struct Planner<'a> {
     pub memo: Rc<Memo>,
     /// Many types have the same parents.
     plans: RefCell<BTreeMap<String, Option<TestPlan>>>,
+    finders: OnceCell<Finders<'a>>,
 }
 
 impl<'a> Planner<'a> {
@@ -52,7 +54,12 @@ impl<'a> Planner<'a> {
             document: None,
             memo: Rc::default(),
             plans: RefCell::default(),
+            finders: OnceCell::new(),
         }
+    }
+
+    fn finders(&self) -> &Finders<'a> {
+        self.finders.get_or_init(|| Finders::new(self.model))
     }
 
     pub fn test_plan(&self, type_name: &str) -> Option<TestPlan> {
@@ -80,6 +87,19 @@ impl<'a> Planner<'a> {
         types
     }
 
+    /// Whether the type, or one that it needs, is untested on purpose or for a reason that no value would end.
+    pub fn is_left_out(&self, type_name: &str) -> bool {
+        let needed = self
+            .with_needed_types(vec![type_name.to_owned()])
+            .into_iter();
+        needed.filter_map(|name| self.test_plan(&name)).any(|plan| {
+            plan.overrides["skip"].is_string()
+                || plan
+                    .why_excluded(self.searched.contains(&plan.type_name))
+                    .is_some()
+        })
+    }
+
     /// `target_name` is that of a resource type, or of a form.
     fn build(&self, target_name: &str) -> Option<TestPlan> {
         let type_name = &self.rules.type_of(self.model, target_name);
@@ -95,11 +115,14 @@ impl<'a> Planner<'a> {
             untried: BTreeMap::new(),
             unused_references: BTreeMap::new(),
             resource: with_identity(resource).limited_to_switched_values(),
-            references: self.memo.references(self.model, type_name, resource),
+            references: self.memo.references(self.model, type_name, || {
+                references::of(self.model, self.finders(), type_name, resource)
+            }),
             overrides: values::for_resource(&overrides, resource),
             rules: BTreeMap::new(),
             provided: self.provided(resource),
             is_named: self.named.contains(type_name),
+            may_upsert: false,
             nouns: self.memo.nouns(self.model),
             nouns_with_uuids: self.memo.nouns_with_uuids(self.model),
             pairs: Vec::new(),
@@ -130,6 +153,7 @@ impl<'a> Planner<'a> {
         plan.references
             .extend(references::in_overrides(&plan.overrides, is_known));
         plan.name = names::attribute(resource, &plan.references);
+        plan.may_upsert = self.may_upsert(&plan);
         references::vary_placeholders(&mut plan);
         alternatives::choose(&mut plan, |target| self.may_create(target));
         plan.untried = self.untried(&plan);
@@ -138,6 +162,22 @@ impl<'a> Planner<'a> {
             .into_iter()
             .partition(|(path, _)| plan.untried.contains_key(path));
         Some(plan)
+    }
+
+    fn may_upsert(&self, plan: &TestPlan) -> bool {
+        let create = &plan.resource.operations.create;
+        let Some(create) = self
+            .document
+            .and_then(|analysis| analysis.documented(create))
+        else {
+            return false;
+        };
+        let words = body::words(&format!("{} {}", create.summary, create.description).into());
+        let goes_by_name = plan
+            .name
+            .iter()
+            .any(|name| words.contains(&body::normalised(name)));
+        gen_lower::infer::is_described_as_upsert(create) && !goes_by_name
     }
 
     /// Drops the references to which the user gives a value. If that is only the create's, a new object proves the update.

@@ -243,6 +243,14 @@ impl TestPlan {
             && self.overrides["create"].get(path).is_none()
     }
 
+    /// Whether the overrides set the argument in every test object, so that it is never removed. A string or an object for
+    /// the create may select the variant, unless it is free text.
+    pub fn is_always_given(&self, path: &str) -> bool {
+        let given = body::get(&self.overrides["create"], path);
+        let is_free_text = is_text(self, path) && !path.contains('.');
+        (given.is_string() || given.is_object()) && !is_free_text || self.has_always(path)
+    }
+
     pub fn has_always(&self, path: &str) -> bool {
         self.rules.get(path).is_some_and(|rule| rule.always)
     }

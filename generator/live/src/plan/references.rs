@@ -138,11 +138,33 @@ pub fn referring(argument: &Attribute, state: &Json, key: &str) -> Json {
     }
 }
 
+/// The indexes of one model, which all its resources share.
+pub struct Finders<'a> {
+    pub references: References<'a>,
+    parents: Parents<'a>,
+}
+
+impl<'a> Finders<'a> {
+    pub fn new(model: &'a Provider) -> Self {
+        Self {
+            references: References::new(model),
+            parents: Parents::new(model),
+        }
+    }
+}
+
 /// Finds the resource's references, by argument path.
-pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<String, Reference> {
-    let (operations, finder) = (&resource.operations, References::new(model));
+pub fn of(
+    model: &Provider,
+    finders: &Finders,
+    type_name: &str,
+    resource: &Resource,
+) -> BTreeMap<String, Reference> {
+    let (operations, finder) = (&resource.operations, &finders.references);
     let ancestors =
-        Parents::new(model).ancestors(type_name, &operations.create, resource.element.is_some());
+        finders
+            .parents
+            .ancestors(type_name, &operations.create, resource.element.is_some());
     let mut found = BTreeMap::from_iter(ancestors.iter().take(1).flat_map(|parent| {
         let all = parent.attributes.iter();
         all.map(|&(own, theirs)| {
@@ -179,7 +201,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
             .map(|(target, evidence)| {
                 Reference::new(resource, &path, target, evidence > Evidence::Name)
             })
-            .or_else(|| nested::find(model, &finder, type_name, &path))
+            .or_else(|| nested::find(model, finder, type_name, &path))
             .filter(|one| one.type_name != type_name || !one.is_needed);
         // The read may have another name for the create's parent: `{owner}` for `{org}`.
         let is_alias =

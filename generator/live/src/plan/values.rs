@@ -49,6 +49,8 @@ pub struct Adjustments {
     pub is_unmarked: bool,
     /// Flags that only one object may have, so that setting them would change somebody else's.
     pub exclusive: Vec<String>,
+    /// The arguments and values with which a create might overwrite somebody else's object.
+    pub taken: Vec<(String, Json)>,
     /// By the argument that the server took only with them.
     pub companions: BTreeMap<String, super::Companions>,
 }

@@ -266,7 +266,17 @@ impl Server {
         self.allow_reuse();
         let object = self.object(index);
         let mut found = self.look_up(index).await;
-        let deadline = Instant::now() + APPEARANCE;
+        // After a 500 the server has finished with the request, unlike after a timeout or the error of a gateway.
+        let has_failed = object
+            .creation
+            .as_ref()
+            .is_some_and(|one| one.status == 500);
+        let deadline = Instant::now()
+            + if has_failed {
+                Duration::ZERO
+            } else {
+                APPEARANCE
+            };
         while object.stage == Stage::Uncertain
             && !matches!(found, Lookup::Found(_))
             && Instant::now() < deadline

@@ -20,6 +20,8 @@ pub struct PossibleKey {
     is_identifier: bool,
     /// Whether it has so few values that objects often share one.
     is_common: bool,
+    /// Whether it is an enumeration with several members, so that the test can take another.
+    has_choices: bool,
     /// Whether the overrides have chosen its value.
     pub is_given: bool,
 }
@@ -50,6 +52,7 @@ impl PossibleKey {
                 is_identifier: identifiers.any(|own| own == name) && !is_choice
                     || identity == [name.clone()],
                 is_given: false,
+                has_choices: crate::plan::choices(one).is_some_and(|all| all.len() > 1),
                 is_common: is_choice || matches!(one.kind, Kind::Integer | Kind::Number),
             }
         });
@@ -59,6 +62,15 @@ impl PossibleKey {
     /// Notes the values that the overrides give for a create.
     pub fn note_given(&mut self, given: &Json) {
         self.is_given = !given[&self.attribute].is_null();
+    }
+
+    /// Whether a server may go by its value although the object has a unique name.
+    pub fn may_identify(&self) -> bool {
+        self.is_identifier || self.is_required
+    }
+
+    pub fn has_choices(&self) -> bool {
+        self.has_choices
     }
 
     pub fn is_in(&self, element: &Json) -> bool {
@@ -75,6 +87,12 @@ impl PossibleKey {
     }
 }
 
+/// Why a create is not sent.
+pub struct Collision {
+    pub attribute: String,
+    pub message: String,
+}
+
 /// One create, and what is known about the collection.
 pub struct Create<'a> {
     pub keys: &'a [PossibleKey],
@@ -82,6 +100,8 @@ pub struct Create<'a> {
     pub token: &'a str,
     pub sent: &'a Json,
     pub has_unique_name: bool,
+    /// Whether the document says that it updates an existing object.
+    pub may_upsert: bool,
     /// `None` without a list.
     pub existing: Option<&'a [Json]>,
     /// Whether `existing` has all objects.
@@ -89,28 +109,30 @@ pub struct Create<'a> {
 }
 
 impl Create<'_> {
-    /// Whether a nameless object shares `value` with somebody else's, and no two listed objects share one.
+    /// Whether the object shares `value` with somebody else's, and no two of theirs share one.
+    ///
+    /// A unique name is no protection if the server keeps one object for each `type`. So beside a name, this still holds
+    /// for a documented upsert, and for a member of an enumeration that the test has chosen itself.
     fn may_be_unique(&self, key: &PossibleKey, value: &Json) -> bool {
         let listed = self.existing.unwrap_or_default().iter();
-        let listed: Vec<_> = listed
-            .filter_map(|one| Some((one, key.value(one)?)))
-            .collect();
-        let values = BTreeSet::from_iter(listed.iter().map(|(_, own)| own.to_string()));
-        let is_theirs =
-            |(one, own): &(&Json, &Json)| covers(own, value) && !body::mentions(one, self.token);
-        // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
-        let has_enough_evidence = listed.len() > 1 || !key.is_given;
-        !self.has_unique_name
-            && has_enough_evidence
-            && values.len() == listed.len()
-            && listed.iter().any(is_theirs)
+        let theirs = listed.filter(|one| !body::mentions(one, self.token));
+        let theirs = Vec::from_iter(theirs.filter_map(|one| key.value(one)));
+        let values = BTreeSet::from_iter(theirs.iter().map(|own| own.to_string()));
+        let is_suspect = match self.has_unique_name {
+            true => key.has_choices && !key.is_given,
+            // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
+            false => theirs.len() > 1 || !key.is_given,
+        };
+        (is_suspect || self.may_upsert)
+            && values.len() == theirs.len()
+            && theirs.iter().any(|own| covers(own, value))
     }
 
     /// Refuses the create if a value that may be a key lacks the object's marker, and another object may have it.
     ///
     /// # Errors
     /// Names the argument whose value an existing object has, or may have.
-    pub fn check(&self) -> Result<(), String> {
+    pub fn check(&self) -> Result<(), Collision> {
         let values: Vec<_> = (self.keys.iter())
             .filter_map(|key| Some((key, key.value(self.sent)?)))
             .collect();
@@ -125,7 +147,8 @@ impl Create<'_> {
         let is_own = |value: &Json| has_mark(value, self.marker);
         let has_required = values.iter().any(|(key, _)| key.is_required);
         let mut deciding = values.clone();
-        deciding.retain(|(key, value)| key.is_required || !has_required && !is_own(value));
+        let takes_optional = !has_required || self.may_upsert;
+        deciding.retain(|(key, value)| key.is_required || takes_optional && !is_own(value));
         // A key is rarely made of common values alone where the object also requires a distinctive one.
         let is_distinct = self.has_unique_name
             || deciding.iter().any(|one| {
@@ -162,10 +185,8 @@ impl Create<'_> {
                 .map(|(key, _)| (key, "no list shows whether an existing object has the same")),
         };
         problem.map_or(Ok(()), |(key, why)| {
-            Err(format!(
-                "{why} `{}`, and the create may overwrite that object; give a value that is unique to the run in the `--overrides` file",
-                key.attribute
-            ))
-        })
+            let message = format!( "{why} `{}`, and the create may overwrite that object; give a value that is unique to the run in the `--overrides` file",
+                key.attribute );
+Err(Collision { attribute: key.attribute.clone(), message }) })
     }
 }

@@ -79,7 +79,10 @@ impl Server {
     }
 
     async fn ids_of_copies(&self, object: &Object) -> Vec<Parameters> {
-        let (mut sources, _) = self.list(object).await.unwrap_or_default();
+        let mut sources = match self.list_namesakes(object).await {
+            Some(namesakes) => namesakes,
+            None => self.list(object).await.unwrap_or_default().0,
+        };
         let mut ids = Vec::new();
         if object.read.is_some() {
             sources.extend(object.history.renames.clone());

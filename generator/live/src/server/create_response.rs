@@ -1,7 +1,7 @@
 //! Interprets the response to a create of the live test, which may hold the new object, its parent or an error.
 
 use super::keys::is_id;
-use super::{Object, Stage};
+use super::{Exchange, Object, Stage};
 use crate::body::{self, Member, covers, members};
 use crate::marks::{has_mark, is_marked};
 use gen_model::model::Told;
@@ -105,6 +105,25 @@ impl Object {
             .flat_map(|creation| members(&creation.sent));
         let verdicts = comparisons(sent, found);
         !verdicts.is_empty() && !verdicts.contains(&false)
+    }
+
+    /// Whether `read` polls the task of its create.
+    pub fn is_polled_by(&self, read: &Exchange) -> bool {
+        let accepted = self
+            .creation
+            .iter()
+            .filter(|one| one.status == 202 && self.ids.is_empty());
+        let ids = accepted
+            .flat_map(|one| members(&one.body))
+            .filter(|one| one.key().ends_with("id"));
+        let is_own_read = self
+            .read
+            .as_ref()
+            .is_some_and(|own| own.matches(&read.request).is_some());
+        !is_own_read
+            && ids
+                .filter_map(|one| body::text(one.value))
+                .any(|id| read.request.path.split('/').any(|segment| segment == id))
     }
 
     /// Whether its create has returned an object that the list had before.

@@ -1,9 +1,10 @@
 //! Checks that a create of the live test cannot harm an existing object and that the new object can be recognised
 //! later, and journals it. Objects are recognised by a *marker*, a unique text in their values.
 
-use super::collision::Create;
+use super::collision::{Create, PossibleKey};
 use super::exchange::{self, Exchange, decoded};
 use super::existing_objects::ExistingObjects;
+use super::listing::MOST_PAGES;
 use super::locate::has_content;
 use super::restore::Original;
 use super::route::is_below;
@@ -16,8 +17,19 @@ use std::collections::BTreeMap;
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
-/// A collection of this size is listed only once for the creates that have a unique name.
+/// A collection of this size is listed only once for the creates that have a unique name, whatever their other values.
 const LARGE: usize = 100;
+
+/// How much of its collection a create must know.
+#[derive(Clone, Copy, PartialEq)]
+enum Census {
+    /// Every object, as of now.
+    Fresh,
+    /// Every object, although an earlier list serves.
+    Whole,
+    /// The first pages: only its unique name could make the create reach an existing object.
+    Start,
+}
 
 impl Server {
     /// Checks and journals a create before it is sent.
@@ -158,7 +170,12 @@ impl Server {
         if has_unique_name && is_inside {
             return Ok(());
         }
-        let existing = self.list_existing(object, has_unique_name).await;
+        let census = match has_unique_name && !intent.may_upsert {
+            false => Census::Fresh,
+            true if may_collide(object, sent) => Census::Whole,
+            true => Census::Start,
+        };
+        let existing = self.list_existing(object, sent, census).await;
         let is_complete = object
             .existing_objects
             .as_ref()
@@ -183,32 +200,62 @@ impl Server {
             token: &self.token,
             sent,
             has_unique_name: has_unique_name || intent.plain_name.is_some(),
+            may_upsert: intent.may_upsert,
             existing: existing.as_deref(),
             is_complete,
         };
-        create.check()?;
+        if let Err(collision) = create.check() {
+            self.worker().collision = Some(collision.attribute);
+            return Err(collision.message);
+        }
         match is_marked || is_complete || object.free_name.is_some() {
             true => Ok(()),
             false => Err("no argument can hold a unique test name, and no complete list could show that it is new".to_owned()),
         }
     }
 
+    /// Takes the argument for whose value the latest create was not sent.
+    pub fn take_collision(&self) -> Option<String> {
+        self.worker().collision.take()
+    }
+
+    /// The collection before an earlier create, if this one needs no other.
+    fn earlier_census(&self, object: &Object, sent: &Json) -> Option<ExistingObjects> {
+        let state = self.state();
+        let mut alike =
+            state.objects.iter().rev().filter(|other| {
+                other.type_name == object.type_name && other.parents == object.parents
+            });
+        alike.find_map(|other| {
+            let census = other.existing_objects.as_ref()?;
+            (census.len() >= LARGE || repeats_create(object, sent, other)).then(|| census.clone())
+        })
+    }
+
     /// Stores the collection's other objects in `object`. Returns the elements, unless an earlier list was reused.
-    async fn list_existing(&self, object: &mut Object, may_be_old: bool) -> Option<Vec<Json>> {
+    async fn list_existing(
+        &self,
+        object: &mut Object,
+        sent: &Json,
+        census: Census,
+    ) -> Option<Vec<Json>> {
+        if census != Census::Fresh {
+            if let Some(mut earlier) = self.earlier_census(object, sent) {
+                earlier.is_complete = false;
+                object.existing_objects = Some(earlier);
+                return None;
+            }
+            self.allow_reuse();
+        }
+        let listing = match census {
+            Census::Start if object.name_filter().is_some() => self.list_start(object).await?,
+            _ => self.list_with(object, None, MOST_PAGES).await?,
+        };
         let same = |other: &&Object| {
             other.type_name == object.type_name && other.parents == object.parents
         };
-        let earlier = (self.state().objects.iter().filter(same))
-            .find_map(|other| other.existing_objects.clone());
-        if let Some(mut existing_objects) = earlier.filter(|one| may_be_old && one.len() >= LARGE) {
-            existing_objects.is_complete = false;
-            object.existing_objects = Some(existing_objects);
-            return None;
-        }
-        if may_be_old {
-            self.allow_reuse();
-        }
-        let (elements, is_complete) = self.list(object).await?;
+        let is_long = listing.is_long();
+        let (elements, is_complete) = (listing.elements, listing.is_complete);
         let mut foreign = elements.clone();
         {
             let state = self.state();
@@ -219,8 +266,9 @@ impl Server {
                     .any(|own| !own.existed(one) && is_marked(one, &own.marker))
             });
         }
-        object.existing_objects =
-            Some(ExistingObjects::of(&foreign, object.own_key(), is_complete));
+        let mut existing_objects = ExistingObjects::of(&foreign, object.own_key(), is_complete);
+        existing_objects.is_long = is_long;
+        object.existing_objects = Some(existing_objects);
         Some(elements)
     }
 
@@ -272,6 +320,34 @@ impl Server {
             }
         });
     }
+}
+
+/// The values of a create that lack the marker and that a server may go by.
+fn unmarked_keys<'a>(
+    object: &'a Object,
+    sent: &'a Json,
+) -> impl Iterator<Item = (&'a PossibleKey, &'a Json)> {
+    let keys = object.possible_keys.iter().filter(|key| key.may_identify());
+    keys.filter_map(move |key| Some((key, key.value(sent)?)))
+        .filter(move |(_, value)| !has_mark(value, &object.marker))
+}
+
+/// Whether an object anywhere in a long list may have the key of this one. Many of those share each member of an
+/// enumeration, and none refers to an object of the run.
+fn may_collide(object: &Object, sent: &Json) -> bool {
+    unmarked_keys(object, sent).any(|(key, _)| {
+        let refers_to_own = !object.references.is_empty() && !key.is_given;
+        !key.has_choices() && !refers_to_own
+    })
+}
+
+/// Whether `earlier` was created with the same possible keys, and a read has then shown it with its marker.
+fn repeats_create(object: &Object, sent: &Json, earlier: &Object) -> bool {
+    let Some(creation) = earlier.creation.as_ref().filter(|one| one.is_success()) else {
+        return false;
+    };
+    earlier.history.has_shown_marker()
+        && unmarked_keys(object, sent).all(|(key, value)| key.value(&creation.sent) == Some(value))
 }
 
 /// The body's value, with the query's parameters as further properties.

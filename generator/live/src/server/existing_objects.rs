@@ -17,6 +17,8 @@ pub struct ExistingObjects {
     ids: Arc<Ids>,
     /// Whether the list was complete, so that any other object is new.
     pub is_complete: bool,
+    /// Whether the list has more than a few pages.
+    pub is_long: bool,
 }
 
 impl ExistingObjects {
@@ -35,6 +37,7 @@ impl ExistingObjects {
         Self {
             ids: Arc::new(ids),
             is_complete,
+            is_long: false,
         }
     }
 
@@ -120,6 +123,7 @@ impl From<Ids> for ExistingObjects {
         Self {
             ids: Arc::new(ids),
             is_complete: false,
+            is_long: false,
         }
     }
 }

@@ -72,6 +72,11 @@ pub fn strings(sent: &Json) -> BTreeSet<(String, String)> {
 }
 
 impl History {
+    /// Whether a response has had the marker, by which a later object of its type can then be recognised too.
+    pub fn has_shown_marker(&self) -> bool {
+        !self.traits.marked.is_empty()
+    }
+
     pub fn has_seen(&self) -> bool {
         self.seen.is_some()
     }

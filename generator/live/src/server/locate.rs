@@ -1,18 +1,15 @@
-//! Finds, reads and lists the live test's objects by raw requests, which bypass the provider. `index` is an object's
+//! Finds and reads the live test's objects by raw requests, which bypass the provider. `index` is an object's
 //! position in the journal.
 
 use super::route::split_link;
 use super::{Exchange, Object, Parameters, Route, Server, Stage, decoded};
-use crate::body::{self, elements, members};
+use crate::body::{self, members};
 use crate::marks;
 
 use serde_json::Value as Json;
 use tfsdk_conventions::absence::OF_TEST_OBJECTS;
 
 const MOST_GUESSES: usize = 10;
-const MOST_PAGES: usize = 50;
-/// The smallest page size that servers commonly apply without saying so.
-const SMALLEST_PAGE: usize = 10;
 
 /// The result of looking for an object.
 #[derive(Clone, Debug)]
@@ -247,7 +244,7 @@ impl Server {
     }
 
     pub(super) async fn find_listed(&self, object: &Object) -> Lookup {
-        let Some((mut elements, is_complete)) = self.list(object).await else {
+        let Some((mut elements, is_complete)) = self.list_for(object).await else {
             return Lookup::Unknown;
         };
         elements.retain(|one| !object.existed(one));
@@ -276,164 +273,4 @@ impl Server {
             _ => Lookup::Unknown,
         }
     }
-
-    /// Pages through the collection until the object appears. Returns the elements, and whether they are all.
-    pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
-        let route = object.list.as_ref()?;
-        let mut request = route.request(object.id(), &object.scope)?;
-        if request.method != tfsdk_rest::declaration::Method::Get && request.body.is_empty() {
-            request.body = object.search.as_deref().unwrap_or("{}").into();
-        }
-        let mut all: Vec<Json> = Vec::new();
-        // A short first page is the whole list, unless it lacks the object and a second page has more.
-        let is_expected = object.history.has_seen() && object.history.deletion.is_none();
-        let mut is_short = false;
-        for number in 2..MOST_PAGES {
-            // A web interface returns its page for any path, which is no empty list.
-            let is_list = |page: &Exchange| page.is_success() && !page.body.is_string();
-            let page = self.fetch(&request).await.filter(is_list);
-            let Some(page) = page else {
-                return (number > 2).then_some((all, is_short));
-            };
-            let place = object.list.as_ref().filter(|_| object.is_searched);
-            let is_grouped = !object.is_searched && !route.envelope.is_empty();
-            let mut found = match place.and_then(|list| list.unwrapped(&page.body)) {
-                _ if is_grouped => body::each(&page.body, &route.envelope),
-                Some(Json::Array(all)) => all.iter().collect(),
-                Some(one) => vec![one],
-                None => own_elements(object, &page.body),
-            };
-            if found.is_empty()
-                && !is_grouped
-                && let Some(entries) = page.body.as_object()
-            {
-                found = entries
-                    .values()
-                    .filter(|one| one.is_object() && !body::is_empty(one))
-                    .collect();
-            }
-            let known = all.len();
-            all.extend(
-                found
-                    .iter()
-                    .map(|&one| one.clone())
-                    .filter(|one| !all.contains(one))
-                    .collect::<Vec<_>>(),
-            );
-            let count = all.len() - known;
-            let is_found = all[known..].iter().any(|element| {
-                body::is_marked(element, &object.marker)
-                    || is_expected && object.is_listed_as(element) == Some(true)
-            });
-            is_short = match number {
-                2 => {
-                    count < SMALLEST_PAGE && !has_more(&page, count) && next_query(&page).is_none()
-                }
-                _ => is_short && count == 0,
-            };
-            request.query = match next_query(&page) {
-                _ if is_found => return Some((all, false)),
-                Some(query) if count > 0 => query,
-                // A server that ignores `page` repeats its elements, which may be one page of a round size.
-                _ if count == 0 => {
-                    let is_round = known.is_multiple_of(5) || known.is_power_of_two();
-                    let is_complete = match found.is_empty() {
-                        true if known > 0 => is_short || is_empty_page(&page),
-                        true => is_empty_page(&page) && !has_more(&page, known),
-                        false => is_short || !is_round && !has_more(&page, known),
-                    };
-                    return Some((all, is_complete));
-                }
-                _ if is_short && !is_expected => return Some((all, true)),
-                _ => {
-                    let others = request.query.into_iter().filter(|(name, _)| name != "page");
-                    others
-                        .chain([("page".to_owned(), number.to_string())])
-                        .collect()
-                }
-            };
-            // The link to the next page may have only the cursor.
-            route.takes.add_to(&mut request, &object.scope)?;
-        }
-        Some((all, false))
-    }
-}
-
-/// A page may have related objects in further arrays. Its own are those with the most of the resource's properties.
-fn own_elements<'a>(object: &Object, page: &'a Json) -> Vec<&'a Json> {
-    if page.is_array() {
-        return elements(page);
-    }
-    let arrays: Vec<_> = members(page)
-        .iter()
-        .filter_map(|one| one.value.as_array())
-        .collect();
-    let likeness = |array: &[Json]| {
-        let keys = object.possible_keys.iter();
-        keys.filter(|key| array.iter().any(|one| key.is_in(one)))
-            .count()
-    };
-    let best = arrays.iter().map(|array| likeness(array)).max();
-    let is_objects = |array: &[Json]| array.iter().all(Json::is_object);
-    // Scalars may be the ids of the objects, unless those have their own.
-    let has_ids = arrays.iter().any(|array| {
-        best > Some(0)
-            && Some(likeness(array)) == best
-            && array.iter().all(|one| one.get("id").is_some())
-    });
-    let own = arrays
-        .into_iter()
-        .filter(|array| !is_objects(array) && !has_ids || Some(likeness(array)) == best);
-    own.flatten().collect()
-}
-
-/// The query of the next page's URL, from the `Link` header or the body.
-fn next_query(page: &Exchange) -> Option<Vec<(String, String)>> {
-    let in_header = page
-        .header("link")
-        .into_iter()
-        .flat_map(|links| links.split(','));
-    let in_header = in_header
-        .filter(|link| link.contains("\"next\""))
-        .filter_map(|link| link.split(['<', '>']).nth(1));
-    let in_body = members(&page.body)
-        .into_iter()
-        .filter(|one| one.pointer().to_lowercase().contains("next"));
-    in_header
-        .chain(in_body.filter_map(|one| one.value.as_str()))
-        .find_map(super::query_of)
-}
-
-/// Whether a response without elements is an empty list, and not an error or a body that the test cannot read.
-fn is_empty_page(page: &Exchange) -> bool {
-    let all = members(&page.body);
-    let has_error =
-        |one: &body::Member| one.key().starts_with("error") && !body::is_empty(one.value);
-    let has_list = |one: &body::Member| one.value.is_array() || one.value.is_null();
-    let has_text = |one: &body::Member| one.keys.len() == 1 && one.value.is_string();
-    !all.iter().any(has_error) && (all.iter().any(has_list) || !all.iter().any(has_text))
-}
-
-/// Whether the page indicates that more than `count` elements exist.
-fn has_more(page: &Exchange, count: usize) -> bool {
-    let headers = page.headers.iter().filter_map(|(name, value)| {
-        let name = name.as_str().trim_start_matches("x-");
-        let value = value.to_str().ok()?;
-        let value = serde_json::from_str(value).unwrap_or_else(|_| Json::from(value));
-        Some((name.trim_start_matches("pagination-").to_owned(), value))
-    });
-    let headers: Json = headers.collect();
-    let has_link = page.header("link").is_some_and(|one| one.contains("next"));
-    let mut all = members(&page.body).into_iter().chain(members(&headers));
-    page.status == 206
-        || has_link
-        || all.any(|one| {
-            let key = one.key();
-            let is_total = key.starts_with("total") || key == "count";
-            is_total && one.value.as_u64().is_some_and(|total| total > count as u64)
-                || ["next", "cursor", "more", "continu", "truncated"]
-                    .iter()
-                    .any(|word| key.contains(word))
-                    && !body::is_empty(one.value)
-        })
 }

@@ -11,7 +11,7 @@
 //! | What has a write made? | `create_response`, `failed_create`, `copies` |
 //! | How is a raw request built? | `route`, `scope`, `switches`; `reroute` once better operations are known |
 //! | Which objects does the run have? | `inventory` |
-//! | How is an object read or listed? | `locate` |
+//! | How is an object read or listed? | `locate`, `listing`; `filters` in a long list |
 //! | How is everything undone, also after a crash? | `cleanup`, `restore`, `journal` |
 //! | Which reads and waits can be saved? | `reuse`, `repeats`, `lag` |
 //! | Is the server unreachable, or are the credentials rejected? | `access` |
@@ -27,6 +27,7 @@ mod elements;
 mod exchange;
 mod existing_objects;
 mod failed_create;
+mod filters;
 mod form;
 mod guard;
 mod history;
@@ -34,6 +35,7 @@ mod inventory;
 mod journal;
 mod keys;
 mod lag;
+mod listing;
 mod locate;
 mod object;
 mod observer;
@@ -102,6 +104,8 @@ struct State {
     workers: usize,
     requests: u32,
     denials: Vec<String>,
+    /// The types whose list has found one of the run's objects by its name.
+    working_filters: BTreeSet<String>,
     has_response: bool,
     has_written: bool,
     /// Whether a wait of the provider has ever changed what it read.
@@ -130,6 +134,8 @@ struct Worker {
     traffic: Vec<Exchange>,
     /// The adaptations of the provider's latest command that writes.
     adaptations: Vec<(String, Adaptation)>,
+    /// The argument for whose value the latest create was not sent.
+    collision: Option<String>,
     /// The latest exchange, which outlasts `traffic`.
     latest: Option<Exchange>,
     /// Whether `latest` may serve as the response to the next raw read.
@@ -152,6 +158,8 @@ pub struct Intent {
     pub has_unique_name: bool,
     /// Whether the user named this singleton, so that it may be changed although it exists.
     pub may_exist: bool,
+    /// Whether the document says that the create updates an existing object.
+    pub may_upsert: bool,
 }
 
 impl std::fmt::Debug for Server {

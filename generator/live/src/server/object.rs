@@ -121,6 +121,9 @@ pub struct Object {
     pub name_attribute: Option<String>,
     #[serde(skip)]
     pub possible_keys: Vec<PossibleKey>,
+    /// The query parameters by which `list` may select objects, by attribute.
+    #[serde(skip)]
+    pub(super) filters: Parameters,
     /// The values of a singleton before the test. Not journaled, because they may include secrets.
     #[serde(skip)]
     pub original: Option<Original>,
@@ -181,6 +184,7 @@ impl Object {
             create: Route::to_create(resource),
             read: direct.into_iter().next().map(route),
             list: list.map(|list| Route::to_list(list, resource)),
+            filters: list.map(super::filters::of).unwrap_or_default(),
             search: None,
             listed_keys,
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
@@ -444,25 +448,6 @@ impl Object {
                 })
         };
         !body::mentions(&self.task, "\"fail") && id.iter().any(is_named)
-    }
-
-    /// Whether `read` polls the task of its create.
-    pub fn is_polled_by(&self, read: &Exchange) -> bool {
-        let accepted = self
-            .creation
-            .iter()
-            .filter(|one| one.status == 202 && self.ids.is_empty());
-        let ids = accepted
-            .flat_map(|one| members(&one.body))
-            .filter(|one| one.key().ends_with("id"));
-        let is_own_read = self
-            .read
-            .as_ref()
-            .is_some_and(|own| own.matches(&read.request).is_some());
-        !is_own_read
-            && ids
-                .filter_map(|one| body::text(one.value))
-                .any(|id| read.request.path.split('/').any(|segment| segment == id))
     }
 
     /// Its id, if the read finds it by its unique name.

@@ -6,6 +6,7 @@ use super::{Evidence, Name, Site, element, is_amount, is_collapsed, is_id, is_in
 use crate::model::{Attribute, Fact, Kind, Presence, Provider, Resource};
 use crate::naming::{self, fold};
 use crate::view::name::without_prefix;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::id;
 
 /// An argument that may be a reference.
@@ -30,6 +31,62 @@ struct Fit {
     has_type_name: bool,
     is_parameter: bool,
     shared_segments: usize,
+}
+
+/// The type names by each folded word that an argument may have for them: the last of the name, the collection and the
+/// path parameter. No other type can fit, so an argument is not compared with the whole API.
+pub struct Spellings(BTreeMap<String, BTreeSet<String>>);
+
+impl Spellings {
+    pub fn new(provider: &Provider) -> Self {
+        let mut all = BTreeMap::<_, BTreeSet<_>>::new();
+        for (name, resource) in &provider.resources {
+            let collection = collection(resource).map(|last| naming::singular(&last));
+            let words = [last_word(name)]
+                .into_iter()
+                .chain(collection.as_deref())
+                .chain(own_parameters(resource));
+            for word in words {
+                all.entry(fold(word)).or_default().insert(name.clone());
+            }
+        }
+        Self(all)
+    }
+
+    fn types(&self, words: [&str; 3]) -> BTreeSet<&String> {
+        words
+            .into_iter()
+            .filter_map(|word| self.0.get(&fold(word)))
+            .flatten()
+            .collect()
+    }
+}
+
+fn last_word(name: &str) -> &str {
+    name.rsplit('_').next().unwrap_or(name)
+}
+
+/// The last fixed segment of the create's path, spelled as an attribute.
+fn collection(resource: &Resource) -> Option<String> {
+    let last = shape(&resource.operations.create)
+        .into_iter()
+        .rfind(|one| *one != "{}")?;
+    naming::attribute(last).ok()
+}
+
+/// The parameters that end the paths of the read and the delete.
+fn own_parameters(resource: &Resource) -> impl Iterator<Item = &str> {
+    let operations = &resource.operations;
+    let all = operations.read.iter().chain(&operations.delete);
+    all.filter_map(|one| {
+        Some(
+            one.path
+                .trim_end_matches('/')
+                .strip_suffix('}')?
+                .rsplit_once('{')?
+                .1,
+        )
+    })
 }
 
 impl<'a> Argument<'a> {
@@ -69,7 +126,7 @@ impl<'a> Argument<'a> {
         })
     }
 
-    pub fn target(&self) -> Option<(&'a str, Evidence)> {
+    pub fn target(&self, spellings: &Spellings) -> Option<(&'a str, Evidence)> {
         let noun = self.name.stem();
         // A bare `id` or `key` refers to no other type, whatever that is called.
         if id::OPAQUE.contains(&noun) || id::NATURAL.contains(&noun) {
@@ -78,9 +135,9 @@ impl<'a> Argument<'a> {
         // An object is surely a reference, so `parent` in `parent_group` only qualifies its noun.
         let unqualified = noun.match_indices('_').map(|(at, _)| &noun[at + 1..]);
         let mut unqualified = unqualified.filter(|_| self.is_object);
-        self.best(noun).or_else(|| {
+        self.best(spellings, noun).or_else(|| {
             let own = self.is_own_parent().then_some(self.owner);
-            let other = || Some(unqualified.find_map(|noun| self.best(noun))?.0);
+            let other = || Some(unqualified.find_map(|noun| self.best(spellings, noun))?.0);
             Some((own.or_else(other)?, Evidence::Name))
         })
     }
@@ -108,15 +165,16 @@ impl<'a> Argument<'a> {
     }
 
     /// The resource that fits `noun` best. If several fit equally well, the one with the shortest name is a guess.
-    fn best(&self, noun: &str) -> Option<(&'a str, Evidence)> {
+    fn best(&self, spellings: &Spellings, noun: &str) -> Option<(&'a str, Evidence)> {
         if !self.is_in_path && self.names_collection(noun, &self.provider.resources[self.owner]) {
             return None;
         }
-        let others = self
-            .provider
-            .resources
-            .keys()
-            .filter(|one| *one != self.owner);
+        let spelled = spellings
+            .types([last_word(noun), noun, &self.name.whole])
+            .into_iter();
+        let others = spelled
+            .filter(|one| *one != self.owner)
+            .filter_map(|one| Some(self.provider.resources.get_key_value(one)?.0));
         let mut all =
             Vec::from_iter(others.filter_map(|one| Some((self.judge(noun, one)?, one.as_str()))));
         all.sort_by_key(|(rank, name)| (std::cmp::Reverse(*rank), name.len()));
@@ -175,28 +233,16 @@ impl<'a> Argument<'a> {
 
     /// As `shelf_id` names `/shelves`. A singular segment is often a variant, as in `/stages/source`.
     fn names_collection(&self, noun: &str, resource: &Resource) -> bool {
-        let last = shape(&resource.operations.create)
-            .into_iter()
-            .rfind(|one| *one != "{}");
-        last.and_then(|one| naming::attribute(one).ok())
-            .is_some_and(|last| {
-                fold(&naming::singular(&last)) == fold(noun)
-                    && (last != noun || self.name.key().is_some())
-            })
+        collection(resource).is_some_and(|last| {
+            fold(&naming::singular(&last)) == fold(noun)
+                && (last != noun || self.name.key().is_some())
+        })
     }
 
     /// As `shelf_id` names the parameter in `/racks/{shelf_id}`.
     fn names_parameter(&self, resource: &Resource) -> bool {
-        let operations = &resource.operations;
-        let all = operations.read.iter().chain(&operations.delete);
-        let mut parameters = all.filter_map(|one| {
-            one.path
-                .trim_end_matches('/')
-                .strip_suffix('}')?
-                .rsplit_once('{')
-        });
         resource.element.is_none()
-            && parameters.any(|(_, last)| fold(last) == fold(&self.name.whole))
+            && own_parameters(resource).any(|last| fold(last) == fold(&self.name.whole))
     }
 }
 

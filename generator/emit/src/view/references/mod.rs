@@ -13,6 +13,7 @@ use crate::naming;
 use crate::view::name::without_prefix;
 use parents::{Target, converts, shape};
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 use tfsdk_conventions::id;
 
 /// What shows the target of a reference, from the weakest to the strongest.
@@ -68,6 +69,8 @@ pub struct References<'a> {
     provider: &'a Provider,
     /// The type names of resources with a key, by the last word of their name.
     by_noun: BTreeMap<&'a str, Vec<&'a str>>,
+    /// Only the live test needs it.
+    spellings: OnceLock<distant::Spellings>,
 }
 
 impl<'a> References<'a> {
@@ -79,7 +82,11 @@ impl<'a> References<'a> {
                 by_noun.entry(noun).or_default().push(name.as_str());
             }
         }
-        Self { provider, by_noun }
+        Self {
+            provider,
+            by_noun,
+            spellings: OnceLock::new(),
+        }
     }
 
     /// The type and the attribute that the argument at the dotted `address` of the resource `owner` refers to.
@@ -95,6 +102,9 @@ impl<'a> References<'a> {
             has_sibling: &has_sibling,
         };
         let argument = distant::Argument::new(self.provider, owner, site, attribute)?;
+        let spellings = self
+            .spellings
+            .get_or_init(|| distant::Spellings::new(self.provider));
         let nearby = || {
             let (type_name, _) = self.target(owner, site, attribute)?;
             Some((type_name, argument.evidence_for(type_name)))
@@ -102,7 +112,9 @@ impl<'a> References<'a> {
         let by_schema = self
             .by_schema(owner, site)
             .map(|one| (one, Evidence::Schema));
-        let (type_name, evidence) = by_schema.or_else(nearby).or_else(|| argument.target())?;
+        let (type_name, evidence) = by_schema
+            .or_else(nearby)
+            .or_else(|| argument.target(spellings))?;
         let target = &self.provider.resources[type_name];
         let key = key_attribute(target, name, attribute)?;
         if type_name != owner

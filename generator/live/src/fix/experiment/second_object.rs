@@ -3,9 +3,10 @@
 //! If both objects have `rank: 5`, that is a default. If one has `position: 1` and the other `position: 2`, it is not.
 //! The table calls the second object the *twin*.
 
-use super::Experiment;
+use super::create::CreateError;
+use super::{Experiment, TestObject};
 use crate::body;
-use crate::plan::candidates;
+use crate::plan::{candidates, choices};
 use crate::table::trace::Trace;
 use serde_json::Value as Json;
 
@@ -28,7 +29,7 @@ impl Experiment<'_> {
         if !self.has_unique_value() {
             return self.compare_with_other_links().await;
         }
-        let Ok(second) = self.create_another(&[]).await else {
+        let Some(second) = self.create_second().await else {
             return Deletes::Untried;
         };
         self.table.twin = Some(second.read.clone());
@@ -37,6 +38,38 @@ impl Experiment<'_> {
         } else {
             Deletes::Fail
         }
+    }
+
+    /// If the server takes no second object with the same required values, as no second hose on a tap, it gets others.
+    async fn create_second(&mut self) -> Option<TestObject> {
+        match self.create_another(&[]).await {
+            Ok(second) => return Some(second),
+            Err(CreateError::Rejected(_)) => {}
+            Err(CreateError::NoResult) => return None,
+        }
+        let (test_plan, first) = (self.test_plan, self.object.instance.clone());
+        let is_shared = |path: &String| {
+            let value = body::get(&first.config, path);
+            // Another member of an enumeration may be another variant, with other defaults.
+            let is_choice = test_plan.attribute(path).and_then(choices).is_some();
+            !value.is_null() && !is_choice && !body::mentions(value, &first.marker)
+        };
+        let shared = candidates(test_plan).into_iter().filter(is_shared);
+        let mut others = Vec::from_iter(
+            shared.filter_map(|path| Some((path.clone(), self.new_test_value(&path)?))),
+        );
+        for (path, reference) in &test_plan.references {
+            if reference.is_needed && !reference.is_parent {
+                others.push((
+                    path.clone(),
+                    self.fixture.second_target(path, reference).await.ok()?,
+                ));
+            }
+        }
+        if others.is_empty() {
+            return None;
+        }
+        self.create_another(&others).await.ok()
     }
 
     /// Whether a second create gives another object. Without a value that has the object's marker, it may address the

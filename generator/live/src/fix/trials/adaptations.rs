@@ -15,12 +15,13 @@
 
 use super::describe::describe;
 use super::{Kind, Line, Need, ResourceTest};
+use crate::body;
 use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{OF_REMOVAL, Outcome, Step};
 use crate::plan::TestPlan;
 use gen_model::naming;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 use tfsdk_rest::observe::Adaptation;
 
 /// The adaptations to a server that needs more than the changed arguments in an update.
@@ -124,6 +125,9 @@ impl ResourceTest<'_, '_> {
             return Vec::new();
         };
         let mut fixes = derive::removal_lines(&self.table, &self.best.analysis, &test_plan);
+        let mut shown = shown_clearings(&test_plan, outcome);
+        shown.retain(|new| fixes.iter().all(|fix| !fix.overlaps(new)));
+        fixes.extend(shown);
         fixes.extend(follow_up_of_create(&test_plan, outcome));
         fixes.extend(
             outcome
@@ -164,6 +168,25 @@ impl ResourceTest<'_, '_> {
             && self.is_argument_mended(fix)
             && fix.attribute_path().is_some_and(is_removed)
     }
+}
+
+/// The `clear` for each argument that the provider has removed only at a later attempt. The experiment lacks some of the
+/// provider's ways, such as `{}` for a free-form object.
+fn shown_clearings(test_plan: &TestPlan, outcome: &Outcome) -> Vec<Fix> {
+    let line = |(path, sent): (&String, &Json)| {
+        let is_open = !derive::is_stated(
+            test_plan.attribute(path)?,
+            &["clear", "default", "computed"],
+        );
+        let (how, evidence) = match sent {
+            Json::Null => ("send_null", "null clears it on the server"),
+            Json::Bool(_) | Json::Number(_) => return None,
+            _ => ("send_empty", "an empty value clears it on the server"),
+        };
+        let has_worked = body::is_empty(sent) && outcome.is_proven(Step::Remove, path);
+        (is_open && has_worked).then(|| Fix::attribute(path, "clear", how, evidence))
+    };
+    outcome.clearings.iter().filter_map(line).collect()
 }
 
 /// The line that sends the update after each create. `None` if a create check has failed: the provider's own update after

@@ -60,7 +60,7 @@ impl ResourceTest<'_, '_> {
         if writable.len() < with_all_lines.lines.len() {
             self.fall_back_to(writable).await;
         }
-        let fixes = self.fixes_to_write();
+        let fixes = [self.fixes_to_write(), self.stable_lines()].concat();
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         let optional_lines = self.optional_lines();
@@ -74,6 +74,7 @@ impl ResourceTest<'_, '_> {
         self.table.listed.append(&mut outcome.listed);
         self.report_on_refresh(&mut outcome);
         self.report_conflicts(&mut outcome, &mut remedies);
+        outcome.record_joint_failures();
         // Why a search has ended matters only if nothing else explains the failures.
         if outcome.has_failures() && remedies.is_empty() {
             outcome.notes.append(&mut self.notes);

@@ -5,7 +5,8 @@
 //! | `trailer_id`, which points back | `computed: true` |
 //! | `occupied`, or any other argument | `default: server` |
 //!
-//! The line takes an ability from the users of the other type, so it is never written.
+//! The line takes an ability from the users of the other type, so it is never written. If two types list each other,
+//! the report has the same line for both.
 
 use super::ResourceTest;
 use crate::draft::Addition;
@@ -40,11 +41,23 @@ impl ResourceTest<'_, '_> {
         let Some((path, points_back)) = &conflict.argument else {
             return Vec::new();
         };
+        let mut ceded = self.context.ceded_links.borrow_mut();
+        // If the other type is to set the link, a line against that would leave it to nobody.
+        if let Some(lines) = ceded
+            .get(&(self.type_name.to_owned(), conflict.key.1.clone()))
+            .filter(|_| *points_back)
+        {
+            return lines.clone();
+        }
         let evidence = format!("leaves the value to `{}`", self.type_name);
         let fix = match points_back {
             true => Fix::attribute(path, "computed", true, &evidence),
             false => Fix::attribute(path, "default", "server", &evidence),
         };
-        self.fixer.borrow().additions_for(&conflict.type_name, &fix)
+        let lines = self.fixer.borrow().additions_for(&conflict.type_name, &fix);
+        if *points_back {
+            ceded.insert((conflict.type_name.clone(), path.clone()), lines.clone());
+        }
+        lines
     }
 }

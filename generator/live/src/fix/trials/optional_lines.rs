@@ -1,10 +1,10 @@
-//! Finds the mapping lines that would improve a working provider: a refresh from the list, and `stable` for outputs that
-//! no update changes, such as `created_at`. They fix no failure, and a test cannot show that they suit production, so the
-//! report only suggests them.
+//! Finds the mapping lines that improve a working provider, and fix no failure. `--fix` writes `stable` for the outputs that
+//! no update changes. A test cannot show that a refresh from the list suits production, so the report only suggests it.
 
-use super::{ResourceTest, fixes};
+use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
-use crate::fix::derive;
+use crate::fix::derive::{self, Fix};
+use crate::outcome::{Cell, Step};
 use serde_json::json;
 
 impl ResourceTest<'_, '_> {
@@ -30,14 +30,58 @@ impl ResourceTest<'_, '_> {
         fixer.additions_for(self.type_name, &fix)
     }
 
-    /// One rule for all outputs that no update has changed: `{match: "pet:{created_at,owner}", stable: true}`.
-    fn stable_rule(&self) -> Option<Addition> {
-        // The experiment may have skipped the arguments that an earlier run has proven, and those may change an output.
-        if !self.recorded.proven.is_empty() {
-            return None;
+    /// `stable` for each output that no update has changed. The reads have shown that, so the lines get no trial.
+    pub(super) fn stable_lines(&self) -> Vec<Fix> {
+        if self.is_stopped() || self.context.effort.is_quick {
+            return Vec::new();
         }
+        let names = self.unchanged_outputs();
+        let mut lines = Vec::from_iter(names.iter().map(|name| stable_line(name)));
+        lines.retain(|fix| self.is_writable(fix));
+        if lines.is_empty() {
+            return lines;
+        }
+        let new = lines
+            .iter()
+            .map(|fix| Line::new(fix.clone(), Kind::Observed));
+        match self.rebuild(&Vec::from_iter(self.best.lines.iter().cloned().chain(new))) {
+            Some(_) => lines,
+            None => Vec::new(),
+        }
+    }
+
+    /// Empty unless nothing has failed, and every argument has been updated that can be.
+    fn unchanged_outputs(&self) -> Vec<String> {
+        let (outcome, Some(test_plan)) = (&self.best.outcome, self.test_plan()) else {
+            return Vec::new();
+        };
+        let is_updated = |path: &String| match outcome.cell(Step::Update, path) {
+            Some(Cell::Proven) => true,
+            Some(Cell::NotApplicable(_)) => {
+                outcome.unreturned.contains(path) || test_plan.replaces(path)
+            }
+            _ => false,
+        };
+        let has_passed =
+            outcome.is_finished && !outcome.has_failures() && outcome.joint_failures.is_empty();
+        if !has_passed || !test_plan.rows().iter().all(is_updated) {
+            return Vec::new();
+        }
+        derive::unchanged_outputs(&test_plan, |name| {
+            outcome.unchanged_outputs.get(name) == Some(&true)
+        })
+    }
+
+    fn is_writable(&self, fix: &Fix) -> bool {
+        let fixer = self.fixer.borrow();
+        fixer.may_write() && fixer.can_add(self.type_name, fix)
+    }
+
+    /// One rule for those that are not written: `{match: "pet:{created_at,owner}", stable: true}`.
+    fn stable_rule(&self) -> Option<Addition> {
         let analysis = &self.best.analysis;
-        let names = derive::unchanged_outputs(&self.table, analysis, &self.test_plan()?);
+        let mut names = self.unchanged_outputs();
+        names.retain(|name| !self.is_writable(&stable_line(name)));
         let pattern = match &names[..] {
             [] => return None,
             [name] => name.clone(),
@@ -51,4 +95,13 @@ impl ResourceTest<'_, '_> {
             evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\", but an apply fails if one does change".to_owned(),
         })
     }
+}
+
+fn stable_line(name: &str) -> Fix {
+    Fix::attribute(
+        name,
+        "stable",
+        true,
+        "no update of any argument has changed it",
+    )
 }

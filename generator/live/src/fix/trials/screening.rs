@@ -86,6 +86,7 @@ impl ResourceTest<'_, '_> {
             .any(|(key, _)| attribute_of(key).is_none());
         let may_lack_gone = judged.is_absence_guessed && self.fixer.borrow().may_write();
         if suspects.is_empty()
+            && !self.best.outcome.has_unexplained_group()
             && !has_object_failed
             && !may_lack_gone
             && !self.may_lack_writes()
@@ -115,6 +116,7 @@ impl ResourceTest<'_, '_> {
     }
 
     fn accept_screening(&mut self) {
+        self.best.outcome.blame_failed_groups();
         self.context.options.searches.finish(self.type_name);
         self.context
             .add_to_log(self.type_name, || Observed::Created);
@@ -126,12 +128,22 @@ impl ResourceTest<'_, '_> {
         let screening = self.screening.take();
         let analysis = &self.best.analysis;
         let still_holds = !self.settled.is_empty() && self.best.lines.is_empty();
-        match screening.filter(|_| still_holds) {
-            Some(Screening { outcome, undecided }) if undecided.is_empty() => Ok(outcome),
-            Some(Screening { outcome, undecided }) => Ok(outcome.completed_by(
-                self.run_lifecycle(analysis, Scope::Suspects(undecided))
-                    .await?,
-            )),
+        let completed = match screening.filter(|_| still_holds) {
+            Some(Screening { outcome, undecided }) if undecided.is_empty() => Some(outcome),
+            Some(Screening { outcome, undecided }) => Some(
+                outcome.completed_by(
+                    self.run_lifecycle(analysis, Scope::Suspects(undecided))
+                        .await?,
+                ),
+            ),
+            None => None,
+        };
+        // If the suspects pass alone, only a whole lifecycle can find the arguments that they conflict with.
+        match completed.filter(|outcome| !outcome.has_unexplained_group()) {
+            Some(mut outcome) => {
+                outcome.blame_failed_groups();
+                Ok(outcome)
+            }
             None => self.run_lifecycle(analysis, Scope::Whole).await,
         }
     }

@@ -95,7 +95,7 @@ fn body_identifies_object(api: &Api, create: &Operation, item: &Operation, noun:
 }
 
 /// Whether the document says that the operation both creates and updates.
-pub(super) fn is_described_as_upsert(operation: &Operation) -> bool {
+pub fn is_described_as_upsert(operation: &Operation) -> bool {
     let mut sentences = operation.description.split_terminator(['.', '\n']);
     let first = sentences.clone().next().unwrap_or_default();
     let last_segment = infer::fixed_segments(&operation.path).pop();

@@ -110,6 +110,15 @@ impl Proposals<'_> {
     /// and the first object, which has only the required arguments, had it. Otherwise `default: server`, if there is no
     /// constant value to go back to.
     fn without_removal(&self, path: &str, failure: &Failure) -> Option<Fix> {
+        // Every test object has a name, so nothing shows that a create needs one.
+        if self.test_plan.name.as_deref() == Some(path) {
+            return Some(Fix::attribute(
+                path,
+                "default",
+                "server",
+                "no update removes it",
+            ));
+        }
         let is_rejected = failure.rejection().is_some();
         let evidence = if is_rejected {
             "the server rejects its removal"
