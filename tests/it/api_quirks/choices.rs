@@ -73,16 +73,14 @@ async fn a_value_that_the_api_ignores_is_told_by_name() -> Result<(), Failure> {
     });
     let mut bench = bench("server-ignores-a-value", ignoring).await?;
     let config = json!({"name": "a", "options": {"cursor": ["id"], "mode": "full"}});
-    let warnings = bench.apply("faults_stream.a", &config).await?;
-    let told = format!("{warnings:?}");
-    assert!(told.contains("cursor"), "{told}");
-    assert!(told.contains("id"), "both values: {told}");
-    // The plan was the contract; the next refresh shows what became of it.
+    let failure = bench.apply("faults_stream.a", &config).await.unwrap_err();
+    assert!(
+        failure.to_string().contains("`options.cursor`"),
+        "{failure}"
+    );
     let state = bench.state("faults_stream.a");
-    assert_eq!(state["options"]["cursor"], json!(["id"]));
-    bench.core.refresh("faults_stream.a").await?;
-    let plan = bench.core.plan("faults_stream.a", config).await?;
-    plan.expect(Action::Update);
+    assert_eq!(state["options"]["cursor"], Json::Null);
+    assert!(bench.core.state("faults_stream.a").unwrap().tainted);
     bench.core.shut_down().await?;
     Ok(())
 }

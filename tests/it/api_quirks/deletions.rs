@@ -45,14 +45,10 @@ async fn destroyed(api: &mut Api) -> Result<usize, String> {
 }
 
 /// The same for a widget that stays.
-async fn stayed(api: &mut Api) -> usize {
-    let requests = destroyed_with_warnings(api).await.unwrap();
-    let warning = text_of(api.core.delete_warnings());
-    assert!(
-        warning.contains("still returns the object") && !warning.contains("mapping"),
-        "{warning}"
-    );
-    requests
+async fn stayed(api: &mut Api) {
+    let error = destroyed_with_warnings(api).await.unwrap_err();
+    assert!(error.contains("still returns the object"), "{error}");
+    assert!(api.core.state(WIDGET).is_some());
 }
 
 async fn destroyed_with_warnings(api: &mut Api) -> Result<usize, String> {
@@ -116,13 +112,11 @@ async fn another_object_with_the_same_id_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn an_object_that_stays_without_a_sign_delays_one_destroy_and_warns() {
+async fn an_object_that_stays_without_a_sign_fails_the_destroy() {
     let mut api = api(&plain(), "", lingering(json!({}), usize::MAX)).await;
     let started = Instant::now();
     stayed(&mut api).await;
     assert!(started.elapsed() < Duration::from_secs(60));
-    api.store().widgets.clear();
-    assert_eq!(stayed(&mut api).await, 1);
 }
 
 #[tokio::test]
@@ -143,7 +137,7 @@ async fn a_read_that_fails_after_the_delete_fails_no_destroy() {
 const BRIEF: &str = "defaults: {timeouts: {delete: 3s}}";
 
 #[tokio::test]
-async fn the_timeout_fails_only_a_deletion_that_shows_as_running() {
+async fn the_timeout_fails_a_deletion_that_has_not_ended() {
     let mut running = api(
         &with_status(),
         BRIEF,

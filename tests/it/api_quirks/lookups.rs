@@ -34,6 +34,6 @@ async fn an_object_is_found_by_its_name_wherever_there_is_a_list() {
         let found = core.read_data_source(&name, json!({key: "second"})).await;
         assert_eq!(found.unwrap()["id"], 2, "{noun}");
         let missing = core.read_data_source(&name, json!({key: "third"})).await;
-        assert!(missing.unwrap_err().to_string().contains("third"), "{noun}");
+        assert!(missing.unwrap_err().to_string().contains(key), "{noun}");
     }
 }

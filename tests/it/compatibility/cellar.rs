@@ -65,7 +65,7 @@ async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
             "similar",
             json!({"name": "similar", "role": "admin"}),
             Action::NoOp,
-            "admin-readonly",
+            "another value for `role`",
         ),
         (
             "added",

@@ -72,7 +72,7 @@ async fn the_update_that_completes_a_create_tolerates_404() {
 }
 
 #[tokio::test]
-async fn a_complete_list_settles_a_403() {
+async fn no_list_settles_a_403() {
     for is_complete in [true, false] {
         let mut api = api(
             &document("put", json!({})),
@@ -87,7 +87,7 @@ async fn a_complete_list_settles_a_403() {
         api.store().count = usize::MAX;
         assert!(api.core.refresh(WIDGET).await.is_err());
         api.store().widgets.clear();
-        assert_eq!(api.core.refresh(WIDGET).await.is_ok(), is_complete);
-        assert_eq!(api.core.state(WIDGET).is_none(), is_complete);
+        assert!(api.core.refresh(WIDGET).await.is_err());
+        assert!(api.core.state(WIDGET).is_some());
     }
 }

@@ -150,6 +150,14 @@ impl Api {
         self.try_apply(config).await.unwrap()
     }
 
+    /// The errors and warnings of an apply that fails.
+    pub async fn fails(&mut self, config: &Json) -> String {
+        match self.try_apply(config).await {
+            Ok(warnings) => panic!("{config} was applied: {warnings}"),
+            Err(errors) => errors,
+        }
+    }
+
     pub async fn converges(&mut self, config: &Json) {
         assert_eq!(self.apply(config).await, "", "{config}");
         let plan = self.plan(config).await;

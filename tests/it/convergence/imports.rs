@@ -65,9 +65,9 @@ async fn a_value_that_is_never_returned_is_reported_if_the_read_shows_another() 
         api.set("name", json!("a"));
         api.import("w1").await;
         let warnings = api.apply(&json!({"name": "a", "role": "reader"})).await;
-        let names_both = warnings.contains("\"reader\"") && warnings.contains("owner");
+        let is_named = warnings.contains("`role`") && !warnings.contains("reader");
         assert_eq!(
-            (names_both, warnings.is_empty()),
+            (is_named, warnings.is_empty()),
             (is_reported, !is_reported),
             "{shown}: {warnings}"
         );

@@ -279,8 +279,8 @@ async fn an_alias_that_undoes_the_change_is_found_and_nothing_else_is_lost() {
         .await;
         api.converges(&json!({"name": "a", "enabled": true})).await;
         api.set("audited", json!(true));
-        let warnings = api.apply(&json!({"name": "a", "enabled": false})).await;
-        assert_eq!(warnings.is_empty(), is_alias, "{warnings}");
+        let result = api.try_apply(&json!({"name": "a", "enabled": false})).await;
+        assert_eq!(result == Ok(String::new()), is_alias, "{result:?}");
         assert_eq!(
             [&api.first()["enabled"], &api.first()["audited"]],
             [!is_alias, true]

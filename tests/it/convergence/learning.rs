@@ -1,7 +1,7 @@
 //! What a write may teach the provider, and what stays a diff.
 
 use super::WIDGET;
-use super::api::{Store, api, document, text_of};
+use super::api::{Store, api, document};
 use super::mismatches::text;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
@@ -120,7 +120,7 @@ async fn a_stale_response_teaches_nothing() {
 }
 
 #[tokio::test]
-async fn a_fallback_or_a_truncation_is_a_warning_and_stays_a_diff() {
+async fn a_fallback_or_a_truncation_is_an_error_and_stays_a_diff() {
     for (sent, stored) in [
         ("Eruope/Rome", "UTC"),
         ("a long text", "a long"),
@@ -140,14 +140,12 @@ async fn a_fallback_or_a_truncation_is_a_warning_and_stays_a_diff() {
             .await;
             api.converges(&json!({"name": "a", "zone": "first"})).await;
             let config = json!({"name": "a", "zone": sent});
-            let warnings = api.apply(&config).await;
-            for part in [
-                &format!("{sent:?}"),
-                &format!("{stored:?}"),
-                "configure a value that the API keeps",
-            ] {
-                assert!(warnings.contains(part), "{warnings}");
-            }
+            let error = api.fails(&config).await;
+            assert!(
+                error.contains("`zone`") && !error.contains(stored),
+                "{error}"
+            );
+            assert_eq!(api.core.state(WIDGET).unwrap().get("/zone"), stored);
             assert_eq!(api.plan(&config).await.action, Action::Update);
         }
     }
@@ -163,23 +161,18 @@ async fn exact_means_exact() {
     };
     let config = json!({"name": "a", "code": "ABC", "steps": ["b", "a"]});
     let mut lenient = api(&document, "", respelling).await;
-    let warning = lenient.apply(&config).await;
-    assert!(
-        warning.contains("`steps`") && !warning.contains("`code`"),
-        "{warning}"
-    );
+
     lenient.converges(&config).await;
     for name in ["code", "steps"] {
         let mapping =
             format!("resources: {{widget: {{attributes: {{{name}: {{equal: exact}}}}}}}}");
         let mut api = api(&document, &mapping, respelling).await;
-        assert!(api.apply(&config).await.contains(&format!("`{name}")));
-        assert_eq!(api.plan(&config).await.action, Action::Update);
+        assert!(api.fails(&config).await.contains(&format!("`{name}")));
     }
 }
 
 #[tokio::test]
-async fn a_replaced_create_only_value_warns_in_every_plan() {
+async fn a_replaced_create_only_value_fails_and_the_state_has_it() {
     let properties = json!({"region": text(), "size": {"type": "integer"}, "zones": texts()});
     for (name, sent, stored) in [
         ("region", json!("moon"), json!("earth")),
@@ -196,16 +189,11 @@ async fn a_replaced_create_only_value_warns_in_every_plan() {
         )
         .await;
         let config = json!({"name": "a", name: sent});
-        assert!(api.apply(&config).await.contains("was planned"));
-        for _ in 0..2 {
-            let plan = api.plan(&config).await;
-            plan.expect_empty();
-            assert!(
-                text_of(&plan.warnings).contains(&format!("has stored {stored}")),
-                "{:?}",
-                plan.warnings
-            );
-        }
+        assert!(api.fails(&config).await.contains("tainted"));
+        let mut instance = api.core.state(WIDGET).unwrap().clone();
+        instance.tainted = false;
+        api.core.set_state(WIDGET, Some(instance));
+
         api.converges(&json!({"name": "a", name: stored})).await;
         assert_eq!(api.ids(), ["w1"]);
     }
@@ -230,12 +218,12 @@ async fn a_removed_value_never_becomes_one_that_the_plan_did_not_show() {
         .await;
         let mut config = json!({"name": "a", "days": 90, "ratio": 0.5, "mode": "fast"});
         api.converges(&config).await;
-        let warnings = api.apply(&json!({"name": "a"})).await;
+        let error = api.fails(&json!({"name": "a"})).await;
         assert!(
             ["`days`", "`ratio`", "`mode`"]
                 .iter()
-                .all(|name| warnings.contains(name)),
-            "{warnings}"
+                .all(|name| error.contains(name)),
+            "{error}"
         );
         config["id"] = json!("w1");
         assert_eq!(api.first(), config);
@@ -361,24 +349,24 @@ async fn a_number_that_stays_in_a_removed_object_is_named() {
     .await;
     api.converges(&json!({"name": "a", "backup": {"days": 9, "note": "n"}}))
         .await;
-    let warnings = api.apply(&json!({"name": "a"})).await;
-    assert!(warnings.contains("`backup`"), "{warnings}");
+    let error = api.fails(&json!({"name": "a"})).await;
+    assert!(error.contains("`backup`"), "{error}");
 }
 
 #[tokio::test]
-async fn a_warning_hides_the_password_in_a_url() {
+async fn an_error_hides_the_password_in_a_url() {
     let mut api = api(
         &document("put", json!({"source": text()})),
         "",
         |store, line, body| store.editing(line, body, |widget| widget["source"] = json!("none")),
     )
     .await;
-    let warnings = api
-        .apply(&json!({"name": "a", "source": "postgres://ann:hunter2@db/main"}))
+    let error = api
+        .fails(&json!({"name": "a", "source": "postgres://ann:hunter2@db/main"}))
         .await;
     assert!(
-        warnings.contains("@db/main") && !warnings.contains("hunter2"),
-        "{warnings}"
+        error.contains("`source`") && !error.contains("hunter2"),
+        "{error}"
     );
 }
 

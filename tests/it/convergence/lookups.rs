@@ -86,7 +86,7 @@ async fn none_or_several_are_an_error_with_the_candidates() {
         (
             json!({"slug": "Rome"}),
             "slug:Rome",
-            r#"have `slug` = "rome"; `slug` = "oslo""#,
+            "no object whose `slug` is as given",
         ),
         (
             json!({"labels": {"a.io/b": "c"}}),

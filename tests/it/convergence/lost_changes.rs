@@ -113,7 +113,8 @@ async fn a_removed_map_key_is_removed_or_stays_a_diff_however_empty_its_value() 
                 api.converges(&config(&json!({"ann": entry, "bob": entry})))
                     .await;
                 api.store().count = usize::from(ignores_null);
-                api.apply(&config(&rest)).await;
+                let result = api.try_apply(&config(&rest)).await;
+                assert_eq!(result.is_err(), ignores_null, "{result:?}");
                 let case = format!("{entry} {rest} {ignores_null}");
                 assert_eq!(
                     api.first()["passes"]["bob"].is_null(),

@@ -264,6 +264,6 @@ async fn a_patch_that_resets_what_it_omits_names_the_secret() {
     .await;
     let parts = |size: u64| json!([{"name": "x", "size": size, "ttl": 5, "password": "first"}]);
     api.converges(&widget("a", &parts(1))).await;
-    let warning = api.apply(&widget("a", &parts(2))).await;
-    assert!(warning.contains("whether `parts.password`"), "{warning}");
+    let error = api.fails(&widget("a", &parts(2))).await;
+    assert!(error.contains("whether `parts.password`"), "{error}");
 }

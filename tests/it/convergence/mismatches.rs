@@ -114,7 +114,7 @@ async fn a_completed_value_replaces_nothing_and_any_other_is_drift() {
 }
 
 #[tokio::test]
-async fn a_refused_write_stays_visible_and_gets_no_line() {
+async fn a_refused_write_fails_and_stays_visible() {
     fn fixed() -> Json {
         json!({"id": "1", "title": "old", "open": true, "size": 8, "tier": "a", "tags": ["x", "y"]})
     }
@@ -137,11 +137,8 @@ async fn a_refused_write_stays_visible_and_gets_no_line() {
         config[name] = value;
         for _ in 0..2 {
             w.api.take();
-            let warnings = w.apply(&config).await;
-            assert!(
-                warnings.contains(&format!("`{name}")) && !warnings.contains("`resources: "),
-                "{config}: {warnings}"
-            );
+            let error = w.core.apply(WIDGET, config.clone()).await.unwrap_err();
+            assert!(error.to_string().contains(&format!("`{name}")), "{error}");
             assert!(
                 w.api
                     .take()

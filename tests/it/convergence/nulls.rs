@@ -27,10 +27,8 @@ async fn a_removed_flag_that_stays_true_twice_is_the_servers() {
     for method in ["put", "patch"] {
         let (mut api, unset) = (with_flag(method, true).await, json!({"name": "a"}));
         api.converges(&json!({"name": "a", "enabled": true})).await;
-        for expected in ["the API returns true", "as set by the server"] {
-            let warning = api.apply(&unset).await;
-            assert!(warning.contains(expected), "{method}: {warning}");
-        }
+        assert!(api.fails(&unset).await.contains("still returns a value"));
+        assert!(api.apply(&unset).await.contains("as set by the server"));
         assert_eq!(api.plan(&unset).await.action, Action::NoOp, "{method}");
         api.converges(&json!({"name": "b"})).await;
         assert_eq!(api.first()["enabled"], true);
@@ -45,7 +43,7 @@ async fn a_removed_flag_that_is_not_back_at_its_known_default_stays_a_diff() {
     api.converges(&unset).await;
     api.converges(&json!({"name": "a", "enabled": true})).await;
     for _ in 0..2 {
-        assert!(api.apply(&unset).await.contains("the API returns true"));
+        assert!(api.fails(&unset).await.contains("still returns a value"));
     }
     assert_eq!(api.plan(&unset).await.action, Action::Update);
 }

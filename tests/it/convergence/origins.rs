@@ -110,9 +110,9 @@ async fn a_value_that_the_server_enforces_is_no_sign_of_an_existing_object() {
             })
             .await;
             let config = json!({"name": "a", "zone": "Eruope/Rome", "size": 3, "note": "mine"});
-            let warnings = api.apply(&config).await;
+            let warnings = api.fails(&config).await;
             assert!(
-                warnings.contains(&format!("`{name}` was planned")),
+                warnings.contains(&format!("for `{name}` than was planned")),
                 "{warnings}"
             );
             assert_eq!(
@@ -322,19 +322,22 @@ async fn a_slow_or_coarse_clock_loses_no_new_object() {
             })
         })
         .await;
-        let warnings = api.apply(&json!({"name": "a", "note": "mine"})).await;
-        assert_eq!(warnings.is_empty(), note == "mine", "{warnings}");
+        let result = api.try_apply(&json!({"name": "a", "note": "mine"})).await;
+        assert_eq!(result == Ok(String::new()), note == "mine", "{result:?}");
+        assert!(api.core.state(WIDGET).is_some());
     }
 }
 
 #[tokio::test]
-async fn an_old_timestamp_alone_loses_no_new_object() {
+async fn an_old_object_is_kept_only_after_a_201_or_in_another_time_zone() {
     const HOUR: u64 = 3600;
     let properties = json!({"note": text(), "size": {"type": "integer"}, "created_at": {"type": "string", "readOnly": true}});
     for (status, age, (name, stored), is_kept) in [
         (200, 5 * HOUR, ("size", json!(4)), true),
         (200, 9 * HOUR + HOUR / 2, ("note", json!("default")), true),
-        (200, 400, ("size", json!(4)), true),
+        (200, 400, ("size", json!(3)), false),
+        (200, 5 * HOUR + 900, ("size", json!(3)), false),
+        (201, 400, ("note", json!("theirs")), false),
         (201, 1000 * HOUR + 400, ("size", json!(4)), true),
         (200, 400, ("note", json!("theirs")), false),
         (200, 1000 * HOUR + 400, ("size", json!(4)), false),

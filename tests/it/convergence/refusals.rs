@@ -151,19 +151,17 @@ async fn a_server_that_rejects_null_still_gets_the_rest_of_an_update() {
         (200, Json::Object(stored.clone()))
     });
     let mut core = attach(&document, "", &api.url).await;
-    let mut warnings = Vec::new();
+    let mut result = Ok(Vec::new());
     for config in [
         json!({"name": "a", "colour": "red", "tier": "b"}),
         json!({"name": "a", "colour": "blue"}),
     ] {
         let plan = core.plan(WIDGET, config.clone()).await.unwrap();
-        warnings = core.apply_plan(&plan, config).await.unwrap();
+        result = core.apply_plan(&plan, config).await;
     }
     assert_eq!(core.state(WIDGET).unwrap().get("/colour"), "blue");
-    assert!(
-        warnings.iter().any(|one| one.detail.contains("`tier`")),
-        "{warnings:?}"
-    );
+    let error = result.unwrap_err().to_string();
+    assert!(error.contains("`tier`"), "{error}");
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! What settles after a create settles after one apply, also after an import. A similar change that is ignored does not.
+//! A similar value is an error, also after an import. A collection that the server rearranges or completes settles.
 
 use super::api::{Api, api, document};
 use super::mismatches::text;
@@ -6,7 +6,7 @@ use super::verdicts::{Place, map_of, with};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
-const PAIRS: [[&str; 2]; 10] = [
+const PAIRS: [[&str; 2]; 8] = [
     ["North Field", "northfield"],
     ["main", "refs/heads/main"],
     ["My Café!", "my-cafe"],
@@ -15,8 +15,6 @@ const PAIRS: [[&str; 2]; 10] = [
     ["b a", "a b"],
     ["1d", "86400"],
     ["Reports/Q1", "reports/q1"],
-    ["plain", "****"],
-    [r#"{"role":"Admin"}"#, r#"{"role":"admin"}"#],
 ];
 
 fn list_of(schema: Json) -> Json {
@@ -90,39 +88,55 @@ async fn storing(update: &str, schema: Json, [sent, stored]: [Json; 2]) -> Api {
     .await
 }
 
-async fn settles_with_a_warning(api: &mut Api, config: &Json) {
+async fn settles(api: &mut Api, config: &Json) {
     let warning = api.apply(config).await;
-    assert!(warning.contains("`it"), "{config}: {warning}");
+
     assert!(!warning.contains("replace"), "{config}: {warning}");
     assert_eq!(api.settle(config).await.0, Action::NoOp, "{config}");
     assert_eq!(api.ids(), ["w1"]);
 }
 
 #[tokio::test]
-async fn a_similar_value_settles_after_an_import() {
-    for (index, (schema, pair, _)) in cases().into_iter().enumerate() {
+async fn an_import_changes_no_verdict() {
+    for (index, (schema, pair, is_scalar)) in cases().into_iter().enumerate() {
         let config = with(&pair[0]);
         let mut api = storing(["put", "patch"][index % 2], schema, pair).await;
+        if is_scalar {
+            assert!(
+                api.fails(&config).await.contains("equal: similar"),
+                "{config}"
+            );
+            api.import("w1").await;
+            assert!(api.fails(&config).await.contains("`it"), "{config}");
+            continue;
+        }
         api.apply(&config).await;
         api.settle(&config).await;
         api.set("name", json!("a"));
         api.import("w1").await;
-        settles_with_a_warning(&mut api, &config).await;
+        settles(&mut api, &config).await;
     }
 }
 
 #[tokio::test]
 async fn an_update_that_returns_the_old_value_stays_a_diff() {
     let respelled = cases().into_iter().filter(|(.., is_scalar)| *is_scalar);
+    // Each apply waits for a lagging read, so the cases run side by side.
+    let runs = tokio::task::LocalSet::new();
+    let mut checks = tokio::task::JoinSet::new();
     for (index, (schema, pair, _)) in respelled.enumerate() {
-        let [sent, stored] = pair.each_ref().map(with);
-        let mut api = storing(["patch", "put"][index % 2], schema, pair).await;
-        api.converges(&stored).await;
-        for _ in 0..2 {
-            assert!(api.apply(&sent).await.contains("`it"), "{sent}");
-            assert_eq!(api.plan(&sent).await.action, Action::Update, "{sent}");
-        }
+        let check = async move {
+            let [sent, stored] = pair.each_ref().map(with);
+            let mut api = storing(["patch", "put"][index % 2], schema, pair).await;
+            api.converges(&stored).await;
+            for _ in 0..2 {
+                assert!(api.fails(&sent).await.contains("`it"), "{sent}");
+                assert_eq!(api.plan(&sent).await.action, Action::Update, "{sent}");
+            }
+        };
+        checks.spawn_local_on(check, &runs);
     }
+    runs.run_until(checks.join_all()).await;
 }
 
 #[tokio::test]
@@ -135,19 +149,12 @@ async fn an_old_value_settles_if_the_mapping_accepts_it() {
 }
 
 #[tokio::test]
-async fn the_spelling_of_the_server_ends_the_warnings() {
+async fn the_spelling_of_the_server_ends_the_error() {
     let pair = ["admin", "admin-readonly"].map(Json::from);
-    for is_configured in [true, false] {
-        let mut api = storing("put", text(), pair.clone()).await;
-        api.apply(&with(&pair[0])).await;
-        assert_eq!(api.plan(&with(&pair[0])).await.warnings.len(), 1);
-        if !is_configured {
-            api.set("it", pair[0].clone());
-        }
-        let config = with(&pair[usize::from(is_configured)]);
-        assert_eq!(api.plan(&config).await.warnings, []);
-        api.converges(&config).await;
-    }
+    let mut api = storing("put", text(), pair.clone()).await;
+    api.converges(&with(&json!("none"))).await;
+    api.fails(&with(&pair[0])).await;
+    api.plan(&with(&pair[1])).await.expect_empty();
 }
 
 #[tokio::test]
@@ -157,8 +164,7 @@ async fn letter_case_matters_in_a_regular_expression() {
         let pair = [sent.to_owned(), sent.to_lowercase()].map(Json::from);
         let config = with(&pair[0]);
         let mut api = storing("put", schema, pair).await;
-        assert_ne!(api.apply(&config).await, "", "{sent}");
-        assert_eq!(api.plan(&config).await.action, Action::Update, "{sent}");
+        assert!(api.fails(&config).await.contains("`it`"), "{sent}");
     }
 }
 
@@ -169,7 +175,7 @@ async fn a_removed_element_and_an_ignored_order_stay_diffs() {
         let [sent, stored] = pair.each_ref().map(with);
         let mut api = storing("put", list_of(text()), pair).await;
         api.converges(&stored).await;
-        assert_ne!(api.apply(&sent).await, "");
+        api.fails(&sent).await;
         assert_eq!(api.plan(&sent).await.action, Action::Update, "{sent}");
     }
 }
@@ -181,10 +187,10 @@ async fn another_value_after_an_import_stays_a_diff_and_no_line_replaces_the_obj
     api.import("w1").await;
     let config = with(&json!("moon"));
     for _ in 0..2 {
-        let warning = api.apply(&config).await;
+        let error = api.fails(&config).await;
         assert!(
-            warning.contains("\"north\"") && !warning.contains("replace"),
-            "{warning}"
+            error.contains("`it`") && !error.contains("replace"),
+            "{error}"
         );
         assert_eq!(api.plan(&config).await.action, Action::Update);
     }
@@ -217,7 +223,8 @@ async fn only_the_same_letters_spare_an_imported_object_its_replacement() {
         let config = with(&sent);
         assert_eq!(api.plan(&config).await.action, action, "{sent}");
         if action == Action::Update {
-            assert!(api.apply(&config).await.contains("cannot prove"), "{sent}");
+            let warning = api.apply(&config).await;
+            assert_eq!(warning.contains("cannot prove"), sent.is_string(), "{sent}");
             api.plan(&config).await.expect_empty();
         }
     }

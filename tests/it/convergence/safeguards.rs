@@ -86,7 +86,7 @@ async fn an_ignored_flag_does_not_put_another_one_on_trial() {
         let mut api = api(&document, mapping, respond).await;
         api.converges(&json!({"name": "a", "public": false})).await;
         api.set("protected", json!(true));
-        api.apply(&json!({"name": "a", "public": true})).await;
+        api.fails(&json!({"name": "a", "public": true})).await;
         assert_eq!(api.store().count, omissions, "{mapping}");
     }
 }
@@ -144,7 +144,10 @@ async fn takes_over(document: &Json, mapping: &str, theirs: Json, safeguard: &st
     api.store().respond("POST /widgets", &theirs);
     if let Err(error) = api.try_apply(&json!({"name": "a"})).await {
         assert!(error.contains("import"), "{error}");
-        assert_suggests(&error, safeguard);
+        assert!(
+            error.contains("on_conflict: error") && !error.contains(safeguard),
+            "{error}"
+        );
     }
     api.core.state(WIDGET).is_some()
 }

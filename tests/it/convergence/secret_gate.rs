@@ -120,7 +120,10 @@ async fn errors_hide_the_converted_form_of_a_secret() {
         api.store().count = 0;
         let of_refresh = api.core.refresh(super::WIDGET).await.err().unwrap();
         for error in [of_create, of_refresh.to_string()] {
-            assert!(error.contains("visible has (sensitive)"), "{keys}: {error}");
+            assert!(
+                error.contains("(value of `name`) has (sensitive)"),
+                "{keys}: {error}"
+            );
         }
     }
 }

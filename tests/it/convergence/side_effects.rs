@@ -412,8 +412,8 @@ async fn an_element_that_outlasts_its_destroy_is_reported() {
         .await;
         api.set("rules", json!([]));
         apply_rule(&mut api, "allow").await;
-        let warning = destroy(&mut api, RULE).await;
-        assert!(warning.contains("still returns the object"), "{warning}");
+        let error = api.core.destroy(RULE).await.unwrap_err().to_string();
+        assert!(error.contains("still returns the object"), "{error}");
     }
 }
 

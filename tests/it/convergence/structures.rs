@@ -1,4 +1,4 @@
-//! Documents, lists and maps that the server completes or rearranges are similar, and not proven equal.
+//! Documents, lists and maps that the server completes or rearranges settle, and warn unless only their order has changed.
 
 use super::api::{api, document};
 use super::mismatches::text;
@@ -14,36 +14,41 @@ fn objects(key: &str) -> Json {
     list_of(json!({"type": "object", "required": [key], "properties": {key: text()}}))
 }
 
-/// What plans do after the write has warned.
+/// What the write and the plans after it do.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Then {
     Silent,
-    /// They repeat the warning for a scalar.
+    /// The write warns, and plans show nothing.
     Warn,
-    /// They show added elements, until an apply has failed to remove them.
+    /// The write warns, and plans show added elements, until an apply has failed to remove them.
     Diff,
+    Fail,
 }
 
-/// One warning with both values in the create, and in an update that sets the value.
-async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (shown, then): (&str, Then)) {
+/// Checks the create, and an update that sets the value. No message has the value `hidden`.
+async fn warns(schema: &Json, pair: [Json; 2], sent: &Json, (hidden, then): (&str, Then)) {
     for (update, is_created) in [("put", true), ("put", false), ("patch", false)] {
         let mut api = storing(update, schema.clone(), "", pair.clone()).await;
         if !is_created {
             api.converges(&json!({"name": "a"})).await;
         }
         let config = with(sent);
-        let warning = api.apply(&config).await;
-        let is_right = warning.matches("cannot prove").count() == 1
-            && warning.matches("was planned as").count() == 1
-            && !warning.contains("may have existed")
-            && warning.contains(shown);
-        assert!(is_right, "{pair:?} by {update}: {warning}");
-        let (action, repeated) = api.settle(&config).await;
-        assert_eq!(
-            (action == Action::Update, !repeated.is_empty()),
-            (then == Then::Diff, then == Then::Warn),
-            "{pair:?} by {update}: {repeated}"
-        );
+        let said = match then {
+            Then::Fail => api.fails(&config).await,
+            _ => api.apply(&config).await,
+        };
+        let is_right = said.matches("cannot prove").count() == usize::from(then != Then::Silent)
+            && !said.contains("may have existed")
+            && !said.contains(hidden);
+        assert!(is_right, "{pair:?} by {update}: {said}");
+        if then != Then::Fail {
+            let (action, repeated) = api.settle(&config).await;
+            assert_eq!(
+                (action == Action::Update, repeated.as_str()),
+                (then == Then::Diff, ""),
+                "{pair:?} by {update}"
+            );
+        }
     }
 }
 
@@ -59,37 +64,37 @@ async fn only_the_same_document_is_proven_equal() {
         (
             json!({"a": 1}),
             json!({"a": 1, "admin": true}),
-            ("admin", Then::Silent),
+            ("admin", Then::Warn),
         ),
         (
             json!({"a": [{"b": 1}]}),
             json!({"a": [{"b": 1, "open": false}]}),
-            ("open", Then::Silent),
+            ("open", Then::Warn),
         ),
         (
             json!({"a": 1, "open": false}),
             json!({"a": 1}),
-            ("open", Then::Silent),
+            ("open", Then::Warn),
         ),
         (
             json!({"role": "Admin"}),
             json!({"role": "admin"}),
-            ("Admin", Then::Warn),
+            ("Admin", Then::Silent),
         ),
         (
             json!({"roles": ["Admin"]}),
             json!({"roles": ["admin"]}),
-            ("Admin", Then::Warn),
+            ("Admin", Then::Silent),
         ),
         (
             json!({"glue": " and "}),
             json!({"glue": "and"}),
-            (" and ", Then::Warn),
+            (" and ", Then::Silent),
         ),
         (
             json!({"do": ["a", "a"]}),
             json!({"do": ["a"]}),
-            ("do", Then::Silent),
+            ("\"do\"", Then::Warn),
         ),
         (
             json!({"do": ["read"]}),
@@ -116,7 +121,7 @@ async fn only_the_same_document_is_proven_equal() {
 }
 
 #[tokio::test]
-async fn a_masked_completed_or_rearranged_value_warns() {
+async fn a_masked_or_completed_value_warns_and_a_rearranged_one_does_not() {
     let (texts, numbers) = (list_of(text()), list_of(json!({"type": "integer"})));
     let each = |key: &str, all: &[&str]| all.iter().map(|one| json!({key: one})).collect();
     for (schema, sent, stored, shown) in [
@@ -125,25 +130,25 @@ async fn a_masked_completed_or_rearranged_value_warns() {
             text(),
             json!("Café Noir!"),
             json!("cafe-noir"),
-            ("cafe-noir", Then::Warn),
+            ("cafe-noir", Then::Fail),
         ),
         (
             texts.clone(),
             json!(["https://a.example/X"]),
             json!(["https://a.example/x"]),
-            ("/X", Then::Warn),
+            ("/X", Then::Fail),
         ),
         (
             texts.clone(),
             json!(["a", "a"]),
             json!(["a"]),
-            ("\"a\"", Then::Silent),
+            ("\"a\"", Then::Warn),
         ),
         (
             texts.clone(),
             json!(["A", "a"]),
             json!(["a"]),
-            ("\"A\"", Then::Silent),
+            ("\"A\"", Then::Warn),
         ),
         (
             texts.clone(),
@@ -174,7 +179,7 @@ async fn a_masked_completed_or_rearranged_value_warns() {
             list_of(map_of(text())),
             json!([{"a": "1"}]),
             json!([{"a": "1", "admin": "yes"}]),
-            ("admin", Then::Silent),
+            ("admin", Then::Warn),
         ),
         (
             objects("mode"),
@@ -224,7 +229,7 @@ async fn a_set_has_no_order_and_an_unconfigured_value_is_no_difference() {
 }
 
 #[tokio::test]
-async fn each_new_order_that_a_server_sorts_is_reported() {
+async fn each_new_order_that_a_server_sorts_converges() {
     let places: [Place; 2] = [
         (text(), |one| json!(one)),
         (objects("name")["items"].take(), |one| json!({"name": one})),
@@ -242,11 +247,7 @@ async fn each_new_order_that_a_server_sorts_is_reported() {
         .await;
         for order in [["b", "a", "c"], ["c", "b", "a"]] {
             let config = with(&json!(order.map(place)));
-            assert!(
-                api.apply(&config).await.contains("cannot prove"),
-                "{config}"
-            );
-            api.plan(&config).await.expect_empty();
+            api.converges(&config).await;
         }
     }
 }
@@ -286,17 +287,5 @@ async fn a_key_that_is_added_to_a_configured_map_warns_until_the_mapping_accepts
             "" => assert!(updated.apply(&config).await.contains("admin")),
             _ => updated.converges(&config).await,
         }
-    }
-}
-
-#[tokio::test]
-async fn the_warning_shows_where_long_values_differ() {
-    let [sent, stored] = [["deny", "allow"], ["allow", "deny"]]
-        .map(|order| json!({"about": "words ".repeat(100), "do": order}));
-    let config = with(&json!(sent.to_string()));
-    let mut api = storing("put", json!({"type": "object"}), "", [sent, stored]).await;
-    let warning = api.apply(&config).await;
-    for part in [r#"["deny","allow"]"#, r#"["allow","deny"]"#] {
-        assert!(warning.contains(part), "{warning}");
     }
 }

@@ -55,7 +55,7 @@ async fn an_overwritten_part_of_a_changed_value_is_named_once() {
 }
 
 #[tokio::test]
-async fn the_warning_shows_both_reads_unless_they_are_secret() {
+async fn the_warning_shows_no_values() {
     let properties = json!({"note": text(), "pin": {"type": "string", "format": "password"}});
     let mut api = api(&document("put", properties), "", Store::respond).await;
     let config = |name| json!({"name": name, "note": "ours", "pin": "first word"});
@@ -66,7 +66,7 @@ async fn the_warning_shows_both_reads_unless_they_are_secret() {
     };
     let warning = race(&mut api, &config("b"), meanwhile).await;
     assert!(
-        warning.contains(r#""theirs" before the write and "ours" after"#),
+        warning.contains("`note`") && !warning.contains("theirs"),
         "{warning}"
     );
     assert!(
@@ -88,7 +88,7 @@ async fn a_change_that_a_conversion_hides_is_named() {
     api.set("delay", json!(90));
     let warning = api.apply(&json!({"name": "b", "delay": 1})).await;
     assert!(
-        warning.contains("`delay`, the API returned 90 before the write and 60"),
+        warning.contains("`delay`, the API returned another value"),
         "{warning}"
     );
 }
@@ -152,7 +152,7 @@ async fn an_element_is_compared_too() {
         api.set("rules", json!([rule(old, theirs)]));
         let warning = text_of(&api.core.apply_plan(&plan, config(new)).await.unwrap());
         assert!(
-            warning.contains(&format!("`action`, the API returned {theirs:?}")),
+            warning.contains("`action`, the API returned another value"),
             "{warning}"
         );
     }

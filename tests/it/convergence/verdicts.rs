@@ -55,65 +55,53 @@ fn places() -> [Place; 5] {
 }
 
 #[tokio::test]
-async fn a_similar_value_warns_in_every_plan_wherever_it_is() {
+async fn a_similar_value_fails_wherever_it_is_and_the_state_has_it() {
     for (schema, place) in places() {
         for update in ["put", "patch"] {
-            let mut api = storing(
-                update,
-                schema.clone(),
-                "",
-                ["read", "read-write"].map(place),
-            )
-            .await;
+            let pair = ["read", "read-write"].map(place);
+            let mut api = storing(update, schema.clone(), "", pair).await;
             if update == "patch" {
                 api.converges(&with(&place("none"))).await;
             }
-            let mut config = with(&place("read"));
-            let warning = api.apply(&config).await;
-            for part in ["\"read\"", "\"read-write\"", "cannot prove"] {
-                assert!(warning.contains(part), "{schema}: {warning}");
-            }
-            let (action, repeated) = api.settle(&config).await;
+            let error = api.fails(&with(&place("read"))).await;
             assert!(
-                action == Action::NoOp && repeated.contains("\"read-write\""),
-                "{schema}: {repeated}"
+                error.contains("equal: similar") && !error.contains("read-write"),
+                "{schema}: {error}"
             );
-            config["name"] = json!("b");
-            api.set("it", place("read-admin"));
-            assert_eq!(api.plan(&config).await.action, Action::Update, "{schema}");
+            let state = api.core.state(WIDGET).unwrap();
+            assert_eq!(state.get("/it"), place("read-write"), "{schema}");
+            assert_eq!(state.tainted, update == "put");
         }
     }
 }
 
 #[tokio::test]
-async fn another_unit_stays_a_diff_wherever_it_is_and_whatever_the_mapping_accepts() {
+async fn another_unit_fails_wherever_it_is_and_whatever_the_mapping_accepts() {
     for (schema, place) in places() {
         let mapping = "resources: {widget: {attributes: {it: {equal: similar}}}}";
         let mut api = storing("put", schema.clone(), mapping, ["500m", "500M"].map(place)).await;
         let config = with(&place("500m"));
-        assert!(api.apply(&config).await.contains("500M"), "{schema}");
-        assert_eq!(api.plan(&config).await.action, Action::Update, "{schema}");
+        assert!(api.fails(&config).await.contains("`it"), "{schema}");
     }
 }
 
 #[tokio::test]
-async fn a_similar_value_in_a_document_warns() {
+async fn a_similar_value_in_a_document_fails() {
     let pair = [json!({"access": "read"}), json!({"access": "read-write"})];
     let config = with(&json!(pair[0].to_string()));
     let mut api = storing("put", json!({"type": "object"}), "", pair).await;
-    assert!(api.apply(&config).await.contains("read-write"));
-    api.plan(&config).await.expect_empty();
+    assert!(api.fails(&config).await.contains("cannot prove"));
 }
 
 #[tokio::test]
-async fn the_warning_shows_no_secret() {
+async fn the_error_shows_no_secret() {
     let object = json!({"type": "object", "properties": {"pin": {"type": "string", "format": "password"}, "mode": text()}});
     let pair = ["read", "read-write"].map(|mode| json!({"pin": "hunter22", "mode": mode}));
     let config = with(&pair[0]);
-    let warning = storing("put", object, "", pair).await.apply(&config).await;
+    let error = storing("put", object, "", pair).await.fails(&config).await;
     assert!(
-        warning.contains("`it.mode`") && !warning.contains("hunter22"),
-        "{warning}"
+        error.contains("`it.mode`") && !error.contains("hunter22"),
+        "{error}"
     );
 }
 
@@ -153,8 +141,7 @@ async fn an_integer_that_lost_digits_is_another() {
     ];
     let config = with(&pair[0]);
     let mut api = storing("put", json!({"type": "integer"}), "", pair).await;
-    assert!(api.apply(&config).await.contains("9007199254740992"));
-    assert_eq!(api.plan(&config).await.action, Action::Update);
+    assert!(api.fails(&config).await.contains("`it`"));
 }
 
 /// Stores the keys of `it` in lower case. With `merges`, it removes none.
@@ -197,7 +184,7 @@ async fn keys_in_another_case_are_equal_unless_they_collide() {
     );
     api.converges(&config).await;
     let colliding = with(&json!({"X-Trace": "on", "X-TRACE": "off"}));
-    assert_ne!(api.apply(&colliding).await, "");
+    api.fails(&colliding).await;
     assert_eq!(api.plan(&colliding).await.action, Action::Update);
 }
 
@@ -207,7 +194,7 @@ async fn a_removed_key_that_stays_in_another_case_is_reported() {
         let mut api = folding_keys(true).await;
         api.converges(&with(&json!({"X-Admin": "on", "b": "1"})))
             .await;
-        assert!(api.apply(&with(&rest)).await.contains("X-Admin"), "{rest}");
+        assert!(api.fails(&with(&rest)).await.contains("X-Admin"), "{rest}");
         assert_eq!(api.plan(&with(&rest)).await.action, Action::Update);
     }
 }

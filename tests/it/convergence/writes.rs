@@ -53,7 +53,7 @@ async fn an_added_element_is_shown_before_it_is_removed() {
             _ => store.respond(line, body),
         })
         .await;
-        assert!(api.apply(&config).await.contains("22"));
+        assert!(api.apply(&config).await.contains("added elements"));
         assert_eq!(api.first()["rules"], added);
         assert_eq!(api.plan(&config).await.action, Action::Update);
         api.converges(&config).await;

@@ -157,6 +157,10 @@ impl Observer for Amending {
             .after(request, amended.as_ref().map_or(response, Ok));
     }
 
+    fn inspects_outcomes(&self) -> bool {
+        self.inner.inspects_outcomes()
+    }
+
     fn adapted(&self, type_name: &str, adaptation: Adaptation) {
         self.inner.adapted(type_name, adaptation);
     }

@@ -29,6 +29,10 @@ impl Observer for WorkerObserver {
         server.admit(request).await
     }
 
+    fn inspects_outcomes(&self) -> bool {
+        true
+    }
+
     fn adapted(&self, type_name: &str, adaptation: Adaptation) {
         if let Some(server) = self.0.upgrade() {
             server

@@ -7,14 +7,6 @@ use tfsdk_conventions::{is_listed, secret};
 const DOUBTFUL_SECRETS: &str =
     "authorization cookie credential credentials otp pass pin seed tokens secrets url uri bearer";
 
-/// Keys that are as often an identifier as a secret.
-const DOUBTFUL_KEYS: [&str; 4] = [
-    "access_key",
-    "account_key",
-    "integration_key",
-    "routing_key",
-];
-
 /// Last words that only name an encoding.
 const ENCODINGS: &str = "b64 base64 bytes content contents data der hex json pem value";
 
@@ -55,13 +47,9 @@ pub const CREDENTIALS: &[&str] = &["credential", "password", "secret", "sensitiv
 
 pub fn names_secret(name: &str, description: &str) -> bool {
     let last = name.rsplit('_').next().unwrap_or_default();
-    let is_doubtful = is_listed(last, DOUBTFUL_SECRETS) || is_doubtful_key(name);
+    let is_doubtful = is_listed(last, DOUBTFUL_SECRETS);
     secrets::is_named(name, description)
         || !is_doubtful && secret::is_suspected(name) && !secrets::is_denied(name, description)
-}
-
-pub fn is_doubtful_key(name: &str) -> bool {
-    DOUBTFUL_KEYS.iter().any(|end| name.ends_with(end))
 }
 
 pub fn without_encoding(name: &str) -> &str {

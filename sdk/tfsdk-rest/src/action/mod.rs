@@ -14,7 +14,7 @@ use crate::hooks::Checked;
 use crate::schema;
 use crate::schema::timeouts::LIMIT;
 use crate::value::{member, with_defaults};
-use crate::wire::request::{Content, Scopes};
+use crate::wire::request::{Content, Scopes, check_filters};
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -120,11 +120,13 @@ impl RestAction {
     async fn act(&self, request: InvokeRequest<'_>) -> Result<Option<Failure>, Failure> {
         let declaration = self.declaration;
         let client = Client::required(self.client.as_deref())?;
+        check_filters(&declaration.call, request.config)?;
         let mut arguments = declared_arguments(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         parameters::fill(client, declared, from, &mut arguments)?;
         let parameters = declaration.path_parameters;
         let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments])
+            .hiding_arguments(&declaration.call, &[&arguments])
             .with_error_checks(Checked::Action(declaration));
         let content = Content::of_arguments(&arguments);
         let call = exchange.request(&declaration.call, &arguments, Some(content))?;

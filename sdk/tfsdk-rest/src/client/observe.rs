@@ -35,6 +35,13 @@ pub trait Observer: std::fmt::Debug + Send + Sync {
     /// Runs when a write of the resource type departs from its planned request, before the adapted request is sent.
     fn adapted(&self, _type_name: &str, _adaptation: Adaptation) {}
 
+    /// Whether the tool knows that its objects are new, and checks each outcome itself. The provider then warns where an
+    /// outcome would stop it, so that the tool keeps an untainted object to examine.
+    #[doc(hidden)]
+    fn inspects_outcomes(&self) -> bool {
+        false
+    }
+
     /// A response that the provider takes without sending the request. [`Self::before`] and [`Self::after`] are then
     /// not called.
     fn known_response(&self, _request: &HttpRequest) -> Option<HttpResponse> {
@@ -268,6 +275,11 @@ impl Client {
         if let Some(observer) = &self.observer {
             observer.adapted(type_name, adaptation);
         }
+    }
+
+    /// See [`Observer::inspects_outcomes`].
+    pub(crate) fn is_inspected(&self) -> bool {
+        (self.observer.as_ref()).is_some_and(|observer| observer.inspects_outcomes())
     }
 
     pub(crate) fn lag_pause(&self, usual: Duration) -> Duration {

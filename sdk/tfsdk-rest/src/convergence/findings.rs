@@ -1,4 +1,5 @@
-//! Describes where the API's response to a write differs from the plan. A `Difference` has the values, for warnings.
+//! Describes where the API's response to a write differs from the plan. A `Difference` has the values, from
+//! which `observations` works out a mapping line.
 //! A [`Finding`] has none and is saved in the private state, for tools that suggest mapping entries.
 //!
 //! ```text
@@ -32,12 +33,24 @@ pub fn is_similar(sent: &str, stored: &str) -> bool {
     Resemblance::of(sent, stored) == Resemblance::Similar
 }
 
+/// What a difference means for the apply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Significance {
+    /// The server has not done what the plan asked for.
+    Contradiction,
+    /// It has something that the plan did not ask about: a computed value has moved, or a list has a further element.
+    Unplanned,
+    /// It has the planned values in an order of its own, or has changed case or white space inside a document.
+    Normalisation,
+}
+
 /// One value that the response to a write does not have as planned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Difference {
     pub path: AttributePath,
     pub mismatch: Mismatch,
     pub resemblance: Resemblance,
+    pub significance: Significance,
     /// The planned and the returned value, unless they are secret.
     pub values: Option<(Value, Value)>,
 }

@@ -7,7 +7,7 @@
 //!
 //! | Question | Modules |
 //! | --- | --- |
-//! | What is the new state after a read or a write? | `comparison`; `order` for lists that the server shuffles; `substitutes` for values that no diff can correct; `secrets` for those that responses hide |
+//! | What is the new state after a read or a write? | `comparison`; `order` for lists that the server shuffles; `substitutes` for the rewrites that only stored data accepts; `secrets` for those that responses hide |
 //! | What is saved after a failed update? | `half_applied` |
 //! | What is known about the server's behaviour? | `memory` |
 //! | What does the plan of an update show? | `plan`; `variants` after a change of the variant; `create_only` for removals that it cannot show |

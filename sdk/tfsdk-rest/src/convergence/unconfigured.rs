@@ -9,12 +9,13 @@
 //! ```
 
 use super::losses::changes_by_itself;
-use super::unplanned::{Unplanned, counterparts, has_alternative, is_compared, record};
+use super::unplanned::{Unplanned, counterparts, has_alternative, is_compared};
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
 use crate::value::followers::Changes;
 use crate::value::secrets::may_be_secret;
 use crate::value::{elements, is_empty, is_zero, member, untyped};
+use crate::wire::request::address;
 use crate::wire::request::is_of_another_variant;
 use tfsdk::Value;
 
@@ -130,7 +131,7 @@ impl Search {
                 self.elements(chain, element_kind, sides);
             }
             _ if !sides.is_configured() && self.is_reset(chain[chain.len() - 1], sides) => {
-                record(&mut self.found, chain, sides.before, sides.after);
+                self.found.insert(address(chain));
             }
             _ => {}
         }

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::schema::{self, Sets};
 use crate::value::{Weight, computed_object, decode_value, nothing, pointer, with_defaults};
-use crate::wire::request::Content;
+use crate::wire::request::{Content, check_filters};
 use crate::wire::response::{is_error_body, is_excluded, lacks_object, unwrap};
 use async_trait::async_trait;
 use std::borrow::Cow;
@@ -163,6 +163,7 @@ impl RestDataSource {
                 This is a bug in the provider; report it to the provider's maintainer.",
             )
         })?;
+        check_filters(&declaration.read, request.config)?;
         let mut arguments = with_defaults(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
         let sought = self.sought(&arguments);
@@ -175,6 +176,7 @@ impl RestDataSource {
         let known = Known::nothing().config(&arguments);
         let parameters = declaration.path_parameters;
         let exchange = Exchange::new(client, request.context, declared, parameters, &[&arguments])
+            .hiding_arguments(&declaration.read, &[&arguments])
             .returning(declaration.attributes)
             .with_hooks(Owner::DataSource(declaration), known);
         let content = Content::of_arguments(&arguments);

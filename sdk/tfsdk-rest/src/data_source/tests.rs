@@ -266,8 +266,8 @@ async fn a_name_must_be_of_one_object() {
     .await;
     let given = [("stand", "n".into()), ("name", "Tea".into())];
     for words in [
-        "GET /stands/n/drinks lists no object whose `name` is \"Tea\".",
-        "lists 7 objects whose `name` is \"Tea\", but the data source requires exactly one. Set `id` instead, to one of 1, \
+        "GET /stands/n/drinks lists no object whose `name` is as given.",
+        "lists 7 objects whose `name` is as given, but the data source requires exactly one. Set `id` instead, to one of 1, \
          2, 3, 4, 5, ….",
         "lists no object",
         "GET /stands/n/drinks returned 500",

@@ -117,7 +117,8 @@ impl RestEphemeral {
             self.declaration.attributes,
             self.declaration.path_parameters,
         );
-        let exchange = Exchange::new(client, context, attributes, parameters, &[known]);
+        let exchange = Exchange::new(client, context, attributes, parameters, &[known])
+            .hiding_arguments(&self.declaration.open, &[known]);
         Ok(exchange.with_error_checks(Checked::Ephemeral(self.declaration)))
     }
 

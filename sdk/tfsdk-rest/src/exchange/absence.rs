@@ -123,17 +123,30 @@ fn absence_in<'a>(text: &'a str, noun: &str, id: &str) -> Option<&'a str> {
 
 /// The `gone` list of `read` plus one response. It repeats the defaults, because a list in the mapping replaces them.
 pub(crate) fn gone_with(read: &Operation, status: u16, body: Value) -> Vec<Value> {
-    let entry = |status: u16, body| match body {
-        Some(body) => Value::object([("status", status.into()), ("body", body)]),
-        None => status.into(),
-    };
-    let known = |gone: &Gone| entry(gone.status, Json::parse(gone.body).ok().as_ref().map(value));
+    extended_gone(read, gone_entry(status, Some(body)))
+}
+
+/// The same for every response with `status`.
+pub(crate) fn gone_with_status(read: &Operation, status: u16) -> Vec<Value> {
+    extended_gone(read, gone_entry(status, None))
+}
+
+fn extended_gone(read: &Operation, entry: Value) -> Vec<Value> {
+    let known =
+        |gone: &Gone| gone_entry(gone.status, Json::parse(gone.body).ok().as_ref().map(value));
     let mut all = match read.gone {
         [] => vec![404.into(), 410.into()],
         all => all.iter().map(known).collect(),
     };
-    all.push(entry(status, Some(body)));
+    all.push(entry);
     all
+}
+
+fn gone_entry(status: u16, body: Option<Value>) -> Value {
+    match body {
+        Some(body) => Value::object([("status", status.into()), ("body", body)]),
+        None => status.into(),
+    }
 }
 
 fn value(json: &Json) -> Value {

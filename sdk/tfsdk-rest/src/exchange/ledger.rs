@@ -112,6 +112,8 @@ pub(crate) struct Ledger {
     responses: Vec<Value>,
     /// Whether a response has said that its request is still being processed.
     is_processing: bool,
+    /// Whether every follow-up that was due has succeeded.
+    has_finished_follow_ups: bool,
     /// The failure that the API has reported while the provider waited for a repair.
     failed_wait: Option<Failure>,
     /// The object as it was last seen since the first accepted write, and its pointer in that response.
@@ -220,6 +222,14 @@ impl Ledger {
 
     pub(crate) fn is_processing(&self) -> bool {
         self.is_processing
+    }
+
+    pub(crate) fn mark_follow_ups_finished(&mut self) {
+        self.has_finished_follow_ups = true;
+    }
+
+    pub(crate) fn has_finished_follow_ups(&self) -> bool {
+        self.has_finished_follow_ups
     }
 
     pub(crate) fn add_failed_wait(&mut self, failure: Failure) {

@@ -48,7 +48,7 @@ pub(crate) mod shared_list;
 pub(crate) mod siblings;
 mod transforms;
 
-pub(crate) use absence::gone_with;
+pub(crate) use absence::{gone_with, gone_with_status};
 pub(crate) use misfits::{check_types, warn_of_misfits};
 pub(crate) use pre_read::{Guarded, Omission, PreRead};
 pub(crate) use reply::{Accepted, Refusal, Reply};
@@ -60,8 +60,8 @@ use crate::declaration::{Attribute, Binding, Kind, Method, Operation, Resource};
 use crate::failure::Failure;
 use crate::hooks::{Draft, ErrorChecks, Transforms};
 use crate::private_state::Private;
-use crate::value::secrets::{Learned, Secrets, Shown, is_sensitive, may_be_secret};
-use crate::wire::request::{Content, Decision, Others, Request, Source};
+use crate::value::secrets::{Configured, Learned, Secrets, Shown, is_sensitive, may_be_secret};
+use crate::wire::request::{Content, Decision, Others, Request, Source, parameter_attribute, path};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::explain_failed_precondition;
 use std::sync::{Arc, OnceLock};
@@ -190,18 +190,29 @@ impl<'a> Exchange<'a> {
         response.explanation(&self.secrets)
     }
 
-    /// `text` with secrets masked, shortened for messages.
+    /// `text` without secrets and configured values, shortened for messages.
     pub(crate) fn shown_text(&self, text: &str) -> Shown {
-        self.secrets.shown(text, 200)
+        (self.secrets).without_configured(self.secrets.shown(text, 200))
     }
 
-    /// `value` with secrets masked, shortened for messages.
+    /// An id with secrets masked, shortened for messages. Messages show no other value.
     pub(crate) fn shown(&self, value: &Value) -> Shown {
         self.secrets.shown_value(value, 200)
     }
 
-    pub(crate) fn shown_pair(&self, values: [&Value; 2]) -> [Shown; 2] {
-        self.secrets.shown_pair(values, 200)
+    /// Like `shown`, for the key of an element.
+    pub(crate) fn shown_key(&self, key: &Value) -> String {
+        (self.secrets).without_configured_tokens(self.shown(key).as_str())
+    }
+
+    /// Hides the arguments of the `known` objects in messages, except the ids: those in the path of `operation`, and
+    /// the keys by which it searches a list.
+    pub(crate) fn hiding_arguments(mut self, operation: &Operation, known: &[&Value]) -> Self {
+        let attribute = |name| parameter_attribute(name, self.attributes, self.path_parameters);
+        let mut ids = Vec::from_iter(path::parameters(operation.path).filter_map(attribute));
+        ids.extend(operation.among.iter().map(|(_, name)| *name));
+        (self.secrets).set_configured(Configured::of(self.attributes, known, &ids));
+        self
     }
 
     /// Also masks the secrets among `attributes`, for responses that have other attributes than the arguments.

@@ -105,7 +105,11 @@ impl Wording {
     }
 
     pub(crate) fn is_like_an_api(&self) -> bool {
+        self.is_json_or_empty && !self.is_like_a_gateway()
+    }
+
+    pub(crate) fn is_like_a_gateway(&self) -> bool {
         let is_of_gateway = |word: &String| GATEWAY.contains(&word.as_str());
-        self.is_json_or_empty && !self.words.iter().any(is_of_gateway)
+        self.is_html || self.words.iter().any(is_of_gateway)
     }
 }

@@ -10,7 +10,8 @@ pub(crate) struct Retries<'a> {
     exchange: &'a Exchange<'a>,
     started: Instant,
     limit: Option<Duration>,
-    count: u32,
+    /// The pauses that are left without a time limit.
+    pauses_left: u32,
     next: Duration,
 }
 
@@ -20,9 +21,15 @@ impl<'a> Retries<'a> {
             exchange,
             started: Instant::now(),
             limit,
-            count: 0,
+            pauses_left: 3,
             next: exchange.client.first_pause(),
         }
+    }
+
+    /// Allows a fourth pause, which doubles the total.
+    pub(crate) fn once_more(mut self) -> Self {
+        self.pauses_left += 1;
+        self
     }
 
     /// Raises the time limit to `limit` after the start. Returns false if it was that high already.
@@ -38,12 +45,12 @@ impl<'a> Retries<'a> {
         let left = self
             .limit
             .map(|limit| limit.saturating_sub(self.started.elapsed()));
-        if left.map_or(self.count >= 3, |left| left.is_zero()) || context.is_cancelled() {
+        if left.map_or(self.pauses_left == 0, |left| left.is_zero()) || context.is_cancelled() {
             return false;
         }
         let pause = left.map_or_else(|| client.lag_pause(self.next), |left| self.next.min(left));
         client.pause_for(context, pause).await;
-        self.count += 1;
+        self.pauses_left = self.pauses_left.saturating_sub(1);
         self.next = (self.next * 2).min(LONGEST);
         true
     }

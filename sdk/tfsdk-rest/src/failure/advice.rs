@@ -8,7 +8,6 @@
 //! A line that allows a guess is safe only for some servers, so its sentence states that condition.
 
 use super::FOR_MAINTAINER;
-use tfsdk_conventions::Safeguard;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// A behaviour of the API that implies a line. It never holds a secret.
@@ -30,6 +29,8 @@ pub(crate) enum Observation {
     /// Holds all responses of the read that mean that the object does not exist.
     ErrorSaysMissing(Vec<Value>),
     EmptyWhenUnlisted(Vec<Value>),
+    /// The same for all requests of the resource, with a status that may also be a refusal.
+    RefusedWhenMissing(Vec<Value>),
     /// The marking property, and its value unless any will do.
     MarkedInList(Place, Option<String>),
     PreconditionRequired,
@@ -42,8 +43,6 @@ pub(crate) enum Observation {
     NeedsBody([&'static str; 2]),
     /// The status attribute and its value.
     Lapsed([String; 2]),
-    /// The provider has stopped where it could have guessed.
-    StoppedBy(Safeguard),
 }
 
 /// What the API does with one attribute.
@@ -71,6 +70,9 @@ pub(crate) enum Trait {
     AssignedId,
     FixedDiscriminator,
     NewId,
+    Respelled,
+    NeverCleared,
+    NeverShown,
 }
 
 /// A pointer into a response, or a header.
@@ -152,6 +154,9 @@ impl Trait {
                 "plans can expect a new ID, although each update then changes or replaces the resources that refer to it",
                 one("volatile", true),
             ),
+            Self::Respelled => ("the API respells the value", one("equal", "similar")),
+            Self::NeverCleared => ("the API cannot clear the value", one("default", "server")),
+            Self::NeverShown => ("responses do not show the value", one("read", "never")),
             Self::AssignedId => (
                 "the API has assigned an ID of its own",
                 one("computed", true),
@@ -212,6 +217,10 @@ impl Observation {
                 "the API returns nothing for an object that its list lacks",
                 entry.set("read", gone(all)),
             ),
+            Self::RefusedWhenMissing(all) => (
+                "the API refuses requests for a missing object",
+                entry.set("gone", Value::List(all.clone())),
+            ),
             Self::MarkedInList(field, value) => {
                 let values = value.as_deref().map(|one| ("values", Value::list([one])));
                 let sign = [("field", field.path.as_str().into())]
@@ -250,10 +259,6 @@ impl Observation {
                     entry.set("soft_delete", Value::object(sign)),
                 )
             }
-            Self::StoppedBy(safeguard) => (
-                "a safeguard has stopped the provider",
-                entry.set("safeguards", one(safeguard.name(), false)),
-            ),
             Self::NeedsBody([step, body]) => (
                 "the API needs another body",
                 entry.set(step, one("body", *body)),

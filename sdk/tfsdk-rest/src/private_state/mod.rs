@@ -33,6 +33,8 @@ pub(crate) struct Record {
     pub findings: Vec<Finding>,
     /// The object was imported, so the state may lack its secrets. Set by the first update; `memory` has it until then.
     pub imported: bool,
+    /// The delete was accepted, but a request after it has failed, so the object stays in the state.
+    pub is_half_deleted: bool,
     /// The create has failed after its run had ended, so plans replace the object.
     pub is_half_made: bool,
     /// The secrets that the object lacked after an earlier write.
@@ -45,6 +47,8 @@ pub(crate) struct Record {
     pub open: Option<Json>,
     /// The outline of the configuration that an update was planned from. Only a plan has it, and no state.
     pub planned: Option<Json>,
+    /// The argument that the state has as null until an update has got through its follow-ups.
+    pub resend: Option<String>,
     /// Set by the import of a singleton: every attribute may be null, and an import must store something.
     pub singleton: bool,
     /// The addresses of the values that a request may have changed, although neither the state nor a read shows that.
@@ -83,10 +87,12 @@ impl Record {
             etag: string("etag"),
             findings: json("findings").map(findings::decode).unwrap_or_default(),
             imported: json("imported").is_some(),
+            is_half_deleted: json("half_deleted").is_some(),
             is_half_made: json("half_made").is_some(),
             memory: Arc::new(json("observed").map(Memory::decode).unwrap_or_default()),
             open: json("open"),
             planned: json("planned"),
+            resend: string("resend"),
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
             unread_since: string("unread_since").and_then(|time| time.parse().ok()),
@@ -105,6 +111,7 @@ impl Record {
         let string = |text: &str| Json::from(text);
         for (key, flag, before) in [
             ("created", self.created, loaded.created),
+            ("half_deleted", self.is_half_deleted, loaded.is_half_deleted),
             ("half_made", self.is_half_made, loaded.is_half_made),
             ("imported", self.imported, loaded.imported),
             ("singleton", self.singleton, loaded.singleton),
@@ -130,6 +137,9 @@ impl Record {
         }
         if self.login != loaded.login {
             set("login", self.login.as_deref().map(string));
+        }
+        if self.resend != loaded.resend {
+            set("resend", self.resend.as_deref().map(string));
         }
         if self.etag != loaded.etag {
             let etag = self.etag.as_deref().map_or(Json::Null, string);
@@ -163,6 +173,10 @@ impl Record {
             let digests = all.map(|(name, digest)| (name.as_str(), string(digest)));
             set("write_only", Some(digests.collect()));
         }
+    }
+
+    pub(crate) fn needs_replacement(&self) -> bool {
+        self.is_half_made || self.is_half_deleted
     }
 
     pub(crate) fn was_imported(&self) -> bool {

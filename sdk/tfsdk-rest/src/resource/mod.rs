@@ -161,7 +161,17 @@ impl RestResource {
     ) -> Exchange<'a> {
         let (attributes, binding) = (self.declaration.attributes, self.declaration.binding);
         let (parameters, values) = (binding.path_parameters, known.values());
-        Exchange::new(client, context, attributes, parameters, &values)
+        let mut exchange = Exchange::new(client, context, attributes, parameters, &values);
+        let operations = [
+            &binding.read,
+            &binding.update,
+            &binding.delete,
+            &binding.create,
+        ];
+        if let Some(addressing) = operations.into_iter().flatten().next() {
+            exchange = exchange.hiding_arguments(addressing, &values);
+        }
+        exchange
             .for_resource(self.declaration, self.private.clone())
             .among_siblings(self.writing().filter(|_| binding.element.is_none()))
             .with_hooks(Owner::Resource(self.declaration), known)

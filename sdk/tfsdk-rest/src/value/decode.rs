@@ -276,7 +276,8 @@ fn found(json: &Json) -> String {
     match json {
         Json::Null => "null".to_owned(),
         Json::Bool(value) => value.to_string(),
-        Json::Number(number) => format!("the number {number}"),
+        Json::Number(number) if number.is_integer() => "an integer".to_owned(),
+        Json::Number(_) => "a number with a fraction".to_owned(),
         Json::String(_) => "a string".to_owned(),
         Json::Array(elements) => format!("an array of length {}", elements.len()),
         Json::Object(_) => "an object".to_owned(),

@@ -26,6 +26,7 @@ impl Resemblance {
         let (sent, stored) = (sent.trim(), stored.trim());
         let is_recased = lowercase_outside_units(sent) == lowercase_outside_units(stored);
         if is_recased && implied::cased_parts(sent) == implied::cased_parts(stored)
+            || sent.split_whitespace().eq(stored.split_whitespace())
             || implied::is_certainly_same(sent, stored)
         {
             Self::Equal

@@ -60,11 +60,11 @@ impl CreationTime {
 
     /// Whether it could be `other`, within `margin`, written in the local time of some zone.
     pub(crate) fn is_local(self, other: SystemTime, margin: Duration) -> bool {
-        const STEP: u64 = 15 * 60;
-        let age = other.duration_since(self.time);
-        let age = age.unwrap_or_default().as_secs();
-        age <= 14 * 3600 + margin.as_secs()
-            && (age % STEP).min(STEP - age % STEP) <= margin.as_secs()
+        // In minutes: whole hours, and the zones between them.
+        let between = [150, 210, 270, 330, 345, 390, 570, 630];
+        let mut offsets = (1..=14).map(|hours| hours * 60).chain(between);
+        let age = other.duration_since(self.time).unwrap_or_default();
+        offsets.any(|minutes| age.abs_diff(Duration::from_secs(minutes * 60)) <= margin)
     }
 
     /// Whether no wrong clock or time zone explains its age.

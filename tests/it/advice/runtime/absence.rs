@@ -125,10 +125,17 @@ async fn empty_when_unlisted_lookalike_is_still_in_the_list() {
 }
 
 #[tokio::test]
-async fn a_denial_of_what_the_list_lacks_keeps_its_warning() {
+async fn a_denial_gets_a_line_only_under_a_condition() {
     let server = missing((403, json!({"message": "forbidden"})));
-    let problem = no_line((&plain(), ""), server, deleted_outside).await;
-    assert!(problem.contains("restore that access"), "{problem}");
+    let problem = cures(
+        (&plain(), ""),
+        server,
+        deleted_outside,
+        "gone: [404, 410, 403]",
+    )
+    .await;
+    assert_no_line(&problem);
+    assert!(problem.contains("stays in the state"), "{problem}");
 }
 
 /// The list keeps a missing widget, with `value` in `mark`.

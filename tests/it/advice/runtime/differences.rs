@@ -1,4 +1,4 @@
-//! Real differences, and those that one write cannot distinguish from them. None gets a line.
+//! Real differences, and those that one write cannot distinguish from them. A line comes only with a condition.
 
 use super::*;
 
@@ -19,7 +19,6 @@ async fn a_value_that_is_stored_as_another_gets_no_line() {
         (text(), json!("http://a/B"), json!("http://a/b")),
         (texts(), json!(["view"]), json!(["view", "admin"])),
         (texts(), json!(["view", "edit"]), json!(["view"])),
-        (texts(), json!(["deny", "allow"]), json!(["allow", "deny"])),
         (labels, json!({"a": "1"}), json!({"a": "1", "admin": "yes"})),
         (
             json!({}),
@@ -47,22 +46,6 @@ async fn a_value_that_is_stored_as_another_gets_no_line() {
             assert!(problem.contains("`it"), "{problem}");
         }
     }
-}
-
-#[tokio::test]
-async fn a_create_only_value_that_every_plan_warns_of_gets_no_line() {
-    let script = async |api: &mut Api| {
-        let [config] = with_it([json!("large")]);
-        api.apply(&config).await;
-        unless_planned(api, &config, Action::NoOp).await
-    };
-    let problem = no_line(
-        (&with("", of_type("string")), ""),
-        storing(json!("small")),
-        script,
-    )
-    .await;
-    assert!(problem.contains("Only a create can set it"), "{problem}");
 }
 
 #[tokio::test]
@@ -118,7 +101,7 @@ async fn a_removed_value_that_stays_gets_no_guessed_default() {
             &with_it([value, Json::Null]),
         )
         .await;
-        assert!(problem.contains("configure the API's value"), "{problem}");
+        assert!(problem.contains("If it is the API's default"), "{problem}");
     }
 }
 
@@ -136,4 +119,20 @@ async fn a_value_that_someone_else_may_have_set_gets_no_line() {
         &[named("a"), named("b")],
     )
     .await;
+}
+
+#[tokio::test]
+async fn a_contradiction_ends_with_the_fact_that_its_error_asks_for() {
+    let document = with("patch", of_type("string"));
+    let main = with_it([json!("main")]);
+    for (stored, line) in [
+        ("refs/heads/main", "equal: similar"),
+        ("hidden", "read: never"),
+    ] {
+        let server = storing(json!(stored));
+        cures_applies((&document, ""), server, &main, line).await;
+    }
+    let server = choosy(|_, value| !value.is_null() && *value != "");
+    let configs = with_it([json!("x"), Json::Null]);
+    cures_applies((&document, ""), server, &configs, "default: server").await;
 }

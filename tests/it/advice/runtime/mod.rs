@@ -101,7 +101,7 @@ async fn cures_applies(
     .await
 }
 
-/// `script` goes wrong, and nothing is said to the maintainer in a line.
+/// `script` goes wrong, and no line is suggested without a condition.
 async fn no_line(
     (document, entry): (&Json, &str),
     server: impl Server,
@@ -118,7 +118,10 @@ async fn no_line(
 #[track_caller]
 fn assert_no_line(problem: &str) {
     let is_message = !problem.is_empty() && !problem.starts_with("the plan is");
-    assert!(is_message && suggested(problem).is_empty(), "{problem:?}");
+    // A line under a condition is a question for the maintainer, and no claim about the server.
+    let is_claim = |line: &&str| !line.starts_with("For the provider's maintainer: if ");
+    let claims = Vec::from_iter(problem.lines().filter(is_claim)).join("\n");
+    assert!(is_message && suggested(&claims).is_empty(), "{problem:?}");
 }
 
 /// [`no_line`] for a sequence of configurations.

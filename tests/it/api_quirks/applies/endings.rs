@@ -180,7 +180,7 @@ async fn a_secret_that_the_update_renews_is_stored() {
 }
 
 #[tokio::test]
-async fn an_ignored_reset_is_reported() {
+async fn an_ignored_reset_fails_the_destroy() {
     let document = document(
         "patch",
         json!({"mode": "string"}),
@@ -198,7 +198,7 @@ async fn an_ignored_reset_is_reported() {
     .await;
     bench.converges(&json!({"name": "a", "mode": "open"})).await;
     assert_has(
-        &bench.destroy().await.unwrap(),
+        &bench.destroy().await.unwrap_err(),
         "still returns the old value of `mode`",
     );
 }

@@ -53,6 +53,5 @@ objects:
     drift: PATCH /indexes/three/settings/typo-tolerance {"disableOnWords":["x"]}
     reset: {/disableOnWords: []}
 not_clean:
-  inferred:
-    index_settings: The server sorts `sortable_attributes`, which the document declares as a list, so the create warns once.
+  inferred: {}
   mapped: {}

@@ -1,11 +1,9 @@
 //! Notices the properties whose name or description suggests a secret. They get a fact, by which `suspicion` hides them.
 
 use super::schema_warnings::Inspected;
-use crate::lexicon::suspicions;
 use crate::lower::field::secrets;
 use crate::model::{Attribute, Fact, Reason};
 use crate::source::Tree;
-use tfsdk_conventions::secret;
 
 /// Returns the fact of a likely secret.
 pub fn notice(inspected: &Inspected) -> Option<Reason> {
@@ -18,10 +16,7 @@ pub fn notice(inspected: &Inspected) -> Option<Reason> {
     {
         return None;
     }
-    let is_mostly_wrong =
-        suspicions::is_doubtful_key(name) && !secret::is_described(name, &schema.description);
-    (!is_mostly_wrong)
-        .then(|| Fact::LikelySecret.because("its name or description suggests a secret"))
+    Some(Fact::LikelySecret.because("its name or description suggests a secret"))
 }
 
 /// A `pass` beside a `fail` is the result of a check, not a password.

@@ -2,9 +2,7 @@
 //! variables, headers and files, keys, and URLs with credentials.
 
 use super::{Place, Suspicion, can_hold_secret};
-use crate::lexicon::suspicions::{
-    CONNECTIONS, CREDENTIALS, OTHER_KEYS, VALUES, is_doubtful_key, names_holder,
-};
+use crate::lexicon::suspicions::{CONNECTIONS, CREDENTIALS, OTHER_KEYS, VALUES, names_holder};
 use crate::lexicon::{first_sentence, has_phrase, last_word, split};
 use crate::model::{Attribute, Kind, Presence};
 use tfsdk_conventions::is_listed;
@@ -40,7 +38,6 @@ pub fn by_place(place: Place<'_>) -> Option<Suspicion> {
         Suspicion::new("it is free-form, and its description mentions secrets")
     } else if last == "key" && is_key(place, &words) {
         Suspicion::new("it is called a key, and does not seem to be an identifier")
-            .mostly_wrong_if(is_doubtful_key(place.name))
     } else if is_listed(last, "dsn uri url") {
         of_url(place, &words)?
     } else {
@@ -101,9 +98,6 @@ fn of_url(place: Place<'_>, words: &[String]) -> Option<Suspicion> {
     if words.len() > 1 || place.is_argument() {
         return None;
     }
-    if place.has_sibling("password") || last_word(place.owner).starts_with("credential") {
-        return Some(suspicion);
-    }
-    let has_parts = place.has_sibling("uri_params url_params");
-    has_parts.then_some(suspicion.mostly_wrong_if(true))
+    let is_of_credential = last_word(place.owner).starts_with("credential");
+    (is_of_credential || place.has_sibling("password uri_params url_params")).then_some(suspicion)
 }

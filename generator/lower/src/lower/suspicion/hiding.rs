@@ -17,6 +17,7 @@ use crate::model::{
     Attribute, AttributeMap, Attributes, DataSource, Fact, Lookup, Provider, Reason, Resource,
     import_names,
 };
+use tfsdk_conventions::fold;
 
 /// The facts of an attribute that identifies an object, its parent or an element of a list.
 const KEYS: [Fact; 6] = [
@@ -216,7 +217,8 @@ impl<'a> Hider<'a> {
         let own = wording::by_wording(place.name, attribute)
             .or_else(|| wording::by_schema(attribute))
             .or_else(|| as_key_material(place));
-        let suspicion = own.or_else(|| by_place(place).filter(|one| !one.is_mostly_wrong))?;
+        let suspicion =
+            own.or_else(|| by_place(place).filter(|_| !self.is_reference(place.name)))?;
         // One question covers all that their place makes suspect below a top-level attribute.
         let is_dismissed = self.dismissed.iter().any(|subject| subject == address)
             || (own.is_none() && self.is_top_dismissed(address));
@@ -228,6 +230,17 @@ impl<'a> Hider<'a> {
             false => {
                 Fact::SuspectedSecret.because(format!("{evidence}; `sensitive: false` shows it"))
             }
+        })
+    }
+
+    /// Whether `name` is that of a type and of a path parameter, as `warehouse_acme_key` is for `/warehouses/{acme_key}`.
+    fn is_reference(&self, name: &str) -> bool {
+        let after_type = |own: &&str| name.strip_prefix(own)?.strip_prefix('_');
+        self.types.iter().filter_map(after_type).any(|key| {
+            let paths = self.context.api.operations.iter();
+            let mut segments = paths.flat_map(|operation| operation.path.split('/'));
+            key.ends_with("_key")
+                && segments.any(|one| one.starts_with('{') && fold(one) == fold(key))
         })
     }
 

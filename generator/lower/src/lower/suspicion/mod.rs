@@ -3,7 +3,7 @@
 //! ```text
 //! pin: string                  hidden by its name
 //! env_vars: [{name, value}]    `value` is hidden by its place
-//! access_key: string           shown: such a suspicion is mostly wrong
+//! access_key: string           hidden, although it may only be an identifier
 //! ```
 //!
 //! | Question | Module |
@@ -45,23 +45,11 @@ pub struct Place<'a> {
 pub struct Suspicion {
     /// A clause, such as "its name is that of key material".
     pub evidence: &'static str,
-    /// Whether official providers mostly show the values with such evidence. It then hides nothing.
-    is_mostly_wrong: bool,
 }
 
 impl Suspicion {
     fn new(evidence: &'static str) -> Self {
-        Self {
-            evidence,
-            is_mostly_wrong: false,
-        }
-    }
-
-    fn mostly_wrong_if(self, is_mostly_wrong: bool) -> Self {
-        Self {
-            is_mostly_wrong,
-            ..self
-        }
+        Self { evidence }
     }
 }
 

@@ -6,7 +6,7 @@
 //! the write did not send the value             Equal if the server accounts for it, and else Different
 //! an earlier write has shown this rewrite      Equal
 //! the response lacks a secret                  Equal, unless earlier responses had it
-//! a list is known to be reordered              Rearranged: one warning
+//! a list is known to be reordered              Rearranged
 //! the server has kept a removed value          that of a *survivor*: Different, unless the server may have set it
 //! none of these                                that of the values, such as Equal for "Tea " and "Tea"
 //! ```

@@ -3,7 +3,6 @@
 //! ```text
 //! sent      stored               new memory
 //! "Tea "    "Tea"                {"sent": "Tea ", "stored": "Tea"}
-//! "main"    "refs/heads/main"    {"sent": "main", "stored": "refs/heads/main", "similar": true}
 //! [443]     [22, 443]            {"sent": [443], "stored": [22, 443], "added": true}
 //! ```
 //!
@@ -30,6 +29,7 @@ impl Comparison<'_> {
         // A repeated rewrite is no more proven than the first, so its marks stay. Only `Added` ends when a write has
         // sent the list: the server has then shown that it insists on the added elements.
         self.keep_if_repeated(node, keys, Fact::Similar);
+        self.keep_if_repeated(node, keys, Fact::Substituted);
         if node.within.omitted {
             self.keep_if_repeated(node, keys, Fact::Added);
         }
@@ -44,13 +44,10 @@ impl Comparison<'_> {
         }
     }
 
-    /// Records that plans must go on showing a similar scalar, or added elements, unless the mapping accepts them.
-    pub(super) fn learn_unproven(&mut self, node: &Node<'_>, resemblance: Resemblance) {
-        match resemblance {
-            _ if node.within.accepts_similar => {}
-            Resemblance::Similar => self.learn(node, Fact::Similar),
-            Resemblance::Extended => self.learn(node, Fact::Added),
-            _ => {}
+    /// Records that the next plan must show added elements, unless the mapping accepts them.
+    pub(super) fn learn_added(&mut self, node: &Node<'_>, resemblance: Resemblance) {
+        if resemblance == Resemblance::Extended && !node.within.accepts_similar {
+            self.learn(node, Fact::Added);
         }
     }
 

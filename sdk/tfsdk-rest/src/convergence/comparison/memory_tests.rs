@@ -126,7 +126,8 @@ proptest! {
         prop_assert_eq!(&written.value, &config);
         // Reads show the elements that the server has added, until a write has tried to remove them.
         let has_additions = attributes.iter().any(|attribute| written.learned.has_additions(attribute));
-        if written.differences.is_empty() && !has_additions {
+        let is_similar = written.similar.iter().any(|one| one.resemblance == crate::value::Resemblance::Similar);
+        if written.differences.is_empty() && !has_additions && !is_similar {
             let read = compare_read(attributes, &written.learned, &config, &stored);
             prop_assert_eq!(&read, &config, "with {:?}", written.learned.encode().map(|json| json.to_string()));
         }

@@ -8,12 +8,12 @@
 //! | --- | --- | --- |
 //! | `Same` | The expected value | |
 //! | `Normalised`: proven equal, or filled in by the server | The sent value | A record in the memory |
-//! | `Similar`: rewritten, perhaps with another meaning | The sent value | A record, and a warning by the grade below |
+//! | `Similar`: rewritten, perhaps with another meaning | The sent value | By the grade below |
 //! | `Chosen`: the plan was unknown | The stored value | |
 //! | `ByParts` | The result of comparing the members or elements | |
 //! | `Subset`: only a part of the stored document counts | The result of comparing that part | |
 //! | `Rekeyed`: a map's keys differ in letter case | The result of comparing under the configured keys | |
-//! | `Drift` | The stored value; after a write, the planned one | One repair, then a warning |
+//! | `Drift` | The stored value; after a write, the planned one | One repair, then an error. `significance` has the exceptions |
 //!
 //! A rewrite has a *grade* (`Resemblance`). From worst to best, so that `min` picks the worse of two:
 //!
@@ -21,8 +21,8 @@
 //! | --- | --- | --- | --- |
 //! | `Different` | `"Tea"` | `"Coffee"` | Drift |
 //! | `Extended` | `[443]` | `[22, 443]` | A warning, and the next plan shows the added element |
-//! | `Similar` | `"main"` | `"refs/heads/main"` | A warning, which every plan repeats for a scalar |
-//! | `Rearranged` | `[b, a]` | `[a, b]` | One warning. Also the grade of other rewrites that need only one |
+//! | `Similar` | `"main"` | `"refs/heads/main"` | An error, unless the mapping has `equal: similar` |
+//! | `Rearranged` | `[b, a]` | `[a, b]` | No warning. Also the grade of the rewrites that get one warning, such as an added key |
 //! | `Equal` | `"Tea "` | `"Tea"` | No warning |
 //!
 //! | Question | Modules |
@@ -31,6 +31,7 @@
 //! | What is the verdict on a pair, and what follows from it? | `verdict`, with the `predicates` on its two values; `walk` |
 //! | Did the write send this value? | `carried` |
 //! | Is a difference after a write acceptable? | `rewrites`, from `grades` by the circumstances, and `tolerance` and `spelling` by the values |
+//! | Does a remaining one contradict the plan? | `significance` |
 //! | Has a removed value stayed, and may it? | `unapplied`, `survivors` |
 //! | What does the memory have? | `recall` |
 //! | What does a write add to it? | `learn` for rewrites, `defaults` for unconfigured arguments, `origins` for values that may be the server's |
@@ -47,6 +48,7 @@ mod origins;
 mod predicates;
 mod recall;
 mod rewrites;
+mod significance;
 mod spelling;
 mod survivors;
 mod tolerance;

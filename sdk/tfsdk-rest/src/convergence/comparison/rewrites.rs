@@ -4,7 +4,7 @@
 //! ```text
 //! configured    stored               grade        verdict
 //! "Tea "        "Tea"                Equal        Normalised: recorded in the memory
-//! "main"        "refs/heads/main"    Similar      Similar: recorded, with a warning in every plan
+//! "main"        "refs/heads/main"    Similar      Similar: an error, unless the mapping accepts it
 //! [443]         [22, 443]            Extended     Similar: a warning, and the next plan shows the added element
 //! "Tea"         "Coffee"             Different    none
 //! ```
@@ -37,6 +37,10 @@ impl Comparison<'_> {
             Resemblance::Equal => return Some(Verdict::Normalised(node.config.clone())),
             // Only a replacement could remove the elements, and it would end the same way.
             Resemblance::Extended if node.within.create_only => Resemblance::Rearranged,
+            // An update cannot have changed it, so this is the spelling that an import has read.
+            Resemblance::Similar if node.within.create_only && !node.prior.is_null() => {
+                Resemblance::Rearranged
+            }
             grade => grade,
         };
         Some(Verdict::Similar(node.config.clone(), grade))

@@ -25,7 +25,7 @@ pub(super) enum Verdict {
     Same,
     /// The stored value is the server's spelling of this sent value.
     Normalised(Value),
-    /// Like `Normalised`, but nothing proves that both mean the same, so the write warns.
+    /// Like `Normalised`, but nothing proves that both mean the same, so the write reports it by its grade.
     Similar(Value, Resemblance),
     /// The stored map, with its keys in the letter case of the configuration.
     Rekeyed(Value),
@@ -94,9 +94,8 @@ impl Comparison<'_> {
         if !self.is_learning() {
             return self.recorded_rewrite(node, keys).map(Verdict::Normalised);
         }
-        // After a write, `substitutes::record` checks whether the substitute is still the same.
-        if is_substituted {
-            return None;
+        if is_substituted && self.is_known_rewrite(node, keys) {
+            return Some(Verdict::Normalised(node.config.clone()));
         }
         self.classify_written(node, keys)
     }

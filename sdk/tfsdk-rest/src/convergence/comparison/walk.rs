@@ -9,6 +9,7 @@
 //! ```
 
 use super::node::Node;
+use super::significance::of_rewrite;
 use super::verdict::Verdict;
 use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
@@ -37,9 +38,13 @@ impl Comparison<'_> {
                 // Go on as if the server had returned the sent value, which the state then gets.
                 self.value(&node.with_stored(&sent))
             }
+            // `deploy-admin` for `deploy` is not recorded, so a refresh shows it.
+            Verdict::Similar(_, Resemblance::Similar) if !node.within.accepts_similar => {
+                self.report_similar(node, Resemblance::Similar);
+                resolve_unknowns(node.kind, node.expected, &Value::Null)
+            }
             Verdict::Similar(sent, resemblance) => {
-                // Later plans must still show a scalar that is only similar, or elements that the server has added.
-                self.learn_unproven(node, resemblance);
+                self.learn_added(node, resemblance);
                 self.report_similar(node, resemblance);
                 self.resolve(Verdict::Normalised(sent), node)
             }
@@ -108,12 +113,13 @@ impl Comparison<'_> {
                 _ => Mismatch::Changed,
             },
             resemblance: Resemblance::Different,
+            significance: self.significance_of_drift(node, &found),
             values: may_show_values.then(|| (node.expected.clone(), found)),
         };
         self.result.differences.insert(position, difference);
     }
 
-    /// Notes that the stored value is accepted without proof, unless the mapping accepts that.
+    /// Notes that nothing proves the stored value to be the sent one, unless the mapping accepts that.
     pub(super) fn report_similar(&mut self, node: &Node<'_>, resemblance: Resemblance) {
         if node.within.accepts_similar {
             return;
@@ -123,6 +129,7 @@ impl Comparison<'_> {
             path: node.path(),
             mismatch: Mismatch::Similar,
             resemblance,
+            significance: of_rewrite(node, resemblance),
             values: may_show_values.then(|| (node.config.clone(), node.stored.clone())),
         });
     }

@@ -28,9 +28,9 @@ pub(in crate::convergence) enum Fact {
     Unordered,
     /// The server changes the letter case of the keys of this map.
     FoldsKeys,
-    /// The server replaced this create-only value with a different one, and no update can change that.
+    /// The server replaced this create-only value with a different one. Only stored data has this; see `substitutes`.
     Substituted,
-    /// [`Fact::Stored`] has a scalar that only resembles the sent one, so every plan warns.
+    /// [`Fact::Stored`] has a scalar that only resembles the sent one. Only stored data has this too.
     Similar,
     /// [`Fact::Stored`] has elements that the server added. Reads show them until a write has tried to remove them.
     Added,

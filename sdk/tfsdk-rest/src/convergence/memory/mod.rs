@@ -128,7 +128,7 @@ impl Memory {
         prefixes.skip(1).chain([key]).any(|key| self.has(key, fact))
     }
 
-    fn has_below(&self, key: &str, fact: Fact) -> bool {
+    pub(super) fn has_below(&self, key: &str, fact: Fact) -> bool {
         let prefix = format!("{key}/");
         let mut below = (self.0.range(prefix.clone()..))
             .take_while(|(stored_key, _)| stored_key.starts_with(&prefix));

@@ -66,13 +66,6 @@ impl<'a> Case<'a> {
         Some(self.observed(observed?))
     }
 
-    /// Explains a create-only value for which the API has `stored` instead. The case has no plan, so the configured
-    /// value is taken from the prior state.
-    pub(crate) fn of_substitute(&self, stored: &Value) -> Option<Observation> {
-        let prior = self.value_in(self.prior)?;
-        Some(self.observed(self.respelled(prior, stored)?))
-    }
-
     /// Explains a *misfit*: a value of another type than the schema's. `found` is that value, if it is a scalar.
     pub(crate) fn of_misfit(&self, found: Option<&Json>) -> Option<Observation> {
         let chain = self.chain();

@@ -26,15 +26,12 @@ pub(crate) use search::find;
 
 use super::versions::is_version;
 use crate::declaration::Attribute;
-use crate::value::secrets::may_be_secret;
-use crate::value::{elements, member};
-use crate::wire::request::address;
-use std::collections::BTreeMap;
+use crate::value::member;
+use std::collections::BTreeSet;
 use tfsdk::Value;
-use tfsdk_conventions::secret;
 
-/// For the address of each changed argument, its values before and after the write; `None` if they may be secret.
-pub(crate) type Unplanned = BTreeMap<String, Option<[Value; 2]>>;
+/// The addresses of the changed arguments.
+pub(crate) type Unplanned = BTreeSet<String>;
 
 /// One value in Terraform and on the server.
 #[derive(Clone, Copy)]
@@ -65,18 +62,6 @@ impl Sides<'_> {
     }
 }
 
-/// Records the first change at the address of `chain`, the attributes that lead to the value.
-pub(super) fn record(
-    found: &mut Unplanned,
-    chain: &[&'static Attribute],
-    before: &Value,
-    after: &Value,
-) {
-    let is_secret = holds_secret(chain) || names_credential(before) || names_credential(after);
-    let values = || (!is_secret).then(|| [before.clone(), after.clone()]);
-    found.entry(address(chain)).or_insert_with(values);
-}
-
 /// Whether reads show the argument, and a change of it is not part of every write.
 pub(super) fn is_compared(attribute: &Attribute) -> bool {
     attribute.is_argument() && attribute.returned && !attribute.write_only && !is_version(attribute)
@@ -93,22 +78,4 @@ pub(super) fn has_alternative(
         |other: &Attribute| !matches!(member(object, other.name), Value::Null | Value::Unknown(_));
     let mut conflicting = siblings.iter().filter(|other| other.excludes(attribute));
     attribute.is_form() || conflicting.any(is_set)
-}
-
-fn holds_secret(chain: &[&Attribute]) -> bool {
-    let has_secret_member = |last: &&Attribute| last.kind.has(may_be_secret);
-    chain.iter().any(|attribute| may_be_secret(attribute))
-        || chain.last().is_some_and(has_secret_member)
-}
-
-/// Whether a key or a string in `value` mentions a credential. Someone else may have put a secret into a map or a
-/// document that is not marked as sensitive.
-fn names_credential(value: &Value) -> bool {
-    match value.undynamic() {
-        Value::Map(entries) | Value::Object(entries) => entries
-            .iter()
-            .any(|(key, entry)| secret::mentions_credential(key) || names_credential(entry)),
-        Value::String(text) => secret::mentions_credential(text),
-        other => elements(other).iter().any(names_credential),
-    }
 }

@@ -7,7 +7,7 @@
 //! read after    {"timeout": 60}   {"timeout": 1}    the write has changed 90 seconds to 60
 //! ```
 
-use super::{Unplanned, is_compared, names_credential};
+use super::{Unplanned, is_compared};
 use crate::declaration::{Attribute, Kind};
 use crate::value::secrets::may_be_secret;
 use crate::value::{decode_quietly, places};
@@ -37,27 +37,28 @@ pub(crate) fn find_raw(
         let address = address(&chain);
         let [before, after] =
             [read_before, read_after].map(|read| raw_by_converted(attributes, &address, read));
-        let change =
-            (before.iter()).find_map(|(converted, old)| replaced_value(old, after.get(converted)?));
-        if let Some(values) = change {
-            let is_secret = values.iter().any(names_credential);
-            changes.insert(address, (!is_secret).then_some(values));
+        let has_changed = before.iter().any(|(converted, old)| {
+            (after.get(converted)).is_some_and(|new| has_replaced_value(old, new))
+        });
+        if has_changed {
+            changes.insert(address);
         }
     }
     changes
 }
 
-/// A value of `old` that `new` lacks, and the one in its place. Both have the raw values behind one converted value; there
+/// Whether `new` has another value in place of one of `old`. Both have the raw values behind one converted value; there
 /// are several if the attribute is in a list.
-fn replaced_value(old: &[Value], new: &[Value]) -> Option<[Value; 2]> {
-    let lost = old.iter().find(|raw| !new.contains(raw))?;
-    if let Some(gained) = new.iter().find(|raw| !old.contains(raw)) {
-        return Some([lost.clone(), gained.clone()]);
+fn has_replaced_value(old: &[Value], new: &[Value]) -> bool {
+    if old.iter().all(|raw| new.contains(raw)) {
+        return false;
+    }
+    if new.iter().any(|raw| !old.contains(raw)) {
+        return true;
     }
     // No value is new, as in `[90, 60]` to `[60, 60]`. If fewer elements have the converted value than before, the plan
     // may have changed or removed the missing one, so that is not reported.
-    let duplicate = new.get(old.len() - 1)?;
-    Some([lost.clone(), duplicate.clone()])
+    new.len() >= old.len()
 }
 
 /// The chains of attributes that lead to the arguments without members. Secrets are left out, since their stored form

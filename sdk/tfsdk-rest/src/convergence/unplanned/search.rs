@@ -13,7 +13,7 @@
 //! to a value. A create has a `before` if, for example, it writes a singleton that always exists.
 
 use super::overwritten::{loses_their_element, loses_their_part};
-use super::{Sides, Unplanned, counterparts, has_alternative, is_compared, record};
+use super::{Sides, Unplanned, counterparts, has_alternative, is_compared};
 use crate::convergence::stale::stale_members;
 use crate::declaration::{Attribute, Equality, Kind};
 use crate::value::changes::value_changed;
@@ -99,7 +99,7 @@ impl Search {
                 }
             }
             // Even a planned change of a document may drop a member that someone else has added.
-            _ if loses_their_part(kind, sides) => self.record(chain, sides),
+            _ if loses_their_part(kind, sides) => self.record(chain),
             _ => self.record_if_unplanned(chain, kind, sides),
         }
     }
@@ -126,30 +126,23 @@ impl Search {
         for key in BTreeSet::from_iter(reads.flat_map(BTreeMap::keys)) {
             // A key such as `updated_at` changes with every write.
             if !stamp::is_of_server(key) {
-                self.entry(chain, kind, key, entry_in_any_case(map, key));
+                self.entry(chain, kind, entry_in_any_case(map, key));
             }
         }
     }
 
     /// Compares one entry of a map.
-    fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, key: &str, entry: Sides<'_>) {
+    fn entry(&mut self, chain: &[&'static Attribute], kind: &Kind, entry: Sides<'_>) {
         // The plan showed the key as new, but someone else has added it since, and the write has replaced their value.
         let is_added_by_both =
             entry.prior.is_null() && !entry.plan.is_null() && !entry.refreshed.is_null();
         if is_added_by_both && value_changed(kind, Equality::Exact, entry.before, entry.after) {
-            self.record_entry(chain, key, entry);
+            self.record(chain);
         } else if has_attributes(kind) {
             self.value(chain, kind, entry);
         } else if self.is_unplanned(last(chain), kind, entry) {
-            self.record_entry(chain, key, entry);
+            self.record(chain);
         }
-    }
-
-    /// An entry has the address of its map, so its change is shown with its key.
-    fn record_entry(&mut self, chain: &[&'static Attribute], key: &str, entry: Sides<'_>) {
-        let [before, after] =
-            [entry.before, entry.after].map(|value| Value::map([(key, value.clone())]));
-        record(&mut self.found, chain, &before, &after);
     }
 
     /// Compares the objects that the plan keeps in a list, and looks for elements that only the write has removed or added.
@@ -169,7 +162,7 @@ impl Search {
             };
             match (prior_to_refreshed[in_prior], prior_to_before[in_prior]) {
                 // Someone else had removed it, and the write has put it back.
-                (None, None) => self.record(chain, list),
+                (None, None) => self.record(chain),
                 (Some(in_refreshed), Some(in_before)) if has_attributes(kind) => {
                     let element = Sides {
                         plan: planned,
@@ -185,13 +178,13 @@ impl Search {
             }
         }
         if loses_their_element(kind, list) {
-            self.record(chain, list);
+            self.record(chain);
         }
     }
 
     fn record_if_unplanned(&mut self, chain: &[&'static Attribute], kind: &Kind, sides: Sides<'_>) {
         if self.is_unplanned(last(chain), kind, sides) {
-            self.record(chain, sides);
+            self.record(chain);
         }
     }
 
@@ -236,11 +229,11 @@ impl Search {
 
     fn has_found_inside(&self, chain: &[&'static Attribute]) -> bool {
         let prefix = format!("{}.", address(chain));
-        self.found.keys().any(|found| found.starts_with(&prefix))
+        self.found.iter().any(|found| found.starts_with(&prefix))
     }
 
-    fn record(&mut self, chain: &[&'static Attribute], sides: Sides<'_>) {
-        record(&mut self.found, chain, sides.before, sides.after);
+    fn record(&mut self, chain: &[&'static Attribute]) {
+        self.found.insert(address(chain));
     }
 }
 

@@ -7,12 +7,10 @@ use super::elements::{Elements, Found};
 use super::{Exchange, check_types};
 use crate::declaration::{Argument, Attribute, Equality, Kind, Operation, SoftDelete};
 use crate::failure::Failure;
-use crate::value::secrets::may_be_secret;
 use crate::value::{View, at, declared, equal, member, put};
 use crate::wire::request::argument;
 use crate::wire::response::{Decoded, decode, is_excluded};
 use tfsdk::Value;
-use tfsdk_conventions::fold;
 
 /// The most objects that an error names.
 const MAX_NAMED: usize = 5;
@@ -43,8 +41,6 @@ pub(crate) enum Asker<'a> {
 struct Seen {
     count: usize,
     matches: Vec<Value>,
-    /// Some objects that do not match, those with a similar value first.
-    others: Vec<Value>,
 }
 
 impl Query<'_> {
@@ -76,15 +72,14 @@ impl Query<'_> {
         elements: &Elements<'_>,
         mut seen: Seen,
     ) -> Result<Value, Failure> {
-        let (call, conditions) = (elements.call(), self.conditions(exchange));
+        let (call, conditions) = (elements.call(), self.conditions());
         let unread = elements
             .unread()
             .map_or_else(String::new, |why| format!(" {why}"));
         let (asker, input) = self.asker.words();
         match seen.count {
             0 => Err(Failure::new(format!(
-                "{call} lists no object whose {conditions}.{unread} Check {input}.{}",
-                self.describe_others(exchange, &seen.others)
+                "{call} lists no object whose {conditions}.{unread} Check {input}."
             ))
             .missing(unread.is_empty())),
             1 if unread.is_empty() => Ok(seen.matches.remove(0)),
@@ -148,14 +143,6 @@ impl Query<'_> {
                 check_types(exchange, &element)?;
                 seen.matches.push(element.value);
             }
-        } else if seen.count == 0 {
-            let place = if self.resembles(&element.value) {
-                0
-            } else {
-                seen.others.len()
-            };
-            seen.others.insert(place, element.value);
-            seen.others.truncate(MAX_NAMED);
         }
         Ok(is_match)
     }
@@ -210,15 +197,6 @@ impl Query<'_> {
         })
     }
 
-    fn resembles(&self, object: &Value) -> bool {
-        self.sought.iter().any(|name| {
-            let texts = at(object, name)
-                .as_str()
-                .zip(at(self.arguments, name).as_str());
-            texts.is_some_and(|(found, wanted)| fold(found).contains(&fold(wanted)))
-        })
-    }
-
     fn compared(&self) -> impl Iterator<Item = &str> {
         let scope = self
             .scope
@@ -227,37 +205,10 @@ impl Query<'_> {
         self.sought.iter().chain(scope).copied()
     }
 
-    fn conditions(&self, exchange: &Exchange<'_>) -> String {
-        let condition = |name| match at(self.arguments, name) {
-            entries @ Value::Map(_) => format!("`{name}` has {}", exchange.shown(entries)),
-            value => format!("`{name}` is {}", exchange.shown(value)),
-        };
-        Vec::from_iter(self.compared().map(condition)).join(" and ")
-    }
-
-    /// Shows only the sought entries of a map, and no secret: these objects belong to others.
-    fn describe_others(&self, exchange: &Exchange<'_>, others: &[Value]) -> String {
-        let is_open =
-            |name: &&str| declared(self.attributes, name).is_some_and(|one| !may_be_secret(one));
-        let describe = |object| {
-            let values = self.compared().filter(is_open).map(|name| {
-                let found = at(object, name);
-                let entries = at(self.arguments, name)
-                    .as_map()
-                    .map(|all| Value::map(all.keys().map(|key| (key, member(found, key).clone()))));
-                format!(
-                    "`{name}` = {}",
-                    exchange.shown(entries.as_ref().unwrap_or(found))
-                )
-            });
-            values.reduce(|all, one| format!("{all} and {one}"))
-        };
-        let mut all = Vec::from_iter(others.iter().filter_map(describe));
-        all.dedup();
-        match all.is_empty() {
-            true => String::new(),
-            false => format!(" Some listed objects have {}.", all.join("; ")),
-        }
+    fn conditions(&self) -> String {
+        let names = Vec::from_iter(self.compared());
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        format!("`{}` {verb} as given", names.join("` and `"))
     }
 
     fn describe_matches(&self, exchange: &Exchange<'_>, seen: &Seen) -> String {

@@ -5,17 +5,18 @@
 //! | The resource's list | The mapping lists 403 under `gone` | It does not |
 //! | --- | --- | --- |
 //! | Has the object | Error | Error |
-//! | Lacks it | Gone | Gone |
+//! | Lacks it | Gone | Error, unless the parent is gone. A list shows only what the credentials may see |
 //! | Cannot be read, or there is none | Gone, unless all related requests are denied | Error, unless the parent is gone |
 //!
-//! `check_mapped_403` implements the middle column, and `sign_of_absence` the right one.
+//! `check_mapped_403` implements the middle column, and `check_403` the right one.
 
 use super::{endpoint, parent, proxy};
-use crate::exchange::Exchange;
-use crate::failure::Failure;
-use crate::resource::RestResource;
+use crate::declaration::Resource;
+use crate::exchange::{Exchange, gone_with_status};
+use crate::failure::{Failure, Observation};
 use crate::resource::lookup::in_list::{self, Listed};
-use tfsdk::Value;
+use crate::resource::{RestResource, identity};
+use tfsdk::{Diagnostics, Value};
 
 /// For a 403 that the mapping lists under `gone`. Fails with `denial` if the object may still exist.
 pub(super) async fn check_mapped_403(
@@ -35,7 +36,57 @@ pub(super) async fn check_mapped_403(
     Err(denial.and(&format!("{reason}, so it does not count as deleted.")))
 }
 
-/// Whether `failure` is a 403 that the mapping does not list, but that the API returns in place of a 404.
+/// For a 403 to a refresh that the mapping does not list. Fails with `denial` if the object may still exist.
+pub(super) async fn check_403(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    denial: Failure,
+    (known, listed): (&Value, Listed),
+    diagnostics: &mut Diagnostics,
+) -> Result<(), Failure> {
+    let declaration = resource.declaration;
+    let sign = match listed {
+        Listed::Yes => return Err(denial),
+        // The live test has deleted the object itself, and proposes the line.
+        Listed::No if exchange.client.is_inspected() => {
+            "The API's list lacks the object".to_owned()
+        }
+        Listed::No | Listed::Unknown => {
+            match parent::gone_parent(resource, exchange, known).await {
+                Some(read) => format!("{read} does not find the parent of the object"),
+                None => {
+                    let denial = denial.and(
+                    "The object stays in the state, because the credentials may only have lost access to it. If it \
+                     was deleted, remove it with `terraform state rm`.",
+                );
+                    return Err(suggest_gone(declaration, denial));
+                }
+            }
+        }
+    };
+    diagnostics.warning(
+        format!("{} counts as deleted", declaration.type_name),
+        format!(
+            "{} {sign}{}, so it was removed from the state. If the credentials have only lost access to it, restore \
+             that access before you apply.",
+            denial.cause(),
+            identity::shown_ids(declaration, exchange, known)
+        ),
+    );
+    Ok(())
+}
+
+/// Adds the line by which the status of `refusal` means a missing object.
+pub(crate) fn suggest_gone(declaration: &'static Resource, refusal: Failure) -> Failure {
+    let Some((read, status)) = declaration.binding.read.as_ref().zip(refusal.status()) else {
+        return refusal;
+    };
+    let condition = format!("the API returns {status} for an object that does not exist");
+    let line = Observation::RefusedWhenMissing(gone_with_status(read, status));
+    refusal.suggest_if(&condition, declaration.type_name, &line)
+}
+
+/// Whether `failure`, from a read after an accepted delete, is a 403 that stands for a 404.
 pub(crate) async fn means_gone(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -45,33 +96,29 @@ pub(crate) async fn means_gone(
     if !may_hide_absence(resource, failure) {
         return false;
     }
-    let listed = in_list::listed(resource.declaration, exchange, known).await;
-    sign_of_absence(resource, exchange, known, listed)
-        .await
-        .is_some()
+    match in_list::listed(resource.declaration, exchange, known).await {
+        Listed::Yes => false,
+        Listed::No => true,
+        Listed::Unknown => (parent::gone_parent(resource, exchange, known).await).is_some(),
+    }
+}
+
+/// Whether `failure` is a 403 for an object that has gone with its parent.
+pub(crate) async fn has_gone_parent(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    failure: &Failure,
+    known: &Value,
+) -> bool {
+    may_hide_absence(resource, failure)
+        && in_list::listed(resource.declaration, exchange, known).await != Listed::Yes
+        && (parent::gone_parent(resource, exchange, known).await).is_some()
 }
 
 /// Whether `failure` is a 403 that could stand for a 404. If the provider's endpoint has changed, the credentials may
 /// just be invalid there, so the 403 says nothing about the object.
 pub(super) fn may_hide_absence(resource: &RestResource, failure: &Failure) -> bool {
     failure.is_forbidden() && !endpoint::has_changed(resource)
-}
-
-/// The evidence that an object whose read returned 403 does not exist, as the start of a message.
-pub(super) async fn sign_of_absence(
-    resource: &RestResource,
-    exchange: &Exchange<'_>,
-    known: &Value,
-    listed: Listed,
-) -> Option<String> {
-    match listed {
-        Listed::Yes => None,
-        Listed::No => Some("The API's list lacks the object".to_owned()),
-        Listed::Unknown => {
-            let read = parent::gone_parent(resource, exchange, known).await?;
-            Some(format!("{read} does not find the parent of the object"))
-        }
-    }
 }
 
 /// Whether the credentials have lost all access: the list and all paths above the object fail, at least one with 401 or

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | 404 | The 404 may come from a proxy, or the read or the list still has the object |
 //! | 403, which the mapping lists under `gone` | The list still has the object, or all related requests are denied |
-//! | `200 {"error": "in use"}` | The read still has the object |
+//! | `200 {"error": "in use"}` | No read shows that the object is gone |
 
 use super::{denial, proxy};
 use crate::declaration::Resource;
@@ -13,7 +13,7 @@ use crate::failure::Failure;
 use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::lookup::occupant;
 use crate::resource::write::Write;
-use crate::wire::response::{parse_quietly, reports_error};
+use crate::wire::response::{decode, is_error_body, parse_quietly, reports_error};
 use tfsdk::{Diagnostics, Value};
 
 /// Checks that the object is gone after `write`, a delete or a reset, got a response that means "not found".
@@ -71,7 +71,7 @@ pub(crate) async fn confirm_deleted(
     }
 }
 
-/// Fails if a delete reports an error in a successful response, and the object is still there.
+/// Fails if a delete reports an error in a successful response, and no read shows that the object is gone.
 pub(crate) async fn check_reported_error(
     declaration: &'static Resource,
     exchange: &Exchange<'_>,
@@ -80,22 +80,43 @@ pub(crate) async fn check_reported_error(
 ) -> Result<(), Failure> {
     let response = &accepted.response;
     let has_error = parse_quietly(response.report()).is_some_and(|body| reports_error(&body));
-    // After a 202, and for a singleton, a read finds the object in any case.
-    let can_check = response.status != 202 && occupant::is_keyed(declaration);
-    if !has_error || !can_check {
+    // After a 202, a read finds the object in any case.
+    if !has_error || response.status == 202 {
         return Ok(());
     }
-    let Ok(Some(_)) = occupant::occupant(declaration, exchange, known).await else {
+    let what = if occupant::is_keyed(declaration) {
+        match occupant::occupant(declaration, exchange, known).await {
+            Ok(None) => return Ok(()),
+            Ok(Some(_)) => "still exists",
+            Err(_) => "could not be read afterwards",
+        }
+    } else if is_refusal(declaration, exchange, accepted) {
+        "may not have been deleted"
+    } else {
         return Ok(());
     };
     let message = exchange
         .explanation(response)
         .map_or_else(String::new, |message| format!(": {message}"));
     Err(Failure::new(format!(
-        "{} returned {} with an error{message}. The object still exists, so it stays in the \
+        "{} returned {} with an error{message}. The object {what}, so it stays in the \
          state. Resolve the cause that the API reports, then apply again.",
         accepted.call,
         response.status_text()
     ))
     .in_use(exchange.says_in_use(response)))
+}
+
+/// Decides by the response alone, for a singleton or a resource without a read. Its error may be a property of the
+/// deleted object, or say that nothing was left to delete.
+fn is_refusal(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    accepted: &Accepted,
+) -> bool {
+    let (attributes, response) = (declaration.attributes, &accepted.response);
+    let json = parse_quietly(response.report()).unwrap_or_default();
+    let failure = exchange.refusal_in_success(accepted);
+    is_error_body(attributes, &decode(attributes, &json, ""), response)
+        && !failure.rejection().reports_absence()
 }

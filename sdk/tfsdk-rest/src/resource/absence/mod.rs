@@ -17,6 +17,7 @@
 //! | Does a refresh find the object? | `refresh` |
 //! | Is an object gone that its read does not find? | `not_found` |
 //! | Is it gone after a delete that returned 404, or an error in a 200? | `destroy` |
+//! | Is the id of a new object really free? | `vacancy` |
 //! | Does a 403 mean a deleted object, or a loss of access? | `denial` |
 //! | Is the object's parent gone? | `parent` |
 //! | Did the 404 come from the API, or from a proxy? | `proxy` |
@@ -33,9 +34,11 @@ mod parent;
 mod proxy;
 mod refresh;
 mod shared_walk;
+mod vacancy;
 
-pub(super) use denial::means_gone;
+pub(super) use denial::{has_gone_parent, means_gone, suggest_gone};
 pub(super) use refresh::fetch_unless_gone;
+pub(super) use vacancy::fetch_before_create;
 
 use crate::wire::response::Decoded;
 

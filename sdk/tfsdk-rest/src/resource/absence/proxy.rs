@@ -14,7 +14,7 @@ use super::endpoint;
 use crate::declaration::{Method, Operation, Resource, Safeguard};
 use crate::exchange::Exchange;
 use crate::exchange::origin::{Wording, ancestors};
-use crate::failure::{Failure, NotFound, Observation};
+use crate::failure::{Failure, NotFound};
 use crate::resource::lookup::in_list;
 use crate::resource::plan::provider_defaults;
 use crate::resource::{RestResource, import};
@@ -38,14 +38,21 @@ pub(super) fn is_suspect(resource: &RestResource, missing: &NotFound) -> bool {
     is_cheap_to_check || endpoint::has_changed(resource) || !Wording::of(missing).is_like_an_api()
 }
 
-/// Fails unless the API itself responds near the path that returned 404.
-pub(super) async fn reach_api(
+/// The line by which the mapping states that a 404 is the API's own.
+pub(super) const OWN_404_ADVICE: &str = "if the API itself returns this for a missing object, add it to the \
+    resource's `gone` with a phrase of its body, as in `gone: [{status: 404, body: No such site}]`.";
+
+/// Checks that the API itself responds near the path that returned 404.
+///
+/// # Errors
+/// What the probes returned, each after a comma.
+pub(super) async fn probe(
     resource: &RestResource,
     exchange: &Exchange<'_>,
     operation: &Operation,
     missing: &NotFound,
     known: &Value,
-) -> Result<(), Failure> {
+) -> Result<(), String> {
     let item = Request {
         method: if missing.method == http::Method::GET {
             Method::Get
@@ -58,7 +65,18 @@ pub(super) async fn reach_api(
     };
     let is_new_endpoint = endpoint::has_changed(resource);
     let probes = probes(resource, exchange, operation, &item, known);
-    let Err(tried) = exchange.reach_api(probes, missing, is_new_endpoint).await else {
+    exchange.reach_api(probes, missing, is_new_endpoint).await
+}
+
+/// Fails unless the API itself responds near the path that returned 404.
+pub(super) async fn reach_api(
+    resource: &RestResource,
+    exchange: &Exchange<'_>,
+    operation: &Operation,
+    missing: &NotFound,
+    known: &Value,
+) -> Result<(), Failure> {
+    let Err(tried) = probe(resource, exchange, operation, missing, known).await else {
         return Ok(());
     };
     let (call, returned) = (&missing.call, missing.returned());
@@ -69,7 +87,7 @@ pub(super) async fn reach_api(
             missing.endpoint
         )));
     }
-    let change = if is_new_endpoint {
+    let change = if endpoint::has_changed(resource) {
         ", which has changed since the object was last read,"
     } else {
         ""
@@ -107,8 +125,7 @@ pub(super) fn check_web_page(
         let failure = Failure::new(doubt).and(
             "The object stays in the state. If it is really gone, remove it with `terraform state rm`.",
         );
-        let line = Observation::StoppedBy(Safeguard::Absence);
-        return Err(failure.suggest_if("the API itself returns this page", type_name, &line));
+        return Err(failure.for_maintainer(OWN_404_ADVICE));
     }
     diagnostics.warning(
         format!("{type_name} counts as deleted"),

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | 404, or a list without the object | `not_found` |
 //! | 403, which the mapping lists under `gone` | Gone, unless there is evidence against it |
-//! | Any other 403 | An error, unless there is evidence that the object is gone |
+//! | Any other 403 | An error, unless the object's parent is gone |
 //! | An empty body | An error, with a suggestion for the mapping if the list lacks the object |
 
 use super::shared_walk::SharedWalk;
@@ -14,7 +14,7 @@ use crate::exchange::{Exchange, gone_with};
 use crate::failure::{Failure, Observation};
 use crate::resource::lookup::in_list::Listed;
 use crate::resource::read::{self, Lookup};
-use crate::resource::{RestResource, identity, import};
+use crate::resource::{RestResource, import};
 use tfsdk::{Diagnostics, Value};
 use tfsdk_conventions::suggestion;
 
@@ -52,20 +52,15 @@ pub(crate) async fn fetch_unless_gone(
             if !import::is_first_read(resource) && denial::may_hide_absence(resource, &failure) =>
         {
             let listed = Box::pin(listed(declaration, exchange, known)).await;
-            let Some(sign) =
-                Box::pin(denial::sign_of_absence(resource, exchange, known, listed)).await
-            else {
-                return Err(failure);
-            };
-            diagnostics.warning(
-                format!("{} counts as deleted", declaration.type_name),
-                format!(
-                    "{} {sign}{}, so it was removed from the state. If the credentials have \
-                     only lost access to it, restore that access before you apply.",
-                    failure.cause(),
-                    identity::shown_ids(declaration, exchange, known)
-                ),
-            );
+            let object = (known, listed);
+            Box::pin(denial::check_403(
+                resource,
+                exchange,
+                failure,
+                object,
+                diagnostics,
+            ))
+            .await?;
             Ok(Existence::Gone)
         }
         Err(failure) => {

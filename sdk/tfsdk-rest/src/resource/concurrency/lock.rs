@@ -62,7 +62,7 @@ pub(super) fn try_acquire(name: &str) -> Option<Lock> {
 ///
 /// # Errors
 /// The RPC is cancelled or times out first.
-pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
+pub(crate) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
     let mutex = mutex(name);
     tokio::select! {
         biased;

@@ -15,7 +15,7 @@ use crate::failure::Failure;
 use crate::resource::members::adoption;
 use crate::resource::ownership::shared_collections;
 use crate::resource::update::{self, Occasion};
-use crate::resource::{RestResource, delete, identity, lookup, read};
+use crate::resource::{RestResource, absence, delete, identity, lookup};
 use crate::schema::replacement::may_be_change;
 use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
 use crate::wire;
@@ -39,7 +39,7 @@ pub(super) async fn adopt_existing(
     response: &mut CreateResponse,
 ) -> Result<Adoption, Failure> {
     let declaration = resource.declaration;
-    let Some(mut found) = existing(declaration, exchange, request.plan).await? else {
+    let Some(mut found) = existing(resource, exchange, request.plan).await? else {
         return Ok(Adoption::NotFound);
     };
     check_types(exchange, &found)?;
@@ -75,6 +75,11 @@ pub(super) async fn adopt_existing(
         ..UpdateResponse::default()
     };
     let outcome = update::update_locked(resource, update, Occasion::Adoption, &mut updated).await;
+    // With an error, a saved object would be tainted, and the next apply would delete it.
+    let outcome = outcome.and(match updated.diagnostics.has_errors() {
+        true => Err(Failure::new("The update did not have the planned result.")),
+        false => Ok(()),
+    });
     response.diagnostics.extend(updated.diagnostics);
     outcome.map_err(|failure| {
         failure.and(&format!(
@@ -109,13 +114,13 @@ fn with_ids_of(declaration: &'static Resource, plan: &Value, existing: &Value) -
 
 /// Reads the object with the planned id, or else searches for it with `find`.
 pub(super) async fn existing(
-    declaration: &'static Resource,
+    resource: &RestResource,
     exchange: &Exchange<'_>,
     plan: &Value,
 ) -> Result<Option<Decoded>, Failure> {
-    let binding = declaration.binding;
+    let (declaration, binding) = (resource.declaration, resource.declaration.binding);
     if identity::is_complete(declaration, plan) && binding.read.is_some() {
-        return read::fetch(declaration, exchange, plan).await;
+        return absence::fetch_before_create(resource, exchange, plan).await;
     }
     match binding.find {
         Some(list) => lookup::find::find(declaration, exchange, list, plan).await,

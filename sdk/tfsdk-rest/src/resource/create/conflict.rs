@@ -5,25 +5,28 @@
 //! | --- | --- | --- | --- |
 //! | `Adopt` | any | It is updated and saved in the state | Error |
 //! | `Refuse` | any | Error | Error |
-//! | `AsAnswered`, the default | configured | Error | The create is sent, except for an upsert during an outage |
+//! | `AsAnswered`, the default | configured | Error | An upsert fails, unless the error or the list shows that the id is free |
 //! | `AsAnswered` | assigned | The create must return another object | The create is sent, unless several match |
 //!
 //! `Refuse` is `on_conflict: error` in the mapping. An id is *assigned* if the API chooses it, and the check then needs
-//! the mapping's `find`. By default, settings that always exist are not checked. The result is a [`Before`], with which
-//! later steps tell the new object from an older one.
+//! the mapping's `find`, or a resource that is read from its list. By default, settings that always exist are not
+//! checked. The result is a [`Before`], with which later steps tell the new object from an older one.
 
 use super::adopt::{self, Adoption, as_state, existing};
 use super::creation::Creation;
 use crate::declaration::{OnConflict, OnDestroy, Resource};
 use crate::exchange::Exchange;
 use crate::failure::{Failure, Observation};
+use crate::resource::concurrency::lock::{self, Lock};
+use crate::resource::identity::object_key::object_key;
+use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::lookup::occupant;
 use crate::resource::{RestResource, absence, identity};
 use crate::schema::is_valid;
-use crate::value::{declared, look_up, put};
+use crate::value::{at, declared, look_up, put};
 use crate::wire::response::Decoded;
-use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse};
+use tfsdk::{Context, Value};
 
 const NOT_CREATED: &str = "Nothing was created, because a new object could not be told from these.";
 
@@ -37,6 +40,8 @@ pub(super) enum Before {
     /// This object had the same name, or the same id in lower case. The API may allow a second object, so the create is
     /// sent, but must not return this one.
     Namesake(Value),
+    /// The list had objects with these ids, so the create must return another.
+    Listed(Vec<Value>),
     /// An object was adopted, and nothing is left to create.
     Adopted,
 }
@@ -55,6 +60,27 @@ impl Before {
     }
 }
 
+/// Waits for the other creates with the key of `plan`, or both would find it free. The key is the configured id, or
+/// else the values that `find` searches for. `None` if there is neither.
+pub(super) async fn take_turn(
+    declaration: &'static Resource,
+    context: &Context,
+    plan: &Value,
+) -> Result<Option<Lock>, Failure> {
+    let key = match declaration.binding.find {
+        _ if !needs_free_id(declaration) => return Ok(None),
+        _ if identity::is_complete(declaration, plan) => object_key(declaration, plan),
+        Some(list) => {
+            let sought = Value::list(list.among.iter().map(|(_, name)| at(plan, name).clone()));
+            format!("{} {}", declaration.type_name, sought.describe())
+        }
+        None => return Ok(None),
+    };
+    // The server may ignore the case of a key.
+    let name = format!("create {}", key.to_lowercase());
+    lock::acquire(&name, context).await.map(Some)
+}
+
 /// Looks for an object that the create would overwrite or be confused with.
 pub(super) async fn check_for_existing(
     resource: &RestResource,
@@ -71,11 +97,11 @@ pub(super) async fn check_for_existing(
             }
         }
         OnConflict::Refuse => {
-            let found = existing(declaration, exchange, plan).await?;
+            let found = existing(resource, exchange, plan).await?;
             refuse_if_found(declaration, exchange, plan, found).await
         }
         OnConflict::AsAnswered if !identity::is_complete(declaration, plan) => {
-            look_for_namesake(declaration, exchange, plan).await
+            look_for_namesake(resource, exchange, plan).await
         }
         OnConflict::AsAnswered if needs_free_id(declaration) => {
             check_configured_id(resource, exchange, plan).await
@@ -87,15 +113,39 @@ pub(super) async fn check_for_existing(
 /// For an id that the API assigns, searches the list for the configured values. A failed search stops the create only
 /// if several objects match.
 async fn look_for_namesake(
-    declaration: &'static Resource,
+    resource: &RestResource,
     exchange: &Exchange<'_>,
     plan: &Value,
 ) -> Result<Before, Failure> {
-    match existing(declaration, exchange, plan).await {
+    let declaration = resource.declaration;
+    if declaration.binding.find.is_none() {
+        return Ok(Box::pin(list_existing(declaration, exchange, plan)).await);
+    }
+    match existing(resource, exchange, plan).await {
         Ok(Some(namesake)) => Ok(Before::Namesake(as_state(declaration, plan, &namesake))),
         Err(failure) if failure.is_ambiguous => Err(failure.and(NOT_CREATED)),
         Ok(None) | Err(_) => Ok(Before::Unknown),
     }
+}
+
+/// Notes the ids that exist, if the resource reads its whole list anyway.
+async fn list_existing(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+) -> Before {
+    let read = declaration.binding.read.as_ref();
+    let is_read_from_list = read.is_some_and(|read| !read.among.is_empty());
+    let is_needed =
+        is_read_from_list && needs_free_id(declaration) && !exchange.client.is_inspected();
+    let Some(name) = identity::own_id(declaration).filter(|_| is_needed) else {
+        return Before::Unknown;
+    };
+    let mut ids = in_list::listed_ids(declaration, exchange, plan, name).await;
+    // The list may lag behind the delete of a replacement, whose id the server may use again.
+    let deletions = exchange.client.deletions.of(declaration.type_name);
+    ids.retain(|id| !id.is_null() && !deletions.has_id(id));
+    Before::Listed(ids)
 }
 
 /// Reads the object with the configured id, and decides whether a failure of that read stops the create.
@@ -105,27 +155,60 @@ async fn check_configured_id(
     plan: &Value,
 ) -> Result<Before, Failure> {
     let declaration = resource.declaration;
-    let failure = match occupant::occupant(declaration, exchange, plan).await {
-        Ok(found) => return refuse_if_found(declaration, exchange, plan, found).await,
+    let failure = match absence::fetch_before_create(resource, exchange, plan).await {
+        Ok(found) => {
+            let found = occupant::unless_placeholder(declaration, exchange, plan, found).await;
+            return refuse_if_found(declaration, exchange, plan, found).await;
+        }
         Err(failure) => failure,
     };
     if failure.is_ambiguous {
         return Err(failure.and(NOT_CREATED));
     }
-    // An upsert such as `PUT /users/ann` would replace an object that the outage hides.
+    // `POST /users` normally refuses a name that is taken, but `PUT /users/ann` would replace the object.
     let may_overwrite = occupant::is_created_in_place(declaration);
-    if may_overwrite && is_outage(declaration, exchange, plan, &failure).await {
-        return Err(failure.and(
-            "Nothing was created, because the provider could not check whether the \
-             request would overwrite an existing object.",
-        ));
+    if may_overwrite && failure.is_conflict() {
+        return Err(failure);
     }
-    // Some APIs return 403 in place of 404.
-    if Box::pin(absence::means_gone(resource, exchange, &failure, plan)).await {
-        return Ok(vacant_or_namesake(declaration, exchange, plan).await);
+    if !may_overwrite || shows_free_id(declaration, exchange, plan, &failure).await {
+        return Ok(Before::Unknown);
     }
-    // APIs refuse to read a missing object with 400, 403 and even 500.
-    Ok(Before::Unknown)
+    let failure = failure.and(
+        "Nothing was created, because the provider could not check whether the request would overwrite an existing \
+         object.",
+    );
+    Err(
+        match is_refusal_of_missing(&failure) || failure.is_forbidden() {
+            true => absence::suggest_gone(declaration, failure),
+            false => failure,
+        },
+    )
+}
+
+/// Whether the read's `failure` is how the API reports a missing object.
+async fn shows_free_id(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    plan: &Value,
+    failure: &Failure,
+) -> bool {
+    // A success without the object, such as an empty body.
+    if failure.status().is_none() {
+        return !failure.is_transient() && !failure.is_unanswered();
+    }
+    // The live test must create an object to learn this, and has chosen a new name.
+    if exchange.client.is_inspected() {
+        return is_refusal_of_missing(failure) || failure.is_forbidden();
+    }
+    is_refusal_of_missing(failure)
+        && (failure.rejection().reports_absence()
+            || Box::pin(in_list::listed(declaration, exchange, plan)).await == Listed::No)
+}
+
+/// Whether the status is one with which some APIs refuse to read a missing object. After a 403, the object may as well
+/// be hidden from the list and the message.
+fn is_refusal_of_missing(failure: &Failure) -> bool {
+    matches!(failure.status(), Some(400 | 404 | 409 | 412 | 422 | 500))
 }
 
 async fn refuse_if_found(
@@ -178,29 +261,6 @@ async fn lower_case_namesake(
         .await
         .ok()??;
     Some(as_state(declaration, &lower_case_plan, &found))
-}
-
-/// Whether the read's `failure` is an outage, and not the API's usual 500 for a missing object. Reads once more.
-pub(super) async fn is_outage(
-    declaration: &'static Resource,
-    exchange: &Exchange<'_>,
-    plan: &Value,
-    failure: &Failure,
-) -> bool {
-    if !failure.is_transient() {
-        return false;
-    }
-    let read = declaration.binding.read.as_ref();
-    let Some(Ok(request)) = read.map(|read| exchange.request(read, plan, None)) else {
-        return false;
-    };
-    match exchange.response(&request).await {
-        Ok(response) => {
-            let may_mean_absent = matches!(response.status, 404 | 500 | 501);
-            !may_mean_absent
-        }
-        Err(_) => true,
-    }
 }
 
 /// Whether an existing object with the planned id is a conflict. Settings that are written in place and never

@@ -4,15 +4,17 @@
 //! | Safeguard | Evidence |
 //! | --- | --- |
 //! | `existing_on_200` | The create returned 200, where the API has a 201 for a new object |
-//! | `existing_objects` | The API has assigned the same id to another resource in this run |
+//! | `existing_objects` | The API has assigned the same id to another resource in this run, or its list had that id before |
 
 use super::conflict::{self, Before};
 use super::creation::Creation;
+use super::observations;
 use crate::declaration::{OnConflict, Safeguard};
 use crate::failure::{Failure, Observation};
 use crate::resource::identity::{self, instances};
 use crate::resource::import;
 use crate::resource::lookup::occupant;
+use crate::value::at;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
@@ -27,16 +29,12 @@ pub(super) fn refuse_existing(
     {
         return Ok(());
     }
-    let (safeguard, evidence) = if is_reported_as_existing(creation) {
-        (
-            Safeguard::ExistingOn200,
-            "with 200, which means that it is not new",
-        )
+    let evidence = if is_reported_as_existing(creation) {
+        "with 200, which means that it is not new"
     } else if belongs_to_sibling(creation, state) {
-        (
-            Safeguard::ExistingObjects,
-            "that another resource has just created",
-        )
+        "that another resource has just created"
+    } else if was_listed(creation, state) {
+        "that the API's list had before"
     } else {
         return Ok(());
     };
@@ -45,7 +43,6 @@ pub(super) fn refuse_existing(
         creation.accepted.call,
         creation.shown_ids(state)
     ));
-    let failure = stopped_by(safeguard, creation, failure);
     Err(unsaved(creation, state, failure, response))
 }
 
@@ -67,14 +64,13 @@ fn belongs_to_sibling(creation: &Creation<'_>, state: &Value) -> bool {
         && !instances::claim(declaration, exchange.client, state)
 }
 
-pub(super) fn stopped_by(
-    safeguard: Safeguard,
-    creation: &Creation<'_>,
-    failure: Failure,
-) -> Failure {
-    let condition = "the object is new after all, or a destroy may delete an object that existed";
-    let type_name = creation.declaration.type_name;
-    failure.suggest_if(condition, type_name, &Observation::StoppedBy(safeguard))
+fn was_listed(creation: &Creation<'_>, state: &Value) -> bool {
+    let (Before::Listed(ids), Some(name)) =
+        (&creation.before, identity::own_id(creation.declaration))
+    else {
+        return false;
+    };
+    creation.exchange.has(Safeguard::ExistingObjects) && ids.contains(at(state, name))
 }
 
 /// Keeps the object out of the state. There it would be tainted, and the next apply would delete it.
@@ -87,7 +83,19 @@ pub(super) fn unsaved(
     response.created(Value::Null);
     let objects = std::slice::from_ref(state);
     let hint = import::import_hint(creation.declaration, creation.exchange, objects);
-    failure.advise(&format!(
-        "It existed before, so the provider has neither updated nor saved it. To manage it, import it{hint}."
-    ))
+    let failure = failure.advise(&format!(
+        "It seems to have existed before, so the provider has neither saved it nor sent a further request. Check \
+         that the create has not changed it. To manage it, import it{hint}."
+    ));
+    // With a search before the create, the provider knows which objects are new.
+    match observations::lookup_by_name(creation) {
+        Some(lookup) => failure.suggest(
+            creation.declaration.type_name,
+            Some(Observation::MayHaveExisted(lookup)),
+        ),
+        None => failure.for_maintainer(
+            "with the resource's `find` and `on_conflict: error`, the provider searches for the object before it \
+             sends the create.",
+        ),
+    }
 }

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! POST /drinks returned 201 Created, but the response lacks `id`, which the provider needs to read the object.
-//! The object probably exists (`name` = "Tea"), but Terraform does not manage it: look it up in the API, …
+//! The object probably exists with the configured `name`, but Terraform does not manage it: look it up in the API, …
 //! ```
 
 use super::creation::Creation;
@@ -130,8 +130,7 @@ pub(super) fn with_id_advice(
         .suggest(creation.declaration.type_name, observation)
 }
 
-/// A configured string by which a person can find the object, such as " (`name` = "Tea")". Names and titles are
-/// preferred. Empty if the plan has no string that may be shown.
+/// Names a configured string by which a person can find the object, preferably a name or a title. Empty if the plan has none.
 fn label(creation: &Creation<'_>) -> String {
     let attributes = creation.declaration.attributes;
     let titles_first = TITLES
@@ -142,7 +141,7 @@ fn label(creation: &Creation<'_>) -> String {
         let value = member(creation.plan, name);
         let may_be_shown = declared(attributes, name).is_some_and(|attribute| !attribute.sensitive);
         if may_be_shown && value.as_str().is_some() {
-            return format!(" (`{name}` = {})", creation.exchange.shown(value));
+            return format!(" with the configured `{name}`");
         }
     }
     String::new()

@@ -104,6 +104,7 @@ pub(super) async fn create_object(
     // After a change of the provider's `endpoint`, a 404 alone must not count as the object's deletion.
     absence::endpoint::remember(resource);
 
+    let _turn = conflict::take_turn(declaration, request.context, request.plan).await?;
     let before = conflict::check_for_existing(resource, &exchange, &request, response).await?;
     if before == Before::Adopted {
         return Ok(());

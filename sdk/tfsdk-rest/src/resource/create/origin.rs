@@ -1,12 +1,12 @@
 //! Detects a create that returned an existing object, as a get-or-create operation does. The signs are a creation time
 //! before the request, and values that differ from the configured ones. For the request `{"name": "a", "size": 1}`:
 //!
-//! | `200` response | Result |
-//! | --- | --- |
-//! | `size` 1 or 5, created just now | The object is new |
-//! | `size` 5, no creation time | Warning: it may have been found by its name |
-//! | `size` 1, created last year | Error with the safeguard `existing_objects`, and otherwise a warning |
-//! | `size` 5, created last year | Error, and the object is not saved |
+//! | Response | With 200 | With 201 |
+//! | --- | --- | --- |
+//! | Created just now, in any time zone | The object is new | The same |
+//! | Created earlier | Error, and the object is not saved | Warning, or that error if a string differs too |
+//! | No creation time, and another string or create-only value | That error | Warning |
+//! | No creation time, and `size` 5 | Warning: the server may have capped the number | The same |
 //!
 //! The check is skipped if a read before the create has shown that no such object existed, and for settings, which
 //! always exist. `signs` finds the signs, and this file reports them.
@@ -31,7 +31,7 @@ pub(super) struct OriginWarning {
     differing_values: Option<Vec<Enforced>>,
 }
 
-/// Returns a warning if the object is too old or has other values. Fails if it certainly existed before.
+/// Returns a warning if the object is too old or has other values. Fails if it probably existed before.
 pub(super) fn check_origin(
     creation: &Creation<'_>,
     object: &NewObject,
@@ -57,27 +57,14 @@ pub(super) fn check_origin(
     let mut failure = Failure::new(format!(
         "{call} returned an object{ids} that {description}."
     ));
+    if signs.is_likely && creation.exchange.has(Safeguard::ExistingObjects) {
+        let state = &object.state;
+        return Err(existing::unsaved(creation, state, failure, response));
+    }
     // After `201 Created`, other values more likely mean that the server has replaced them, and `find` would not help.
     if signs.is_older || creation.accepted.response.status != 201 {
         let observation = observations::lookup_by_name(creation).map(Observation::MayHaveExisted);
         failure = failure.suggest(declaration.type_name, observation);
-    }
-    if signs.is_proven {
-        return Err(existing::unsaved(
-            creation,
-            &object.state,
-            failure,
-            response,
-        ));
-    }
-    if signs.is_likely && creation.exchange.has(Safeguard::ExistingObjects) {
-        let failure = existing::stopped_by(Safeguard::ExistingObjects, creation, failure);
-        return Err(existing::unsaved(
-            creation,
-            &object.state,
-            failure,
-            response,
-        ));
     }
     let failure = failure.advise(&format!(
         "It may have existed before. Terraform now manages it: it gets the configured values, and {}. If it belongs \

@@ -3,8 +3,8 @@
 //!
 //! | Creation time of the object | Signs |
 //! | --- | --- |
-//! | Before the request | Its age, and any other value, such as `size` 5. Together they may be proof |
-//! | Recent | None |
+//! | Before the request | Its age, and any other value, such as `size` 5 |
+//! | Recent, in some time zone | None |
 //! | Not returned, and `name` is `"a"` | Any other value, such as `size` 5 |
 //! | Not returned, and no value is as configured | None |
 
@@ -12,16 +12,12 @@ use super::creation::Creation;
 use crate::convergence::settles_after_create;
 use crate::declaration::{Attribute, Form, Kind, Resource, When};
 use crate::resource::identity::likeness::Likeness;
-use crate::value::time::{creation_time, may_name_creation};
+use crate::value::time::{CreationTime, creation_time, loose_moment, may_name_creation};
 use crate::value::{View, decode_quietly, enum_members, equal, format, is_zero, member};
 use crate::wire::request::{Phase, carries};
 use crate::wire::response::{parse_quietly, unwrap};
 use std::borrow::Cow;
 use tfsdk::Value;
-
-/// How many of the three hints in `has_certainly_existed` prove that an object is not new. One alone may come from a wrong
-/// clock, from an API that returns 200 for everything, or from a value that the server has replaced.
-const HINTS_FOR_PROOF: usize = 2;
 
 /// The signs that a created object is not new.
 pub(super) struct Signs {
@@ -29,9 +25,7 @@ pub(super) struct Signs {
     pub is_older: bool,
     /// The arguments with another value than the configured one.
     pub differing: Vec<&'static Attribute>,
-    /// Whether the object certainly existed before.
-    pub is_proven: bool,
-    /// Whether it is more than a day old, and the status is not `201 Created`.
+    /// Whether the signs are too strong to save the object.
     pub is_likely: bool,
 }
 
@@ -56,16 +50,15 @@ pub(super) fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs
     let mut signs = Signs {
         is_older: false,
         differing: Vec::new(),
-        is_proven: false,
         is_likely: false,
     };
     match with_creation_time(creation, found) {
-        Some(dated) if creation.is_older(&dated) => {
+        Some(dated) if creation.is_older(&dated) && !is_local_time(creation, &dated) => {
             signs.is_older = true;
             signs.differing.extend(differing);
-            signs.is_proven = has_certainly_existed(creation, &dated, &signs.differing);
-            signs.is_likely = creation.accepted.response.status != 201
-                && creation_time(&dated).is_some_and(|created| created.is_old());
+            let has_other_text = (signs.differing.iter()).any(|one| is_chosen_text(one, found));
+            signs.is_likely =
+                is_age_reliable(creation, &dated) && (!is_created(creation) || has_other_text);
         }
         // A recent creation time proves that the object is new.
         Some(_) => {}
@@ -73,36 +66,43 @@ pub(super) fn signs_of_existing(creation: &Creation<'_>, found: &Value) -> Signs
         None if Likeness::of_all(declaration.attributes, config, found).same == 0 => {}
         // A difference is no sign if the value is only sent after the create, or if the comparison with the plan
         // accepts it.
-        None => signs.differing.extend(differing.filter(|attribute| {
-            !is_sent_after_create(declaration, attribute)
-                && !settles_after_create(attribute, config, found)
-        })),
+        None => {
+            signs.differing.extend(differing.filter(|attribute| {
+                !is_sent_after_create(declaration, attribute)
+                    && !settles_after_create(attribute, config, found)
+            }));
+            // A create-only value would taint the object, and the next apply would delete it.
+            let is_strong = |one: &&Attribute| one.replaces || is_chosen_text(one, found);
+            signs.is_likely = !is_created(creation)
+                && !creation.exchange.client.is_inspected()
+                && signs.differing.iter().any(is_strong);
+        }
     }
     signs
 }
 
-/// Whether an object that seems older than the request is certainly not new. It must have a differing value, an age
-/// that no time zone explains, and two of the three hints below.
-fn has_certainly_existed(
-    creation: &Creation<'_>,
-    object: &Value,
-    differing: &[&Attribute],
-) -> bool {
-    let Some(created) = creation_time(object) else {
-        return false;
-    };
-    let may_be_local_time = created.is_local(creation.server_time(), creation.greatest_age());
-    if differing.is_empty() || may_be_local_time {
-        return false;
-    }
-    // Numbers may just be rounded.
-    let has_other_string = differing
-        .iter()
-        .any(|attribute| matches!(attribute.kind, Kind::String));
-    let is_older_than_a_day = created.is_old();
-    let is_not_201_created = creation.accepted.response.status != 201;
-    let hints = [is_older_than_a_day, is_not_201_created, has_other_string];
-    hints.into_iter().filter(|hint| *hint).count() >= HINTS_FOR_PROOF
+fn is_created(creation: &Creation<'_>) -> bool {
+    creation.accepted.response.status == 201
+}
+
+/// Whether the server may have written its local time as UTC.
+fn is_local_time(creation: &Creation<'_>, object: &Value) -> bool {
+    creation_time(object)
+        .is_some_and(|created| created.is_local(creation.server_time(), creation.greatest_age()))
+}
+
+/// Without the response's `Date`, an age of less than a day may be an error of the local clock.
+fn is_age_reliable(creation: &Creation<'_>, object: &Value) -> bool {
+    creation.accepted.response.header("Date").is_some()
+        || creation_time(object).is_some_and(CreationTime::is_old)
+}
+
+/// Whether `found` has a string that someone must have chosen. A server may cap a number, move a time, or apply its
+/// default.
+fn is_chosen_text(attribute: &Attribute, found: &Value) -> bool {
+    let stored = member(found, attribute.name);
+    let is_text = (stored.as_str()).is_some_and(|text| loose_moment(text).is_none());
+    is_text && attribute.server_default().as_ref() != Some(stored)
 }
 
 /// A value from which the creation time can be read. That is `object` if one of its attributes has the time. Otherwise

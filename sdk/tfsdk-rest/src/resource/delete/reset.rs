@@ -4,7 +4,7 @@
 //! ```text
 //! GET /settings -> {"theme": "dark", "language": "de"}
 //! PUT /settings    {"theme": "default", "language": "de"}    not sent if the object has these values already
-//! GET /settings                                              warns if `theme` is still "dark", or `language` has changed
+//! GET /settings                                              fails if `theme` is still "dark"; warns if `language` has changed
 //! ```
 
 use super::reset_check::read_back;

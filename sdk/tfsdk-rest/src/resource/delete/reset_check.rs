@@ -1,4 +1,4 @@
-//! Reads an object after a destroy has reset it, and warns of each value that the API has accepted but not changed.
+//! Reads an object after a destroy has reset it, and fails for the values that the API has accepted but not changed.
 
 use crate::declaration::Attribute;
 use crate::exchange::Exchange;
@@ -11,8 +11,7 @@ use crate::value::at;
 use crate::wire::request::Decision;
 use tfsdk::{Diagnostics, Value};
 
-/// The object after the reset; `None` if no request was needed, or it cannot be read. The API has accepted the reset,
-/// so the only error is an object that has failed.
+/// The object after the reset; `None` if no request was needed, or it cannot be read.
 pub(super) async fn read_back(
     resource: &RestResource,
     exchange: &Exchange<'_>,
@@ -37,16 +36,24 @@ pub(super) async fn read_back(
         Err(WaitFailure::Failed(failure, _)) => return Err(failure),
         Err(_) => return Ok(None),
     };
-    for name in unreset(&after).iter().map(|attribute| attribute.name) {
-        diagnostics.warning(
-            format!("The destroy has not reset `{name}`"),
-            format!(
-                "The API accepted the request, but still returns the old value of `{name}`. Reset it outside \
-                 Terraform."
-            ),
-        );
+    let names = Vec::from_iter(unreset(&after).iter().map(|attribute| attribute.name));
+    let Some(first) = names.first() else {
+        return Ok(Some(after));
+    };
+    let names = names.join("`, `");
+    let what = format!("The API accepted the reset, but still returns the old value of `{names}`.");
+    if exchange.client.is_inspected() {
+        diagnostics.warning(format!("The destroy has not reset `{names}`"), what);
+        return Ok(Some(after));
     }
-    Ok(Some(after))
+    Err(Failure::of_attribute(first, what)
+        .advise(
+            "The resource stays in the state. Reset the value outside Terraform and apply again, or keep it with \
+             `terraform state rm`.",
+        )
+        .for_maintainer(
+            "if the API cannot store that value, correct or remove it under the resource's `on_destroy.reset`.",
+        ))
 }
 
 /// The attributes that the reset should have changed, and that `stored` shows unchanged.

@@ -19,7 +19,8 @@ use crate::resource::waiting::saved::{self, Remaining};
 use crate::resource::waiting::{self, lingering};
 use crate::resource::write::element::neighbours;
 use crate::resource::write::{self, Write, follow_ups, refusals};
-use crate::resource::{RestResource, absence};
+use crate::resource::{RestResource, absence, identity};
+use crate::value::at;
 use crate::wire::request::Content;
 use tfsdk::resource::DeleteRequest;
 use tfsdk::{Diagnostics, Value};
@@ -76,6 +77,11 @@ pub(super) async fn delete(
     let outcome = Box::pin(send_and_wait(write, prior, diagnostics)).await;
     let outcome = outcome.map_err(|failure| with_earlier_requests(&exchange, failure))?;
 
+    if let Some(name) = identity::own_id(declaration) {
+        let deletions = exchange.client.deletions.of(declaration.type_name);
+        deletions.add_id(at(&known, name).clone());
+    }
+
     // A request after the delete, such as a purge, may be what removes the object. So it precedes the wait.
     follow_ups::after_delete(resource, &exchange, &known, decision.content()).await?;
     if outcome == Outcome::MayLinger {
@@ -117,9 +123,12 @@ async fn send_and_wait(
             absence::destroy::confirm_deleted(write, failure, diagnostics).await?;
             Outcome::Gone
         }
-        // Some APIs return 403 in place of 404.
+        // Many APIs deny everything below a deleted parent.
         Reply::Refused(failure, _)
-            if Box::pin(absence::means_gone(resource, exchange, &failure, known)).await =>
+            if Box::pin(absence::has_gone_parent(
+                resource, exchange, &failure, known,
+            ))
+            .await =>
         {
             Outcome::Gone
         }
@@ -129,6 +138,9 @@ async fn send_and_wait(
                 .await
                 .map_err(with_in_use_advice)?;
             let underway = waiting::underway(resource, Step::Delete, exchange, &accepted, known);
+            if accepted.response.status == 202 {
+                exchange.ledger().mark_processing();
+            }
             deletion::wait_gone(resource, exchange, &underway, known).await?;
             // For an element of a parent's list, the response may already show the list without it.
             if waiting::shows_deletion(resource, exchange, &underway)

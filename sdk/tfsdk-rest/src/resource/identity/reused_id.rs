@@ -7,16 +7,16 @@
 //! ```
 
 use super::likeness::Likeness;
-use crate::declaration::{Presence, Resource};
+use crate::declaration::{Form, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::resource::identity;
-use crate::value::declared;
 use crate::value::time::creation_time;
+use crate::value::{at, declared, format};
 use std::time::Duration;
 use tfsdk::{Diagnostics, Value};
 
-/// Whether the server has given the id of a deleted object to `found`: the server assigns the ids, and `found` is
-/// younger than `prior` and has other values.
+/// Whether the server has given the id of a deleted object to `found`: the server assigns the ids, which are
+/// no UUIDs, and `found` is younger than `prior` and has other values.
 pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found: &Value) -> bool {
     let (Some(prior_created), Some(found_created)) = (creation_time(prior), creation_time(found))
     else {
@@ -30,6 +30,7 @@ pub(crate) fn has_reused_id(declaration: &'static Resource, prior: &Value, found
         declared(declaration.attributes, id).is_some_and(|id| id.presence == Presence::Computed);
     is_younger
         && is_id_assigned
+        && format::canonical(Form::Uuid, at(prior, id)).is_none()
         && Likeness::of(declaration.attributes, id, prior, found).is_another()
 }
 

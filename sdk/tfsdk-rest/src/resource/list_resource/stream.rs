@@ -6,6 +6,7 @@ use crate::exchange::elements::{Elements, Found};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::resource::lookup::in_list::in_path;
+use crate::wire::request::check_filters;
 use async_trait::async_trait;
 use tfsdk::Diagnostics;
 use tfsdk::list_resource::{ListRequest, ListResource, ListResults};
@@ -30,6 +31,7 @@ impl RestListResource {
     ) -> Result<(), Failure> {
         let resource = &self.resource;
         let client = resource.client()?;
+        check_filters(self.list, request.config)?;
         let mut config = request.config.clone();
         let declaration = resource.declaration;
         // A parent that the `list` block omits, such as `project`, comes from the provider block.

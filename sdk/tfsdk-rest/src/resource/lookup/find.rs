@@ -263,8 +263,12 @@ pub(crate) fn criteria<'a>(
 }
 
 pub(crate) fn describe_criteria(exchange: &Exchange<'_>, criteria: &[Criterion<'_>]) -> String {
-    let texts = criteria
-        .iter()
-        .map(|one| format!("`{}` = {}", one.name, exchange.shown(one.value)));
+    let texts = criteria.iter().map(|one| {
+        format!(
+            "`{}` = {}",
+            one.name,
+            exchange.shown_text(&one.value.describe())
+        )
+    });
     texts.collect::<Vec<_>>().join(" and ")
 }

@@ -156,6 +156,26 @@ pub(crate) async fn look_alikes(
     similar
 }
 
+/// The values of `id_attribute` that the list has below the parents in `known`.
+pub(crate) async fn listed_ids(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    id_attribute: &str,
+) -> Vec<Value> {
+    let mut parents = known.clone();
+    put(&mut parents, id_attribute, Value::Null);
+    let mut ids = Vec::new();
+    each_listed(declaration, exchange, known, |object, _| {
+        if !has_other_parent(declaration, &parents, &object) {
+            ids.push(at(&object, id_attribute).clone());
+        }
+        ControlFlow::Continue(())
+    })
+    .await;
+    ids
+}
+
 /// Calls `visit` with each listed object and its JSON. Skips those that are marked as deleted, or are of another
 /// variant.
 async fn each_listed(

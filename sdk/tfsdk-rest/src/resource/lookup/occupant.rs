@@ -28,16 +28,22 @@ pub(crate) async fn occupant(
     exchange: &Exchange<'_>,
     known: &Value,
 ) -> Result<Option<Decoded>, Failure> {
-    let Some(found) = read::fetch(declaration, exchange, known).await? else {
-        return Ok(None);
-    };
-    if is_blank(declaration, &found) || finds_any_id(declaration, exchange, known).await {
-        return Ok(None);
-    }
-    if consistency::vanishes(declaration, exchange, known).await {
-        return Ok(None);
-    }
-    Ok(Some(found))
+    let found = read::fetch(declaration, exchange, known).await?;
+    Ok(unless_placeholder(declaration, exchange, known, found).await)
+}
+
+/// Like [`occupant`], for what a read has `found`.
+pub(crate) async fn unless_placeholder(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    known: &Value,
+    found: Option<Decoded>,
+) -> Option<Decoded> {
+    let found = found?;
+    let is_free = is_blank(declaration, &found)
+        || finds_any_id(declaration, exchange, known).await
+        || consistency::vanishes(declaration, exchange, known).await;
+    (!is_free).then_some(found)
 }
 
 /// Whether the object has only its ids and one empty list, as in `{"name": "tea", "values": []}`. An API that stores

@@ -26,6 +26,9 @@ impl Session<'_> {
         for slot in schedule.first {
             self.write_before_removals(slot, &mut removals).await?;
         }
+        if !removals.is_empty() {
+            self.confirm_additions().await?;
+        }
         for removal in removals {
             self.complete(removal).await?;
         }
@@ -127,7 +130,7 @@ impl Session<'_> {
             Need::Replace | Need::Remove => (&self.slots[slot].state, "removed from"),
         };
         let key = self.list.key.name;
-        let key_text = self.parent.exchange.shown(member(element, key));
+        let key_text = self.parent.exchange.shown_key(member(element, key));
         let element = format!("The element with the `{key}` {key_text}");
         let change = format!("{verb} `{}`", self.list.attribute.name);
         let may_be_applied = self.sent.get(&slot).is_some_and(|edit| edit.is_doubtful);

@@ -5,7 +5,7 @@
 //! … "bob" was not added to `users`. The state has the changes that succeeded before it.
 //! ```
 
-use crate::declaration::{Resource, Step};
+use crate::declaration::{Attribute, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
 use crate::failure::Failure;
@@ -70,4 +70,16 @@ pub(super) fn explain_edit(
     failure.and(&format!(
         "{element} {outcome} {change}. The state has the changes that succeeded before it."
     ))
+}
+
+/// The error that keeps the old elements of `collection`, because reads lack one that was to take their place.
+pub(super) fn unshown_addition(collection: &'static Attribute) -> Failure {
+    let name = collection.name;
+    let text = format!(
+        "The API accepted a new element of `{name}`, but does not show it. So the provider has not sent the remaining \
+         removals. Check that the API knows each configured element, then apply again."
+    );
+    Failure::of_attribute(name, text).for_maintainer(
+        "if the API only shows new elements late, give the resource `consistency: {read_retry: 2m}`.",
+    )
 }

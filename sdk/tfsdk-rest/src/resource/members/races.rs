@@ -65,7 +65,10 @@ impl Session<'_> {
             return;
         };
         if is_foreign && !edit.members.is_empty() {
-            let key = self.parent.exchange.shown(member(element, list.key.name));
+            let key = self
+                .parent
+                .exchange
+                .shown_key(member(element, list.key.name));
             self.parent.exchange.ledger().add_takeover(Takeover {
                 list: list.attribute.name,
                 key: format!("the `{}` {key}", list.key.name),

@@ -9,7 +9,7 @@
 //! PATCH  /clusters/7/pools/13
 //! ```
 
-use super::parent::read_parent;
+use super::parent::{read_parent, unshown_addition};
 use super::sent_edit::SentEdit;
 use super::session::Session;
 use super::snapshot::{Snapshot, StoredElement};
@@ -76,6 +76,29 @@ impl Session<'_> {
         self.snapshot = Some(self.read_until(has_all).await?);
         self.is_processing = false;
         Ok(())
+    }
+
+    /// Fails unless a read shows every added element. The server may have skipped one, and the removals that follow
+    /// would then leave nothing in its place.
+    pub(crate) async fn confirm_additions(&mut self) -> Result<(), Failure> {
+        self.await_sent_edits().await?;
+        let list = self.list;
+        let is_missing =
+            |edit: &SentEdit, read: &Snapshot| edit.is_addition() && !edit.is_shown(list, read);
+        let has_all = |read: &Snapshot| !self.sent.values().any(|edit| is_missing(edit, read));
+        if self.snapshot.as_ref().is_none_or(has_all) {
+            return Ok(());
+        }
+        let read = self.read_until(has_all).await?;
+        if has_all(&read) {
+            self.snapshot = Some(read);
+            return Ok(());
+        }
+        // The state after a failure has a doubtful element only if a read shows it.
+        for edit in self.sent.values_mut() {
+            edit.is_doubtful |= is_missing(edit, &read);
+        }
+        Err(unshown_addition(list.attribute))
     }
 
     /// Whether `edit` is a removal that a read may never show, because a remaining element has a similar key.

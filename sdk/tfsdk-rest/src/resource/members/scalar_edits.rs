@@ -5,7 +5,7 @@
 //! ```
 
 use super::Edit;
-use crate::convergence::is_respelled;
+use crate::convergence::{findings, is_proven_equal, is_respelled};
 use crate::declaration::{Attribute, Kind};
 use crate::value::identifying;
 use std::collections::BTreeSet;
@@ -53,6 +53,28 @@ pub(super) fn in_prior_spelling(
             .clone()
     };
     read.iter().map(spelling).collect()
+}
+
+/// Whether `stored` has the `added` element. With `equal: similar`, it may be one that resembles it, and that the set
+/// lacked `before`.
+pub(super) fn shows_addition(
+    attribute: &Attribute,
+    added: &Value,
+    before: &[Value],
+    stored: &[Value],
+) -> bool {
+    let is_similar = |element: &Value| {
+        let texts = added.as_str().zip(element.as_str());
+        attribute.may_be_similar()
+            && !before.contains(element)
+            && texts.is_some_and(|(sent, stored)| findings::is_similar(sent, stored))
+    };
+    stored.iter().any(|element| {
+        key_of(attribute, element) == key_of(attribute, added)
+            || is_proven_equal(&Kind::String, element, added)
+            || is_respelled(element, added)
+            || is_similar(element)
+    })
 }
 
 /// The elements of `all` that `others` has, by the attribute's equality.

@@ -4,13 +4,14 @@
 //! prior: [ann]    plan: [bob]    server: [ann, eve]
 //!
 //! PUT    /teams/7/members/bob     state: [ann, bob]
+//! GET    /teams/7/members         shows bob
 //! DELETE /teams/7/members/ann     state: [bob]        eve stays, because the plan did not show her
 //! ```
 
 use super::attempt::{AddedBy, Change, MemberWrite};
-use super::parent::{ParentWrite, explain_edit, read_parent};
+use super::parent::{ParentWrite, explain_edit, read_parent, unshown_addition};
 use super::pending::Progress;
-use super::scalar_edits::{edits_between, in_prior_spelling, intersection};
+use super::scalar_edits::{edits_between, in_prior_spelling, intersection, shows_addition};
 use super::{Edit, adoption, scalar_operation};
 use crate::convergence::is_respelled;
 use crate::declaration::Attribute;
@@ -18,6 +19,7 @@ use crate::exchange::Reply;
 use crate::failure::Failure;
 use crate::resource::concurrency::shared_object;
 use crate::resource::preserve::contested;
+use crate::resource::waiting::consistency;
 use crate::resource::write::Write;
 use crate::resource::write::attempts::{self, Target};
 use crate::resource::write::ways::Way;
@@ -89,7 +91,19 @@ async fn write_set(
 
     // The elements that the state shows: in the example at the top, `ann` but not `eve`.
     let mut managed = intersection(attribute, &stored, &[planned, &removable].concat());
+    let mut unconfirmed = Vec::new();
     for (edit, element) in edits_between(attribute, &stored, planned, &removable) {
+        if edit == Edit::Remove && !unconfirmed.is_empty() {
+            set.state = collection(&attribute.kind, managed.clone());
+            let added = std::mem::take(&mut unconfirmed);
+            let missing = missing_additions(parent, attribute, added, read).await?;
+            if !missing.is_empty() {
+                // In a shared set, a refresh would take a late element for someone else's.
+                managed.retain(|element| is_shared || !missing.contains(element));
+                set.state = collection(&attribute.kind, managed);
+                return Err(unshown_addition(attribute));
+            }
+        }
         // This is the state if the next request fails.
         set.state = collection(&attribute.kind, managed.clone());
         let position = stored.iter().position(|other| *other == element);
@@ -104,12 +118,38 @@ async fn write_set(
             }
         }
         match edit {
-            Edit::Add => managed.push(element),
+            Edit::Add => {
+                unconfirmed.push(element.clone());
+                managed.push(element);
+            }
             Edit::Remove => managed.retain(|other| *other != element),
         }
     }
     set.state = plan.clone();
     Ok(())
+}
+
+/// Those of the `added` elements that reads do not show, even after the time for which they may lag. `before` is the
+/// read before the additions.
+async fn missing_additions(
+    parent: ParentWrite<'_>,
+    attribute: &'static Attribute,
+    mut added: Vec<Value>,
+    before: &[Value],
+) -> Result<Vec<Value>, Failure> {
+    let (declaration, exchange) = (parent.resource.declaration, parent.exchange);
+    if !attribute.returned || attribute.sensitive {
+        return Ok(Vec::new());
+    }
+    let mut retries = consistency::retries_before_error(declaration, exchange);
+    loop {
+        let stored = read_parent(declaration, exchange, parent.object).await?;
+        let stored = elements(member(&stored.value, attribute.name));
+        added.retain(|element| !shows_addition(attribute, element, before, stored));
+        if added.is_empty() || !retries.pause().await {
+            return Ok(added);
+        }
+    }
 }
 
 /// Sends the request for one element, and waits for it. Does nothing if the API has no operation for `edit`.
@@ -165,7 +205,7 @@ async fn edit_element(
         };
         explain_edit(
             failure,
-            exchange.shown(element).as_str(),
+            &exchange.shown_key(element),
             &change,
             may_be_applied,
         )

@@ -1,9 +1,11 @@
-//! Replaces an object whose create has failed after its run had ended, so that Terraform could not taint it.
+//! Replaces an object whose create has failed after its run had ended, so that Terraform could not taint it. The same
+//! applies to one that is still configured after its destroy has failed halfway.
 //!
 //! Terraform replaces an object only for an attribute that changes. So the plan makes the computed attributes unknown,
 //! and if there are none, the refresh takes an argument out of the state.
 
 use crate::declaration::{Attribute, Presence, Resource};
+use crate::private_state::Record;
 use crate::value::{member, put};
 use crate::wire;
 use tfsdk::resource::ModifyPlanResponse;
@@ -11,6 +13,7 @@ use tfsdk::{AttributePath, Value};
 
 pub(crate) fn plan_replacement(
     declaration: &'static Resource,
+    record: &Record,
     prior: &Value,
     response: &mut ModifyPlanResponse,
 ) {
@@ -28,6 +31,12 @@ pub(crate) fn plan_replacement(
         true => "Replace it with `terraform apply -replace=ADDRESS`.",
         false => "The plan replaces it.",
     };
+    if record.is_half_deleted {
+        return response.diagnostics.warning(
+            format!("The destroy of {} is incomplete", declaration.type_name),
+            format!("The object was deleted, but a request after that has failed. {remedy}"),
+        );
+    }
     response.diagnostics.warning(
         format!("The creation of {} has failed", declaration.type_name),
         format!(

@@ -6,16 +6,17 @@
 //! | `disk = { size = 1, id = 7 }` | `{ size = 1, id = (unknown) }` | `id` is computed | `changes_at` |
 //! | `password = null`, after an import | `"secret"` | No read returns it | `changes_at` |
 //! | `size = 10`, for which the server has stored 16 | `16` | The object has that value | `is_already_stored` |
+//! | `lock_code = "4711"`, after an import | null | `-generate-config-out` writes null for a secret | `is_imported_secret` |
 //! | `password_wo_version = null` | `1` | An earlier release had no such attribute | `is_first_version` |
 
 use super::imported;
 use super::real_changes::{Values, changes_at};
 use super::state_gaps::StateGaps;
-use crate::convergence::{Memory, substitutes};
+use crate::convergence::{Memory, observations, substitutes};
 use crate::declaration::Resource;
 use crate::private_state::Record;
-use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Value};
 
 pub(super) fn drop_needless(
     resource: &Resource,
@@ -40,6 +41,7 @@ pub(super) fn drop_needless(
                 values.prior,
             )
             && !is_first_version(resource, record, &address)
+            && !is_imported_secret(resource, record, path, values.config)
     });
 }
 
@@ -63,4 +65,25 @@ pub(crate) fn is_already_stored(
 fn is_first_version(resource: &Resource, record: &Record, address: &str) -> bool {
     let mut versions = resource.binding.versions.iter();
     versions.any(|(secret, version)| *version == address && record.untracked.contains(*secret))
+}
+
+/// Whether `path` leads to a secret of an imported object that no configuration has had, and so none has removed.
+fn is_imported_secret(
+    resource: &Resource,
+    record: &Record,
+    path: &AttributePath,
+    config: &Value,
+) -> bool {
+    let chain = observations::chain(resource, path);
+    let is_secret = (chain.last()).is_some_and(|last| last.sensitive && !last.is_form());
+    let mut outline = record.configured.as_ref();
+    for attribute in &chain {
+        // The outline has no names inside a collection, which then counts as configured.
+        outline = outline.and_then(|json| match json.as_object() {
+            Some(members) => members.get(attribute.name),
+            None => Some(json),
+        });
+    }
+    let is_unset = config.get(path).is_some_and(Value::is_null);
+    record.was_imported() && is_secret && is_unset && outline.is_none()
 }

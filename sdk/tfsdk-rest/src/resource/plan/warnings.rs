@@ -9,21 +9,16 @@
 //!
 //! `record` is the private state, in which earlier writes have noted the create-only values and the substitutes.
 
-use super::write_only_versions;
-use crate::convergence::observations::Case;
-use crate::convergence::substitutes::{self, Substitute};
-use crate::convergence::{create_only, unconfigured_changes};
-use crate::declaration::{Attribute, Equality, Resource};
-use crate::failure::{FOR_MAINTAINER, paragraph};
+use crate::convergence::{create_only, substitutes, unconfigured_changes};
+use crate::declaration::{Attribute, Resource};
+use crate::failure::FOR_MAINTAINER;
 use crate::private_state::Record;
 use crate::resource::RestResource;
-use crate::resource::state::settle::SIMILAR_VALUE_ADVICE;
-use crate::value::changes::value_changed;
 use crate::value::places;
 use crate::value::plain_text::one_line;
-use crate::value::secrets::{Secrets, may_be_secret};
+use crate::value::secrets::may_be_secret;
+use tfsdk::Value;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::{Diagnostics, Value};
 
 /// Warns of what the server has in place of the configuration, although the plan shows no diff.
 pub(crate) fn warn_of_unapplied(
@@ -42,59 +37,15 @@ pub(crate) fn warn_of_unapplied(
             ),
         );
     }
-    for substitute in substitutes::recorded(attributes, &record.memory, prior, &response.plan) {
-        // If the plan changes the value, its diff is visible, and the substitute is about to be overwritten.
-        let (planned, in_state) = (&substitute.other, &substitute.configured);
-        if !value_changed(substitute.kind, Equality::Exact, planned, in_state) {
-            warn_of_substitute(declaration, &substitute, prior, &mut response.diagnostics);
-        }
-    }
-}
-
-fn warn_of_substitute(
-    declaration: &'static Resource,
-    substitute: &Substitute,
-    prior: &Value,
-    diagnostics: &mut Diagnostics,
-) {
-    let (address, map_key) = &substitute.address;
-    let secrets = Secrets::of(declaration.attributes);
-    let entry = map_key.as_ref().map_or_else(String::new, |key| {
-        format!("[{:?}]", secrets.shown(key, 80).as_str())
-    });
-    let mut values = "has another value in the API than in the state".to_owned();
-    let mut observation = None;
-    // For a secret, the server's value is not recorded.
-    if let Some(stored) = &substitute.stored {
-        // A `Case` works out which mapping key would accept the server's value.
-        let (no_config, no_plan) = (&Value::Null, &Value::Null);
-        let case = Case {
-            resource: declaration,
-            secrets: &secrets,
-            path: &write_only_versions::path(address),
-            config: no_config,
-            prior,
-            plan: no_plan,
-            response: None,
-        };
-        observation = case.of_substitute(stored);
-        let [configured, stored] = secrets.shown_pair([&substitute.configured, stored], 200);
-        values = format!("is {configured} in the state, but the API has stored {stored}");
-    }
-    let (summary, action) = if substitute.is_similar {
-        ("The API stored a similar value", SIMILAR_VALUE_ADVICE)
-    } else {
-        (
+    for address in substitutes::recorded(attributes, &record.memory, prior, &response.plan) {
+        response.diagnostics.warning(
             "The API did not store a value as configured",
-            "Only a create can set it, and a replacement would end the same way. Configure the API's value, which \
-             keeps the object, or another value that the API accepts.",
-        )
-    };
-    let advice = paragraph(declaration.type_name, observation.as_ref());
-    diagnostics.warning(
-        summary,
-        format!("`{address}{entry}` {values}. {action}{advice}"),
-    );
+            format!(
+                "The API has stored another value for `{address}` than the state has, and plans show no diff for it. \
+                 Configure the API's value, which keeps the object, or another value that the API keeps."
+            ),
+        );
+    }
 }
 
 /// Warns of a replacement if the OpenAPI document has operations that might update the object, but that the provider

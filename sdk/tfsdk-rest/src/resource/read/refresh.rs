@@ -11,7 +11,7 @@
 //! The *memory* is the part of the private state that records how the server rewrites values.
 
 use super::{finds_shuffled, from_list, is_same_state};
-use crate::convergence::{compare_refresh, substitutes, without_write_only};
+use crate::convergence::{compare_refresh, without_write_only};
 use crate::exchange::{Exchange, check_types, warn_of_misfits};
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -21,6 +21,7 @@ use crate::resource::identity::{self, instances, reused_id};
 use crate::resource::state::settle;
 use crate::resource::update::unconfirmed;
 use crate::resource::waiting::saved;
+use crate::resource::write::follow_ups::unfinished;
 use crate::resource::{RestResource, import};
 use std::sync::Arc;
 use tfsdk::Value;
@@ -54,6 +55,8 @@ pub(crate) async fn refresh(
         None => absence::fetch_unless_gone(resource, &exchange, &prior, diagnostics).await?,
     };
     response.state = match existence {
+        // The requests after its delete are still due.
+        Existence::Gone if private_before.is_half_deleted => Some(prior),
         Existence::Gone => {
             Box::pin(absence::anonymous::rule_out(resource, &exchange, &prior)).await?;
             None
@@ -112,6 +115,8 @@ async fn new_state(
         (state, moves) = compare_refresh(attributes, &resource.memory(), prior, &stored);
     }
 
+    unfinished::hide_resent(resource, &mut state);
+
     // Terraform counts a change of the private state as drift. So a refresh that finds no drift discards what it has
     // recorded there, unless it is this provider's first read of the object.
     let is_from_other_provider = resource.has_predecessor && private_before.is_foreign();
@@ -121,24 +126,12 @@ async fn new_state(
     }
     // These entries are removed even without drift, because later plans would act on them.
     (resource.private.get().unconfirmed).retain(|address| !confirmed.contains(address));
-    forget_outdated(resource, prior, &stored);
+    if let Some(memory) = without_write_only(attributes, &resource.memory(), prior) {
+        resource.private.get().memory = memory.into();
+    }
     if has_drifted {
         // The memory's entries follow the list elements that have moved.
         moves.apply(Arc::make_mut(&mut resource.private.get().memory));
     }
     state
-}
-
-/// Drops two things from the memory: *substitutes* (values that the server has stored in place of configured ones) that
-/// the server no longer has, and write-only values.
-fn forget_outdated(resource: &RestResource, prior: &Value, stored: &Value) {
-    let attributes = resource.declaration.attributes;
-    if let Some(memory) =
-        substitutes::without_outdated(attributes, &resource.memory(), prior, stored)
-    {
-        resource.private.get().memory = memory.into();
-    }
-    if let Some(memory) = without_write_only(attributes, &resource.memory(), prior) {
-        resource.private.get().memory = memory.into();
-    }
 }

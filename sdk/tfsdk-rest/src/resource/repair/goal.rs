@@ -11,7 +11,7 @@
 //! | `region`, which the server once filled in, and the state does not show | Null | Null | Null | `"eu"` |
 //! | `verified`, an unconfigured flag that the server has *lowered* | `true` | `false` | `false` | `false` or null |
 
-use crate::convergence::findings::Mismatch;
+use crate::convergence::findings::{Mismatch, Significance};
 use crate::convergence::plan::take_server_choices;
 use crate::convergence::{Against, Difference, compare, replace_lowered, restore_blanked};
 use crate::resource::state::settle::{self, Observed, Written};
@@ -54,7 +54,7 @@ impl Goal {
 
         // This is the plan, with the refreshed values in place of its unknown ones.
         let mut target = compared.value;
-        accept_added_elements(written, observed, &refreshed, &mut target);
+        accept_rewritten(written, observed, &refreshed, &mut target);
         take_server_choices(attributes, content.config, &refreshed, &mut target);
         // A repair must not set a lowered flag to true again: that could undo a check of the server.
         // This replaces the lowered flags in `object`, and returns whether there were any.
@@ -118,15 +118,18 @@ impl Goal {
 }
 
 /// Puts the elements that the server has added into `target`. A repair must not remove them, since no plan has shown
-/// that.
-fn accept_added_elements(
+/// that. A similar value goes there too, since the server would only rewrite it again.
+fn accept_rewritten(
     written: Written<'_>,
     observed: &Observed,
     refreshed: &Value,
     target: &mut Value,
 ) {
     for attribute in written.resource.declaration.attributes {
-        if observed.compared.learned.has_additions(attribute) {
+        let is_similar = observed.compared.similar.iter().any(|similar| {
+            similar.is_in(attribute.name) && similar.significance == Significance::Contradiction
+        });
+        if is_similar || observed.compared.learned.has_additions(attribute) {
             put(
                 target,
                 attribute.name,

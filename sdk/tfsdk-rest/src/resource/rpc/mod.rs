@@ -73,6 +73,7 @@ impl tfsdk::resource::Resource for RestResource {
         let (loaded, current) = (Record::load(private), self.private.get().clone());
         let record = Record {
             underway: current.underway,
+            is_half_deleted: current.is_half_deleted,
             is_half_made: current.is_half_made,
             ..loaded.clone()
         };

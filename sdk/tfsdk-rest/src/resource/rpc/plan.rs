@@ -88,8 +88,8 @@ async fn adjust_plan(
     {
         response.plan.clone_from(request.prior);
     }
-    if is_update && record.is_half_made {
-        plan::half_made::plan_replacement(declaration, request.prior, response);
+    if is_update && record.needs_replacement() {
+        plan::half_made::plan_replacement(declaration, record, request.prior, response);
     }
     if let Err(failure) = hooks::planned(declaration, request, response) {
         failure.report(resource.cannot("plan"), &mut response.diagnostics);
@@ -105,6 +105,7 @@ fn check_update(
 ) {
     let declaration = resource.declaration;
     plan::warn_of_unapplied(declaration, record, request, response);
+    write::follow_ups::unfinished::warn_of_unfinished_update(record, &mut response.diagnostics);
     failed_status::warn_of_failed_status(declaration, request.prior, &mut response.diagnostics);
     // An unconfirmed value is one that an earlier request may have changed without a read showing it.
     let has_changes = response.plan != *request.prior;

@@ -55,7 +55,7 @@ pub(super) async fn run(
     let predecessor_state = is_from_predecessor.then_some(prior);
     hide_inherited(resource, predecessor_state, state);
     hide_new_attributes(resource, new_attributes, prior, state);
-    if resource.private.get().is_half_made {
+    if resource.private.get().needs_replacement() {
         half_made::prepare_state(resource.declaration, state);
     }
     if let Some(timeouts_block) = timeouts_block {

@@ -36,7 +36,6 @@ pub(crate) async fn warn_of_rounded(
     // The exchange keeps the JSON of that read, and `hidden_by_conversions` takes it from there.
     if let Ok(Some(_)) = read {
         warn_of_each(
-            exchange,
             hidden_by_conversions(resource.declaration, exchange),
             diagnostics,
         );
@@ -75,7 +74,7 @@ pub(crate) fn warn_of_reset(
         &before.stored,
         &after,
     );
-    warn_of_each(exchange, changes, diagnostics);
+    warn_of_each(changes, diagnostics);
 }
 
 /// Whether the update has come as far as `unplanned`, which has then given these warnings.

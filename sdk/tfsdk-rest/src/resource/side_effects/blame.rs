@@ -59,7 +59,7 @@ impl Writes {
             .map(|attribute| fold(attribute.name.trim_end_matches("_id")));
         let reported = unplanned::hidden_by_conversions(resource.declaration, exchange);
         let reported = reported
-            .keys()
+            .iter()
             .filter_map(|address| address.rsplit('.').next());
         let read_only = resource
             .options

@@ -37,11 +37,11 @@ pub(crate) fn warn_of_unplanned(
     let mut changes = hidden_by_conversions(declaration, exchange);
     if content.phase == Phase::Create {
         // The plan of a create shows every configured value as new.
-        changes.retain(|address, _| !is_configured(declaration, content.config, address));
+        changes.retain(|address| !is_configured(declaration, content.config, address));
     }
     changes.extend(changed_arguments(written, &observed.stored));
-    changes.retain(|address, _| !named.iter().any(|outer| is_within(address, outer)));
-    warn_of_each(exchange, changes, diagnostics);
+    changes.retain(|address| !named.iter().any(|outer| is_within(address, outer)));
+    warn_of_each(changes, diagnostics);
     // This keeps `after_failure` from repeating the warnings.
     exchange.concurrent_changes().mark_reported();
 }
@@ -93,7 +93,7 @@ pub(crate) fn warn_of_reset_on_destroy(
     let mut not_reset = Vec::from_iter(before::readable_arguments(declaration));
     not_reset.retain(|argument| wanted.attribute(argument.name).is_none());
     let mut changes = hidden_by_conversions(declaration, exchange);
-    changes.retain(|address, _| {
+    changes.retain(|address| {
         not_reset
             .iter()
             .any(|argument| is_within(address, argument.name))
@@ -105,7 +105,7 @@ pub(crate) fn warn_of_reset_on_destroy(
         before,
         after,
     ));
-    warn_of_each(exchange, changes, diagnostics);
+    warn_of_each(changes, diagnostics);
 }
 
 /// The attributes whose raw JSON has changed between the baseline and the last response, while the converted one has not.
@@ -157,40 +157,19 @@ fn is_within(address: &str, outer: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
-/// Each change has its values before and after the write, or none if they may be secret.
-pub(super) fn warn_of_each(
-    exchange: &Exchange<'_>,
-    changes: Unplanned,
-    diagnostics: &mut Diagnostics,
-) {
-    for (address, values) in changes {
-        match values {
-            Some(values) => {
-                let [before, after] = exchange.shown_pair(values.each_ref());
-                warn(
-                    &address,
-                    &format!("{before} before the write and {after} after it"),
-                    diagnostics,
-                );
-            }
-            None => warn_without_values(&address, diagnostics),
-        }
+pub(super) fn warn_of_each(changes: Unplanned, diagnostics: &mut Diagnostics) {
+    for address in changes {
+        warn_without_values(&address, diagnostics);
     }
 }
 
-/// For a value that may be secret.
-pub(super) fn warn_without_values(address: &str, diagnostics: &mut Diagnostics) {
-    warn(
-        address,
-        "another value after the write than before it",
-        diagnostics,
-    );
-}
-
 /// The summary has the address, because Terraform folds warnings with equal summaries.
-fn warn(address: &str, returned: &str, diagnostics: &mut Diagnostics) {
+pub(super) fn warn_without_values(address: &str, diagnostics: &mut Diagnostics) {
     diagnostics.warning(
         format!("`{address}` has changed although the plan did not show it"),
-        format!("For `{address}`, the API returned {returned}. If the earlier value was right, configure it."),
+        format!(
+            "For `{address}`, the API returned another value after the write than before it. If the earlier value \
+             was right, configure it."
+        ),
     );
 }

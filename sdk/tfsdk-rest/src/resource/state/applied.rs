@@ -23,6 +23,7 @@ pub(crate) fn note_applied(resource: &RestResource, config: &Value) {
     // The record gets a digest of each sent write-only value, so none is *untracked* (sent without a digest) any more.
     write_only_versions::remember(declaration, config, &mut record.write_only);
     record.untracked.clear();
+    record.resend = None;
     record.create_only = create_only::configured(declaration, config);
     record.configured = Some(ignored::outline(declaration.attributes, config));
 }

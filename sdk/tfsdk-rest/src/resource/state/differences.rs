@@ -1,27 +1,79 @@
-//! Words the warning for a value that the server has not stored as planned, and makes the [`Finding`] that later plans
-//! repeat. `settle` calls it for each difference that remains after the repairs.
+//! Reports a value that the server has not stored as planned, and makes its [`Finding`]. `settle` calls it for each
+//! difference that remains after the repairs.
+//!
+//! | The server has | Result |
+//! | --- | --- |
+//! | Another value than the planned one, even a similar one, or still has a removed one | An error |
+//! | No property for a value that it has never shown, or a mask for a removed secret | A warning |
+//! | Another computed value, someone else's change, more than is configured, or a value of another type | A warning |
+//! | The planned elements in its own order | Nothing |
 //!
 //! ```text
-//! Warning: The API did not store a value as planned
-//! `size` was planned as 2, but the API returns 1. If the next plan shows a diff, configure a value that the API keeps.
+//! Error: The API did not store a value as planned
+//! The API returns another value for `size` than was planned. The state has what the API returns. …
 //! ```
 //!
-//! The summary and an optional explanation depend on the [`Cause`]. The advice also depends on whether the argument is
-//! configured. An *observation* may follow, which tells the provider's maintainer what the API has done.
+//! No message has a value, since users may have marked any as sensitive. Nor does one point at its attribute, or
+//! Terraform would print that line of the configuration.
 
-use super::settle::{SIMILAR_VALUE_ADVICE, Written};
-use crate::convergence::findings::{Finding, Mismatch};
+use super::settle::Written;
+use crate::convergence::findings::{Finding, Mismatch, Significance};
 use crate::convergence::{Difference, observations};
-use crate::failure::paragraph;
+use crate::failure::{Failure, Observation, Trait};
+use crate::resource::update::unconfirmed;
 use crate::resource::write;
-use crate::value::{Misfit, Resemblance};
-use crate::wire::request::Content;
-use tfsdk::{Diagnostics, Value};
+use crate::value::secrets::{mask, may_be_secret};
+use crate::value::{Misfit, Resemblance, is_zero};
+use crate::wire::request::{Content, Phase};
+use tfsdk::{Diagnostics, Severity, Step, Value};
 
-/// Emits the warning for one difference between the plan and the stored object, whose response had the `misfits`.
-pub(super) fn warn(
+/// The result in the table above. `stored` is the object on the server.
+pub(super) fn severity(
     written: Written<'_>,
     difference: &Difference,
+    stored: &Value,
+    misfits: &[Misfit],
+) -> Option<Severity> {
+    if written.exchange.client.is_inspected() || misfit_at(difference, misfits).is_some() {
+        return Some(Severity::Warning);
+    }
+    match difference.significance {
+        Significance::Normalisation => None,
+        Significance::Contradiction if is_shown(written, difference, stored) => {
+            Some(Severity::Error)
+        }
+        Significance::Contradiction | Significance::Unplanned => Some(Severity::Warning),
+    }
+}
+
+fn misfit_at<'a>(difference: &Difference, misfits: &'a [Misfit]) -> Option<&'a Misfit> {
+    let path = &difference.path;
+    let mut nested = misfits.iter().filter(|one| !one.path.is_root());
+    nested.find(|one| path.starts_with(&one.path) || one.path.starts_with(path))
+}
+
+/// Whether responses show the value at all.
+fn is_shown(written: Written<'_>, difference: &Difference, stored: &Value) -> bool {
+    let path = &difference.path;
+    if unconfirmed::is_omitted(written, difference, stored) {
+        // Without a read before the write, the state has what the last refresh has shown.
+        let baseline = written.exchange.pre_read().baseline();
+        let before = (baseline.as_ref()).map_or(written.content.prior, |read| &read.value);
+        return before.get(path).is_some_and(|value| !is_zero(value));
+    }
+    // Some servers return a mask also for a secret that is not set.
+    let chain = observations::chain(written.resource.declaration, path);
+    let is_masked = chain.into_iter().any(may_be_secret)
+        && matches!(path.steps().last(), Some(Step::Attribute(_)))
+        && (stored.get(path).and_then(Value::as_str)).is_some_and(mask::is_mask);
+    !(difference.mismatch == Mismatch::Kept && is_masked)
+}
+
+/// Reports one difference between the plan and the stored object, whose response had the `misfits`.
+pub(super) fn report(
+    written: Written<'_>,
+    difference: &Difference,
+    severity: Severity,
     misfits: &[Misfit],
     diagnostics: &mut Diagnostics,
 ) -> Finding {
@@ -34,10 +86,7 @@ pub(super) fn warn(
         ..
     } = written.content;
     let address = observations::address(declaration, path);
-    let mut nested = misfits.iter().filter(|one| !one.path.is_root());
-    if let Some(misfit) =
-        nested.find(|one| path.starts_with(&one.path) || one.path.starts_with(path))
-    {
+    if let Some(misfit) = misfit_at(difference, misfits) {
         // The API has a value, but it does not match the schema and was decoded as null. That has its own warning.
         exchange.warn_of(misfit, plan, diagnostics);
         let observation = exchange.observation_of(misfit, plan);
@@ -47,18 +96,38 @@ pub(super) fn warn(
     let observation = exchange.case(declaration, path, config, prior, plan, |case| {
         case.of_difference(difference)
     });
+    let finding = Finding::new(address.clone(), difference.mismatch, observation.as_ref());
     let argument = Argument::at(written.content, difference);
-    let contrast = describe_contrast(written, difference, &argument);
     let cause = Cause::of(written, difference, &argument);
-    let (summary, explanation) = (cause.summary(), cause.explanation());
-    let advice = advice(difference, &argument, cause);
-    let detail = format!(
-        "`{}` {contrast}.{explanation} {advice}{}",
-        exchange.shown_text(&path.to_string()),
-        paragraph(declaration.type_name, observation.as_ref())
-    );
-    diagnostics.attribute_warning(path.clone(), summary, detail);
-    Finding::new(address, difference.mismatch, observation.as_ref())
+    let name = exchange.shown_text(&path.to_string());
+    let what = describe(name.as_str(), difference, &argument) + cause.explanation();
+    if severity == Severity::Warning {
+        let detail = Failure::new(what)
+            .advise(advice_after_warning(difference, &argument))
+            .suggest(declaration.type_name, observation);
+        let (summary, detail) = (cause.summary(), detail.to_string());
+        match exchange.client.is_inspected() {
+            true => diagnostics.attribute_warning(path.clone(), summary, detail),
+            false => diagnostics.warning(summary, detail),
+        }
+        return finding;
+    }
+    let mut failure = Failure::new(what)
+        .and("The state has what the API returns.")
+        .advise(advice_after_error(&argument, cause));
+    // A value that no request had may be someone else's change, which no line should hide.
+    if matches!(cause, Cause::Similar | Cause::NotStored) {
+        let (condition, fact) = accepting_fact(difference, &argument);
+        let line = Observation::Attribute(address, fact);
+        failure = failure.suggest_if(condition, declaration.type_name, &line);
+    }
+    if written.content.phase == Phase::Create {
+        failure = failure.tainted();
+    }
+    // What the response proves takes the place of the line that holds only under a condition.
+    let failure = failure.suggest(declaration.type_name, observation);
+    failure.report(cause.summary(), diagnostics);
+    finding
 }
 
 /// The value at the path of a difference. Null and unknown are `None`.
@@ -139,7 +208,9 @@ impl Cause {
 
     fn explanation(self) -> &'static str {
         match self {
-            Self::Similar => " The provider cannot prove that both mean the same.",
+            Self::Similar => {
+                " The two are similar, but the provider cannot prove that they mean the same."
+            }
             Self::ChangedByOthers => {
                 " The read before the update showed that someone else has changed it since the plan."
             }
@@ -164,47 +235,56 @@ fn was_sent(written: Written<'_>, difference: &Difference) -> bool {
             .any(|name| difference.is_in(name))
 }
 
-/// The words after the attribute's name, such as "was planned as 2, but the API returns 1".
-fn describe_contrast(
-    written: Written<'_>,
-    difference: &Difference,
-    argument: &Argument<'_>,
-) -> String {
-    let exchange = written.exchange;
-    let [planned, returned] = match &difference.values {
-        Some((planned, returned)) => exchange
-            .shown_pair([planned, returned])
-            .map(|value| value.to_string()),
-        None => ["(sensitive value)"; 2].map(str::to_owned),
-    };
+fn describe(name: &str, difference: &Difference, argument: &Argument<'_>) -> String {
     if argument.config.is_none() && argument.is_removed() {
-        format!("was removed from the configuration, but the API returns {returned}")
-    } else if returned == "null" {
-        // Responses often omit what is decoded as null.
-        format!("was planned as {planned}, but the API returns no value for it")
-    } else {
-        format!("was planned as {planned}, but the API returns {returned}")
+        return format!(
+            "`{name}` was removed from the configuration, but the API still returns a value for it."
+        );
+    }
+    match difference.mismatch {
+        Mismatch::Kept => format!("The API returns a value for `{name}`, where none was planned."),
+        Mismatch::Missing => {
+            format!("The API returns no value for `{name}`, where one was planned.")
+        }
+        _ => format!("The API returns another value for `{name}` than was planned."),
     }
 }
 
-fn advice(difference: &Difference, argument: &Argument<'_>, cause: Cause) -> &'static str {
-    // A similar value, such as `refs/heads/main` for `main`, warns in every plan.
-    if difference.resemblance == Resemblance::Similar {
-        return SIMILAR_VALUE_ADVICE;
-    }
-    // The server's list has further elements.
-    if difference.resemblance == Resemblance::Extended {
-        return "The next plan shows the added elements. Configure them, or apply that plan to remove them.";
-    }
-    let is_configured = argument.config.is_some();
+fn advice_after_error(argument: &Argument<'_>, cause: Cause) -> &'static str {
     match cause {
-        // What remains is a rearranged value, such as a list in another order. It is accepted without proof.
-        Cause::Similar => {
+        Cause::ChangedByOthers | Cause::NotSent => "Apply again to restore the planned value.",
+        _ if argument.is_removed() => {
+            "Configure that value again, or clear it outside Terraform. If it is the API's default, apply again."
+        }
+        _ => "Run `terraform plan` to see it, and configure a value that the API keeps.",
+    }
+}
+
+/// The fact about the server under which the difference is harmless, in words and for the mapping.
+fn accepting_fact(difference: &Difference, argument: &Argument<'_>) -> (&'static str, Trait) {
+    let is_attribute = matches!(difference.path.steps().last(), Some(Step::Attribute(_)));
+    match difference.mismatch {
+        Mismatch::Similar => ("the API's spelling always means the same", Trait::Respelled),
+        _ if is_attribute && argument.is_removed() => {
+            ("the API cannot clear this value", Trait::NeverCleared)
+        }
+        _ => (
+            "the API applies this value, but its responses do not show that",
+            Trait::NeverShown,
+        ),
+    }
+}
+
+fn advice_after_warning(difference: &Difference, argument: &Argument<'_>) -> &'static str {
+    match difference.resemblance {
+        Resemblance::Extended => {
+            "The next plan shows the added elements. Configure them, or apply that plan to remove them."
+        }
+        Resemblance::Rearranged => {
             "Plans show no diff for this pair, and this warning is not repeated. If the meaning differs, configure \
              a value that the API keeps."
         }
-        Cause::ChangedByOthers if is_configured => "Apply again to restore the configured value.",
-        _ if is_configured => {
+        _ if argument.config.is_some() => {
             "If the next plan shows a diff, configure a value that the API keeps."
         }
         _ if argument.is_removed() => {

@@ -8,6 +8,7 @@
 //! | An update, before a follow-up request | An error that names the unsent requests |
 
 use super::settle;
+use crate::convergence::findings::Significance;
 use crate::convergence::{Memory, WriteValues, compare_first_write};
 use crate::failure::Failure;
 use crate::resource::members::{self, PendingMembers};
@@ -47,7 +48,8 @@ pub(crate) fn learn_from_last_response(
     let compared = compare_first_write(attributes, values);
     // A value that is only similar may mean something else, and nothing has warned of it. So nothing is learned then,
     // and the next plan shows the difference.
-    let mut memory = match compared.similar.is_empty() {
+    let mut similar = compared.similar.iter();
+    let mut memory = match similar.all(|one| one.significance == Significance::Normalisation) {
         true => compared.learned,
         false => Memory::default(),
     };

@@ -3,7 +3,7 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which state results from the object on the server? | `settle` |
-//! | How is a value reported that the server has not stored as planned? | `differences` |
+//! | Is a value that the server has not stored as planned an error, and how is it reported? | `differences` |
 //! | Which values would a write report as stored in a similar spelling? | `similarities` |
 //! | Which configuration did the last successful write apply? | `applied` |
 //! | What is saved when Ctrl-C ends a create or an update? | `interrupted` |

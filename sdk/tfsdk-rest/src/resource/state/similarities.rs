@@ -1,4 +1,4 @@
-//! Lists the values that a write would warn of as *similar*: stored in another spelling that may or may not mean the
+//! Lists the values that a write would report as *similar*: stored in another spelling that may or may not mean the
 //! same. For tools that send requests themselves, such as the live test.
 //!
 //! Each comes with the narrowest mapping entry that would accept it:

@@ -56,7 +56,10 @@ impl Switching<'_> {
         if chain.iter().any(|attribute| attribute.sensitive) {
             return format!("`{address}` is (sensitive value)");
         }
-        format!("`{address}` is {}", self.exchange.shown(value))
+        format!(
+            "`{address}` is {}",
+            self.exchange.shown_text(&value.describe())
+        )
     }
 }
 

@@ -258,7 +258,7 @@ fn secrets(secret: &str) -> crate::value::secrets::Secrets {
 
 /// A value that is answered in a place that is not secret itself, under a long one.
 #[tokio::test]
-async fn warnings_show_no_secrets() {
+async fn a_difference_shows_no_values() {
     let token = "s3cret-token";
     let mock = Mock::start(move |_| {
         let note = format!("{}{token}", "x".repeat(70));
@@ -276,7 +276,7 @@ async fn warnings_show_no_secrets() {
     ];
     let warnings = text(&front.create(&given).await.diagnostics);
     assert!(
-        warnings.contains("`tags` was planned as") && warnings.contains("xxx"),
+        warnings.contains("another value for `tags`") && !warnings.contains("xxx"),
         "{warnings}"
     );
     assert!(

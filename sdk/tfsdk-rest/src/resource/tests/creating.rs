@@ -93,7 +93,7 @@ async fn an_api_may_need_a_moment_to_know_its_object() {
 }
 
 #[tokio::test]
-async fn other_values_than_planned_are_warned_of() {
+async fn other_values_than_planned_are_an_error() {
     let mock = Mock::start(|_| answer(201, TEA)).await;
     let front = Front::new(&BY_PATCH, &mock).await;
     let tags = Value::list(["hot".into()]);
@@ -104,14 +104,14 @@ async fn other_values_than_planned_are_warned_of() {
             ("tags", tags.clone()),
         ])
         .await;
-    assert!(!response.diagnostics.has_errors());
+    assert!(response.diagnostics.has_errors());
     let warnings = text(&response.diagnostics);
     assert!(
         !warnings.contains("`name`"),
         "a normalised value is remembered: {warnings}"
     );
-    assert!(warnings.contains("`tags` was planned as"), "{warnings}");
-    assert_eq!(response.state().unwrap().attribute("tags"), Some(&tags));
+    assert!(warnings.contains("no value for `tags`"), "{warnings}");
+    assert_ne!(response.state().unwrap().attribute("tags"), Some(&tags));
 }
 
 #[tokio::test]

@@ -96,10 +96,13 @@ async fn settings_and_placeholders_are_no_conflict() {
             reading(call, answer(200, OLD))
         }),
         ("400 for a missing object", &PUT, |call| {
-            reading(call, answer(400, ""))
+            reading(
+                call,
+                answer(400, r#"{"message": "No such cup: it does not exist"}"#),
+            )
         }),
         ("500 for a missing object", &PUT, |call| {
-            reading(call, answer(500, ""))
+            reading(call, answer(500, r#"{"message": "cup not found"}"#))
         }),
         ("just deleted", &PUT, |call| {
             if call.before < 2 {
@@ -157,5 +160,25 @@ async fn an_older_object_of_the_same_name_is_not_the_new_one() {
             id.is_none(),
             "{messages}"
         );
+    }
+}
+
+#[tokio::test]
+async fn a_refused_check_stops_an_upsert() {
+    type Server = fn(&Call) -> Answer;
+    fn refusing(call: &Call, status: u16) -> Answer {
+        match call.line.starts_with("GET") {
+            true => answer(status, ""),
+            false => answer(200, NEW),
+        }
+    }
+    let servers: [(Server, &str); 3] = [
+        (|call| refusing(call, 400), "gone: [404, 410, 400]"),
+        (|call| refusing(call, 403), "gone: [404, 410, 403]"),
+        (|call| refusing(call, 500), "gone: [404, 410, 500]"),
+    ];
+    for (server, line) in servers {
+        let (_, messages, wrote) = create(&PUT, server).await;
+        assert!(!wrote && messages.contains(line), "{messages}");
     }
 }

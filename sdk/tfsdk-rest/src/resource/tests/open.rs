@@ -132,7 +132,7 @@ async fn an_unknown_form_is_told_and_no_error() {
         "{told}"
     );
     assert!(
-        told.contains("`size` (at /size) is the number 7 that matches no variant"),
+        told.contains("`size` (at /size) is an integer that matches no variant"),
         "{told}"
     );
     assert!(!response.diagnostics.has_errors(), "{told}");

@@ -112,7 +112,7 @@ async fn an_id_that_reads_another_object_is_not_stored() {
         let (state, messages, _) = create(&BY_ID, answer(201, body)).await;
         assert_eq!(state, Value::Null, "{body}");
         assert!(
-            messages.contains("`name` = \"Tea\"")
+            messages.contains("with the configured `name`")
                 && messages.contains("under `id`")
                 && !messages.contains("id: "),
             "{messages}"

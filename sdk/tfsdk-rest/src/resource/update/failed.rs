@@ -18,6 +18,7 @@ use crate::resource::members::PendingMembers;
 use crate::resource::ownership::shared_collections;
 use crate::resource::side_effects::{after_failure, erased};
 use crate::resource::state::settle::plan_or_prior;
+use crate::resource::write::follow_ups::unfinished;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS};
 use crate::value::{at, collection, elements, member, put};
 use crate::wire;
@@ -63,6 +64,7 @@ pub(super) async fn complete_state(
     members.keep_in(state);
     keep_added_elements(resource.declaration, &ledger, state);
     record_sent_attributes(update, &ledger, state);
+    unfinished::note_failed_update(resource, exchange, decision, state);
 
     let stored = stored_by_batches(resource, &ledger).join("`, `");
     if stored.is_empty() {

@@ -114,24 +114,23 @@ pub(crate) fn warn_of_unconfirmed_values(
 /// After a write, records as unconfirmed the sent values that the response lacks altogether. The server may have stored
 /// them without returning them. `differences` are those between the plan and `stored`.
 pub(crate) fn note_omitted(written: Written<'_>, differences: &[Difference], stored: &Value) {
-    let missing = differences.iter().filter(|difference| {
-        difference.mismatch == Mismatch::Missing
-            && stored.get(&difference.path).is_none_or(Value::is_null)
-    });
-    for difference in missing {
-        let chain = observations::chain(written.resource.declaration, &difference.path);
-        let place = String::from_iter(
-            chain
-                .iter()
-                .map(|attribute| pointer::of_attribute(attribute)),
-        );
-        // A null in the response says that the server has no value.
-        let response = written.exchange.written_json();
-        if response.is_none_or(|json| json.pointer(&place).is_none()) {
+    for difference in differences {
+        if is_omitted(written, difference, stored) {
+            let chain = observations::chain(written.resource.declaration, &difference.path);
             let mut record = written.resource.private.get();
             record.unconfirmed.insert(address(&chain));
         }
     }
+}
+
+/// Whether the response lacks the property altogether. A null there says that the server has no value.
+pub(crate) fn is_omitted(written: Written<'_>, difference: &Difference, stored: &Value) -> bool {
+    let chain = observations::chain(written.resource.declaration, &difference.path);
+    let place = String::from_iter(chain.into_iter().map(pointer::of_attribute));
+    let response = written.exchange.written_json();
+    difference.mismatch == Mismatch::Missing
+        && stored.get(&difference.path).is_none_or(Value::is_null)
+        && response.is_none_or(|json| json.pointer(&place).is_none())
 }
 
 /// The unconfirmed addresses at which `stored`, from a read, has real values, in every element of a collection.

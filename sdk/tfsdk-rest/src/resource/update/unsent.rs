@@ -15,8 +15,8 @@ use crate::resource::plan::write_only_versions;
 use crate::resource::preserve::reads;
 use crate::resource::state::settle::Written;
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS};
+use crate::value::at;
 use crate::value::secrets::may_be_secret;
-use crate::value::{at, decode_quietly};
 use crate::wire;
 use crate::wire::request::address;
 use tfsdk::value::json::Json;
@@ -90,7 +90,7 @@ fn unsent_values<'a>(written: Written<'a>) -> Vec<Unsent<'a>> {
             let is_create_only = chain.iter().any(|enclosing| enclosing.replaces);
             is_create_only && written.resource.private.get().was_imported()
         } else {
-            // The warning prints the value, so a collection that contains a secret is left out.
+            // A collection that contains a secret cannot be compared.
             !attribute.kind.has(may_be_secret) && !was_sent(written, &ledger, chain)
         };
         if is_unsent {
@@ -137,13 +137,11 @@ fn warn_if_contradicted(
         return;
     };
     let detail = format!(
-        "`{}` is configured as {}, but the API returns {} at `{}`. No update can set it, so the state now has the \
-         configured value and the object keeps its own. Change it outside Terraform, or replace the object with \
-         `terraform apply -replace`.",
-        unsent.path,
-        exchange.shown(unsent.value),
-        exchange.shown(&decode_quietly(&Kind::Dynamic, property.value)),
+        "The API returns another value at `{}` than is configured for `{}`. No update can set it, so the state now \
+         has the configured value and the object keeps its own. Change it outside Terraform, or replace the object \
+         with `terraform apply -replace`.",
         exchange.shown_text(&property.pointer),
+        unsent.path,
     );
     let summary = "The object has another value than the configuration";
     diagnostics.attribute_warning(unsent.path.clone(), summary, detail);

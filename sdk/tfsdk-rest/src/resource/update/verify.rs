@@ -1,5 +1,5 @@
 //! The last step of an update: compares the object with the plan, and sets the state. Each change needs one of two proofs,
-//! or gets a warning.
+//! or is reported.
 //!
 //! | Change | Proof | Checked by |
 //! | --- | --- | --- |

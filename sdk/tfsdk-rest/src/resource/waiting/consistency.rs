@@ -30,6 +30,18 @@ pub(crate) fn read_retries<'a>(
     Retries::new(exchange, consistency.map(|mapped| mapped.read_retry))
 }
 
+/// The retries of a read that contradicts a write, before the apply fails: four, or more after a 202.
+pub(crate) fn retries_before_error<'a>(
+    declaration: &'static Resource,
+    exchange: &'a Exchange<'a>,
+) -> Retries<'a> {
+    let mut retries = read_retries(declaration, exchange).once_more();
+    if exchange.ledger().is_processing() {
+        retries.extend(lag(declaration, exchange) * 4);
+    }
+    retries
+}
+
 /// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
 pub(crate) fn lag(declaration: &'static Resource, exchange: &Exchange<'_>) -> Duration {
     let consistency = declaration.binding.consistency;

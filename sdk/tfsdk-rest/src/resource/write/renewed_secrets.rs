@@ -3,6 +3,7 @@
 //! | The response has, in place of `kq7Zt2Lw` | The state gets |
 //! | --- | --- |
 //! | Its mask, its digest, or a hash such as `$2a$…` | The old value |
+//! | A string with the shape of a digest, such as 64 hexadecimal digits | The old value, with a warning |
 //! | Any other value, if the attribute is `volatile` | That value |
 //! | `Pz1Lq8Wm`, which has the same format, with the safeguard `renewed_secrets` | That value |
 //! | Anything else | The old value, with a warning |
@@ -51,6 +52,37 @@ pub(crate) fn take(
         .collect()
 }
 
+/// Gives `state` back the secrets from `before` for which the response to a follow-up had only a hash or a digest.
+pub(super) fn restore_digested(
+    attributes: &'static [Attribute],
+    before: &Value,
+    state: &mut Value,
+) {
+    for attribute in attributes {
+        let (old, mut new) = (
+            member(before, attribute.name),
+            member(state, attribute.name).clone(),
+        );
+        if is_empty(old) || *old == new {
+            continue;
+        }
+        if let Kind::Object(members) = attribute.kind {
+            restore_digested(members, old, &mut new);
+        } else if is_hash_of(old, &new) || may_be_digest_of(old, &new) {
+            new.clone_from(old);
+        }
+        put(state, attribute.name, new);
+    }
+}
+
+/// Whether `returned` has the shape of a digest, and `secret` another. A salt makes the digest itself unknowable.
+fn may_be_digest_of(secret: &Value, returned: &Value) -> bool {
+    let texts = returned.as_str().zip(secret.as_str());
+    texts.is_some_and(|(returned, secret)| {
+        derived::looks_like_digest(returned) && !derived::has_same_format(returned, secret)
+    })
+}
+
 /// The generated secrets, with their addresses, that `read` omits or masks, and that were `returned` with another value.
 fn differing_secrets(
     attributes: &'static [Attribute],
@@ -78,7 +110,7 @@ fn differing_secrets(
 fn is_renewal(exchange: &Exchange<'_>, attribute: &Attribute, old: &Value, new: &Value) -> bool {
     let texts = new.as_str().zip(old.as_str());
     let has_same_format = texts.is_none_or(|(new, old)| derived::has_same_format(new, old));
-    attribute.plan == Plan::ChangesOnUpdate
+    (attribute.plan == Plan::ChangesOnUpdate && !may_be_digest_of(old, new))
         || (has_same_format && exchange.has(Safeguard::RenewedSecrets))
 }
 

@@ -15,6 +15,8 @@ fn case_outer_space_and_unambiguous_syntax_prove_equality() {
     expect(
         Resemblance::Equal,
         &[
+            ("two  words", "two words"),
+            ("a\r\nb", "a\nb"),
             (" Two Words\n", "two words"),
             ("Room 4A, 2FA", "room 4a, 2fa"),
             ("Room 5B", "room 5b"),
@@ -56,7 +58,6 @@ fn qualifiers_slugs_numbers_and_reordered_parts_are_similar() {
             ("007", "7"),
             ("0 5 * * *", "5 0 * * *"),
             ("allow a\ndeny all", "deny all\nallow a"),
-            ("two  words", "two words"),
             ("My Shop", "my-shop"),
             ("My Big Site!", "my-big-site"),
             ("What's new in 2.0?", "Whats_new_in_2.0"),

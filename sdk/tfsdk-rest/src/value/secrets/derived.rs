@@ -35,6 +35,16 @@ pub(crate) fn has_same_format(returned: &str, secret: &str) -> bool {
     has_similar_length && is_hex(returned) == is_hex(secret)
 }
 
+/// Whether `text` has the length and the alphabet of an MD5 or SHA digest, in hexadecimal digits or padded Base64.
+pub(crate) fn looks_like_digest(text: &str) -> bool {
+    let is_hex = text.chars().all(|sign| sign.is_ascii_hexdigit());
+    match text.len() {
+        32 | 40 | 64 | 96 | 128 => is_hex,
+        24 | 28 | 44 | 88 => text.ends_with('='),
+        _ => false,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

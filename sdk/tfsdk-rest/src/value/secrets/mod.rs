@@ -1,12 +1,13 @@
 //! Collects the secret values of a request, and masks them in messages.
 
-mod contrast;
+mod configured;
 pub(crate) mod derived;
 mod escapes;
 mod learned;
 pub(crate) mod mask;
 mod matcher;
 
+pub(crate) use configured::Configured;
 pub(crate) use learned::Learned;
 pub(crate) use matcher::Ending;
 
@@ -49,6 +50,8 @@ pub(crate) struct Secrets {
     learned: Vec<Learned>,
     /// The declared attributes, by which secrets in responses are recognised.
     attributes: Vec<&'static [Attribute]>,
+    /// The other values, which only diagnostics hide.
+    configured: Configured,
 }
 
 impl Secrets {

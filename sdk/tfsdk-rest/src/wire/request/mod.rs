@@ -8,7 +8,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | What does the request say? | `decision`, `view`; `removed` for removed values; `exclusive` for conflicting properties |
-//! | What is in the URL and the headers? | `path`, `arguments`, `styled`, `scopes`; `key` for idempotency keys; `mask` for update masks |
+//! | What is in the URL and the headers? | `path`, `arguments`, `styled`, `scopes`; `key` for idempotency keys; `mask` for update masks; `filters` for empty lists |
 //! | How is the body built? | `body` chooses among `encode`, `json_patch`, `echo` and `stated`; `element` and `part` resolve the placeholders of a template; `rewrite` runs hooks |
 //! | What if the body is not JSON? | `form`, `multipart` with `upload`, `whole` |
 //! | What goes back as it was read? | `kept`; `version` for optimistic locking; `order` for the elements of a shared set |
@@ -23,6 +23,7 @@ mod echo;
 mod element;
 mod encode;
 mod exclusive;
+mod filters;
 mod form;
 mod json_patch;
 pub(crate) mod kept;
@@ -56,6 +57,7 @@ pub(crate) use decision::{
 };
 pub(crate) use element::Element;
 pub(crate) use encode::encoded;
+pub(crate) use filters::check_filters;
 pub(crate) use mask_filter::MaskFilter;
 pub(crate) use masked_secrets::Masks;
 pub(crate) use order::Order;
@@ -292,7 +294,8 @@ impl Request {
 
     /// `POST /pets`: never the query, which may hold a key.
     pub(crate) fn describe(&self, secrets: &Secrets) -> String {
-        format!("{} {}", self.method.http(), secrets.mask(&self.path))
+        let path = secrets.without_configured_tokens(&secrets.mask(&self.path));
+        format!("{} {path}", self.method.http())
     }
 }
 

@@ -6,7 +6,7 @@
 //! {"status": "DELETE_FAILED"}                         Failed      fails
 //! {"status": "deleted"} or {"archived": true}         Recorded    succeeds
 //! {"status": "deleting", "purge_at": "2999-01-01"}    Recorded    succeeds, since a grace period may last days
-//! {"status": "active"}                                Unmarked    polls briefly, then warns
+//! {"status": "active"}                                Unmarked    polls briefly, then fails
 //! ```
 //!
 //! The caller first drops the statuses of other things with [`with_own_statuses`], and then asks [`Deletion::since`].

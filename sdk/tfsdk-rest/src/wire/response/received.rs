@@ -148,6 +148,7 @@ impl Response {
             self.ending(),
             secrets,
         )
+        .map(|said| secrets.without_configured(said))
     }
 
     /// Whether the body is complete. Redaction needs that, since a truncated body may end in a part of a secret.

@@ -113,7 +113,7 @@ fn what_does_not_fit_is_named() {
             r#"{"id": 1.5}"#,
             "id",
             "/id",
-            "an integer, but is the number 1.5",
+            "an integer, but is a number with a fraction",
         ),
         (
             r#"{"owner": []}"#,

@@ -178,7 +178,7 @@ impl Comparison<'_> {
             _ => return Resemblance::Equal,
         };
         // The memory gets the additions, and whether later plans must still show them.
-        self.learn_unproven(&extra, grade);
+        self.learn_added(&extra, grade);
         self.learn_normalisation(&extra, &sent);
         pairs.extra.clear();
         grade

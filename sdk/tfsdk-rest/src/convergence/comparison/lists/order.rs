@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! prior state    written    stored
-//! none           [b, a]     [a, b]    the server sorts: the write warns, and later reads ignore the order
+//! none           [b, a]     [a, b]    the server sorts: later reads ignore the order
 //! [a, b]         [b, a]     [a, b]    the server may have ignored the write: a difference
 //! ```
 

@@ -10,7 +10,7 @@
 //! ```
 //!
 //! From best to worst, the grades are `Equal`, `Rearranged` (another order, or further keys), `Similar`, `Extended` (a
-//! list with elements that were not sent) and `Different`. `Similar` warns in every plan, and `Rearranged` only once.
+//! list with elements that were not sent) and `Different`. `Similar` is an error unless the mapping accepts it.
 //!
 //! A *document* is free-form JSON. Two scalars are *proven* equal if they are certainly the same value, as `"Tea "` and
 //! `"Tea"` are.
@@ -179,13 +179,10 @@ impl<'a> WrittenValue<'a> {
 
     /// Grades two values that usually mean the same, such as `"a "` and `"a"`, or null and 0. In a document they may not.
     fn grade_equivalent(self) -> Resemblance {
-        // Between null and a zero value, one warning is enough. A changed string warns in every plan.
         if !self.in_document || self.is_secret {
             Resemblance::Equal
-        } else if self.sent.undynamic().is_null() || self.stored.undynamic().is_null() {
-            Resemblance::Rearranged
         } else {
-            Resemblance::Similar
+            Resemblance::Rearranged
         }
     }
 
@@ -220,7 +217,11 @@ impl<'a> WrittenValue<'a> {
             };
             return replaced_whole.grade_documents();
         }
-        Resemblance::of(sent, stored)
+        match Resemblance::of(sent, stored) {
+            // A mask does not show the value, so it cannot contradict it.
+            Resemblance::Similar if mask::covers(stored, sent) => Resemblance::Rearranged,
+            grade => grade,
+        }
     }
 
     /// Grades one member of an object or document, or one entry of a map.

@@ -1,9 +1,8 @@
 //! Turns the object on the server into the state, as the last step of a create, an update or a read. After a write, [`settle`]
-//! compares the object with the plan, sends one more update (a *repair*) if values are missing, and warns of the remaining
+//! compares the object with the plan, sends one more update (a *repair*) if values are missing, and reports the remaining
 //! differences. How the server rewrote values is saved in the *memory*, a part of the private state.
 //!
-//! If `size = 2` was planned and the server has 1 even after the repair, the state gets 2, as Terraform demands, the apply
-//! warns, and the next refresh shows the 1.
+//! If `size = 2` was planned and the server has 1 even after the repair, the apply fails, and the state gets the 1.
 //!
 //! A *survivor* is a value that the configuration lacks and no request has removed, and that the server may have set.
 //! The *findings* are the differences that remain after the write.
@@ -13,11 +12,13 @@
 //! | Which state results from a read? | `refresh` |
 //! | How does the object differ from the plan? | `observe` |
 //! | Which repairs are sent? | `repairs` |
+//! | Does a later read show the write? | `lag` |
 //! | Which remaining values count as the server's own? | `survivors` |
 //! | Which hidden flags has the server turned off? | `lowered` |
 //! | Which removed arguments have kept their value? | `not_reset` |
 //! | What replaces an unknown value that no read returns? | `unknown` |
 
+mod lag;
 mod lowered;
 mod not_reset;
 mod observe;
@@ -30,19 +31,15 @@ pub(crate) use refresh::{managed_part, next_refresh, refreshed};
 pub(crate) use unknown::{fill_unknown, fill_unreturned, plan_or_prior};
 
 use super::differences;
-use crate::convergence::{Compared, Leniency, substitutes};
+use crate::convergence::{Compared, Leniency, compare_refresh, unite_subsets};
 use crate::exchange::Exchange;
 use crate::resource::RestResource;
 use crate::resource::side_effects::{losses, unplanned};
 use crate::resource::update::{shown, unconfirmed};
 use crate::value::Misfit;
-use crate::wire::request::{Content, Decision, Phase};
+use crate::wire::request::{Content, Decision};
 use crate::wire::response::Decoded;
-use tfsdk::{Diagnostics, Value};
-
-/// The advice for a value that the server has stored in a similar spelling.
-pub(crate) const SIMILAR_VALUE_ADVICE: &str = "Plans show no diff for this pair, but warn until you configure the API's \
-    value or another that it keeps.";
+use tfsdk::{Diagnostics, Severity, Value};
 
 /// An accepted create or update.
 #[derive(Clone, Copy)]
@@ -78,8 +75,9 @@ pub(crate) struct Settled {
     pub has_leftovers: bool,
 }
 
-/// Repairs the object if `stored`, the read after a write, is not as planned. Then warns of what still differs, and
-/// saves the findings and the new memory in the private state.
+/// Repairs the object if `stored`, the read after a write, is not as planned. Then reports what still differs, and
+/// saves the findings and the new memory in the private state. A contradiction is an error in `diagnostics`, and no
+/// `Failure`: every request was accepted, so the caller has nothing to undo in the state.
 pub(crate) async fn settle(
     mut written: Written<'_>,
     stored: Decoded,
@@ -88,7 +86,9 @@ pub(crate) async fn settle(
     // This checks the elements that others have in a shared collection, before the comparison drops them.
     losses::note_lost_foreign(written, &stored.value);
     let mut observed = observe::observe_in_any_order(written, stored.value).await;
-    let repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
+    let mut repairs = repairs::send_repairs(written, &mut observed, diagnostics).await;
+    let misfits = repairs.misfits.take().unwrap_or(stored.misfits);
+    let mut observed = Box::pin(lag::read_while_lagging(written, observed, &misfits)).await;
 
     if survivors::needs_another_apply(written, &repairs) {
         // One failed repair does not show that the server insists on the survivors. With this mark, the next apply
@@ -112,19 +112,17 @@ pub(crate) async fn settle(
     let mut warned = repairs.warned;
     warned.extend(lowered::warn_of_lowered(written, &observed, diagnostics));
     unplanned::warn_of_unplanned(written, &observed, warned, diagnostics);
-    record_substitutes(written, &mut observed);
     // A sent value that the response lacks altogether may be stored all the same, so it is recorded as unconfirmed.
     unconfirmed::note_omitted(written, &observed.compared.differences, &observed.stored);
-    let misfits = repairs.misfits.unwrap_or(stored.misfits);
     Settled {
-        state: warn_and_save(written, observed, &misfits, diagnostics),
+        state: report_and_save(written, observed, &misfits, diagnostics),
         enforced: repairs.enforced,
         has_leftovers: repairs.has_leftovers,
     }
 }
 
-/// Warns of each remaining difference, and saves the findings and the new memory. Returns the state.
-fn warn_and_save(
+/// Reports each remaining difference, and saves the findings and the new memory. Returns the state.
+fn report_and_save(
     written: Written<'_>,
     observed: Observed,
     misfits: &[Misfit],
@@ -132,42 +130,32 @@ fn warn_and_save(
 ) -> Value {
     let not_reset = not_reset::not_reset(written, &observed);
     let Compared {
-        value,
+        value: mut state,
         differences,
         similar,
-        learned,
+        mut learned,
     } = observed.compared;
-    let differences = differences.iter().chain(&not_reset).chain(&similar);
-    let findings: Vec<_> = differences
-        .map(|difference| differences::warn(written, difference, misfits, diagnostics))
-        .collect();
+    let (mut findings, mut has_failed) = (Vec::new(), false);
+    for difference in differences.iter().chain(&not_reset).chain(&similar) {
+        let Some(severity) = differences::severity(written, difference, &observed.stored, misfits)
+        else {
+            continue;
+        };
+        has_failed |= severity == Severity::Error;
+        let finding = differences::report(written, difference, severity, misfits, diagnostics);
+        findings.push(finding);
+    }
+    // Terraform accepts a state that differs from the plan only with an error.
+    if has_failed {
+        let attributes = written.resource.declaration.attributes;
+        // A refresh shows only the members of a subset that the state has, so it needs the removed ones.
+        unite_subsets(attributes, written.content.prior, &mut state);
+        let (refreshed, moves) = compare_refresh(attributes, &learned, &state, &observed.stored);
+        moves.apply(&mut learned);
+        state = refreshed;
+    }
     let mut record = written.resource.private.get();
     record.findings = findings;
     record.memory = learned.into();
-    value
-}
-
-/// Records the create-only arguments for which the server stored another value, such as `zone = "a"` for `"b"`. A
-/// replacement would end the same way, so plans warn of them and show no diff.
-fn record_substitutes(written: Written<'_>, observed: &mut Observed) {
-    let resource = written.resource;
-    if observed.compared.differences.is_empty() {
-        return;
-    }
-    let (state, memory) = (&observed.compared.value, resource.memory());
-    // After an update, a value that the create has not recorded is someone else's change.
-    let earlier = match written.content.phase {
-        Phase::Create => None,
-        Phase::Update => Some(&*memory),
-    };
-    let refreshed = next_refresh(resource.declaration, state, observed);
-    let learned = &mut observed.compared.learned;
-    substitutes::record(
-        resource.declaration.attributes,
-        earlier,
-        state,
-        &refreshed,
-        &observed.stored,
-        learned,
-    );
+    state
 }

@@ -3,7 +3,7 @@
 //! | When | Example | If it fails |
 //! | --- | --- | --- |
 //! | `before_delete` | `POST /disks/1/detach` | The object is not deleted |
-//! | `delete` | `DELETE /trash/1` | The others are still sent, because no later run retries them |
+//! | `delete` | `DELETE /trash/1` | The others are still sent, and the next apply repeats all |
 //!
 //! `known` is the prior state with the object's ids, and fills the URLs. `content` has the values for the bodies.
 
@@ -60,11 +60,11 @@ pub(crate) async fn after_delete(
         let sent = send_and_wait(write, When::Delete).await;
         outcome = outcome.and(sent);
     }
+    resource.private.get().is_half_deleted = outcome.is_err();
     outcome.map_err(|failure| {
         failure.and(
-            "The object was deleted, but this follow-up request failed. The next plan \
-             removes the resource from the state and does not retry the request, so complete \
-             that step in the API yourself.",
+            "The object was deleted, but this follow-up request failed. The resource stays in the state, so that the \
+             next apply sends it again. If you complete that step yourself, run `terraform state rm`.",
         )
     })
 }

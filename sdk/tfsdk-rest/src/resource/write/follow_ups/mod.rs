@@ -9,10 +9,12 @@
 //! | Which requests complete a new object? | `after_create` |
 //! | How are those of a create or an update sent, and what does the state say if one fails? | `send` |
 //! | How are those before and after a delete sent? | `around_delete` |
+//! | How does the next apply repeat a failed one that sets no attribute? | `unfinished` |
 
 mod after_create;
 mod around_delete;
 mod send;
+pub(crate) mod unfinished;
 
 pub(crate) use after_create::{completion, create_follow_ups};
 pub(crate) use around_delete::{after_delete, before_delete};

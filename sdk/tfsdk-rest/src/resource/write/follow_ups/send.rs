@@ -17,7 +17,7 @@ use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::resource::preserve::unmanaged;
 use crate::resource::switches::{self, Switching};
-use crate::resource::write::{Write, acceptance, attempts};
+use crate::resource::write::{Write, acceptance, attempts, renewed_secrets};
 use crate::resource::{RestResource, waiting};
 use crate::value::{at, declared, member, put};
 use crate::wire;
@@ -106,6 +106,7 @@ pub(crate) async fn send_follow_ups(
         }
         states.current.clone_from(&states.complete);
     }
+    exchange.ledger().mark_follow_ups_finished();
     Ok(())
 }
 
@@ -187,12 +188,14 @@ pub(crate) fn take_secrets(
     let config = write.decision.content().config;
     let mut outdated = Vec::new();
     for object in acceptance::objects_in_response(write, accepted) {
+        let before = state.clone();
         outdated.extend(renew_secrets(
             write.resource.declaration,
             config,
             &object,
             state,
         ));
+        renewed_secrets::restore_digested(write.resource.declaration.attributes, &before, state);
     }
     outdated
 }

@@ -1,0 +1,102 @@
+//! Decides whether a difference after a write contradicts the plan.
+//!
+//! ```text
+//! prior       planned     stored         significance
+//! false       true        false          Contradiction
+//! "a"         "a"         "b"            Unplanned if the write has left it alone, and else Contradiction
+//! none        [443]       [22, 443]      Unplanned
+//! none        [b, a]      [a, b]         Normalisation
+//! ```
+
+use super::node::Node;
+use super::spelling::{has_same_letters, includes, parsed};
+use super::{Carried, Comparison};
+use crate::convergence::findings::Significance;
+use crate::declaration::Presence;
+use crate::value::equality::json_text;
+use crate::value::{Resemblance, elements, is_empty};
+use tfsdk::Value;
+
+impl Comparison<'_> {
+    /// For a value in whose place the server has `found`.
+    pub(super) fn significance_of_drift(&self, node: &Node<'_>, found: &Value) -> Significance {
+        let is_kept_by_plan = node.expected == node.prior;
+        let is_left_to_server = is_computed(node) || (is_kept_by_plan && node.config.is_null());
+        // Reads may show a digest, which nothing can compare with the secret.
+        let may_be_digest = is_kept_by_plan && node.within.secret && !is_empty(found);
+        let is_change_of_others = is_kept_by_plan && self.may_be_changed_by_others(node);
+        if is_left_to_server || may_be_digest || is_change_of_others {
+            return Significance::Unplanned;
+        }
+        match has_only_additions(node, found) {
+            true => Significance::Unplanned,
+            false => Significance::Contradiction,
+        }
+    }
+
+    /// Whether the write did not send the value, or has sent it back as someone had changed it since the plan. One that
+    /// the read before the write showed intact was changed by the write.
+    fn may_be_changed_by_others(&self, node: &Node<'_>) -> bool {
+        let Carried::Update {
+            intact, contested, ..
+        } = self.carried
+        else {
+            return false;
+        };
+        let name = node.outermost().name;
+        contested.contains(name) || (node.within.omitted && !intact.contains(name))
+    }
+}
+
+fn is_computed(node: &Node<'_>) -> bool {
+    node.attribute.presence == Presence::Computed
+        || node.parent.is_some_and(|(parent, _)| is_computed(parent))
+}
+
+/// Whether `found` has the configured elements, and further ones that the plan does not remove.
+fn has_only_additions(node: &Node<'_>, found: &Value) -> bool {
+    let (configured, found) = (elements(node.config), elements(found));
+    let is_found = |wanted: &Value| found.iter().any(|element| has_values_of(element, wanted));
+    let is_removed = |old: &&Value| !configured.iter().any(|new| has_values_of(old, new));
+    !node.config.is_null()
+        && found.len() > configured.len()
+        && configured.iter().all(is_found)
+        && !elements(node.prior).iter().filter(is_removed).any(is_found)
+}
+
+fn has_values_of(element: &Value, wanted: &Value) -> bool {
+    match wanted {
+        Value::Object(_) => includes(element, wanted),
+        scalar => element == scalar,
+    }
+}
+
+/// For a value that the server has rewritten, with the grade `resemblance`.
+pub(super) fn of_rewrite(node: &Node<'_>, resemblance: Resemblance) -> Significance {
+    match resemblance {
+        Resemblance::Similar => Significance::Contradiction,
+        Resemblance::Rearranged if is_only_rearranged(node) => Significance::Normalisation,
+        _ => Significance::Unplanned,
+    }
+}
+
+/// Whether the server has changed the order, or case and white space inside a document, and has added nothing.
+fn is_only_rearranged(node: &Node<'_>) -> bool {
+    let count = elements(node.config).len();
+    // The elements of a list of objects have verdicts of their own.
+    if node.has_keyed_parts() && count > 0 {
+        return count == elements(node.stored).len();
+    }
+    let [sent, stored] = [node.config, node.stored].map(with_parsed_documents);
+    sent.as_str().is_none() && has_same_letters(&sent, &stored)
+}
+
+fn with_parsed_documents(value: &Value) -> Value {
+    match value.undynamic() {
+        Value::List(all) | Value::Set(all) => Value::list(all.iter().map(with_parsed_documents)),
+        Value::String(text) if json_text::parse_document(text).is_some() => {
+            parsed(value.undynamic())
+        }
+        other => other.clone(),
+    }
+}

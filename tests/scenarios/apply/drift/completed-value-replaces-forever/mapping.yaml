@@ -1,0 +1,4 @@
+resources:
+  widget:
+    attributes:
+      shelf: {equal: similar}

@@ -1,0 +1,3 @@
+resources:
+  widget:
+    gone: [404, 403]
