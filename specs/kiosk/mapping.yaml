@@ -1,5 +1,5 @@
 # Settings that the document cannot express, and a few preferences. Everything else is inferred.
-version: 2
+version: 7
 provider:
   name: kiosk
   registry: acme/kiosk

@@ -1,5 +1,5 @@
 # Settings that the document cannot express.
-version: 2
+version: 7
 provider:
   name: powerdns
 resources:

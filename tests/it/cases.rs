@@ -28,7 +28,7 @@ pub(crate) struct Lowered {
     pub operations: Vec<String>,
 }
 
-/// Every folder , lowered once for all tests.
+/// Every folder, lowered once for all tests.
 pub(crate) fn lowered() -> &'static [Lowered] {
     static ALL: LazyLock<Vec<Lowered>> =
         LazyLock::new(|| Vec::from_iter(all().iter().map(|case| lower(case))));

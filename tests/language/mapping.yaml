@@ -1,6 +1,6 @@
 # The whole vocabulary in one mapping; `wanted.txt` and `tests/it/mapping.rs` state its effects.
 $schema: ../../docs/mapping.schema.json
-version: 1
+version: 7
 include: [parts/*.mapping.yaml]
 
 provider:

@@ -89,9 +89,6 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
                 ("visitor_password", "KIOSK_VISITOR_PASSWORD"),
                 "/sessions",
             )
-            .names("name", "pin")
-            .as_form()
-            .token("/session/key")
             .placed(Placement::Cookie("session")),
         ),
         basic(
@@ -145,6 +142,19 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
 pub static EXTENSIONS: Extensions = Extensions::new()
     .controls()
     .layouts(&[&crate::resources::fridge::LAYOUT])
+    .exact_writes(&["kiosk_mill"])
+    .safeguards(&[(
+        "*",
+        &[
+            Safeguard::EmptyLists,
+            Safeguard::Duplicates,
+            Safeguard::RenewedSecrets,
+            Safeguard::UnmanagedValues,
+            Safeguard::ExistingObjects,
+            Safeguard::Absence,
+            Safeguard::KnownOutcomes,
+        ],
+    )])
     .digest(&["terminal_username"])
     .discovery(&[(
         "supplier_client_id",
@@ -160,6 +170,14 @@ pub static EXTENSIONS: Extensions = Extensions::new()
         ("oidc_token", "KIOSK_OIDC_TOKEN"),
         ("oidc_token_file", "KIOSK_OIDC_TOKEN_FILE"),
         OidcFlow::ClientAssertion,
+    )])
+    .logins(&[(
+        "visitor_username",
+        Login::new(&[LoginRequest::new(Method::Post, "/sessions")
+            .with_body("{\"name\":\"{username}\",\"pin\":\"{password}\"}")
+            .form_encoded()
+            .outputs(&[LoginOutput::new("token", "/session/key")])])
+        .sends(&[("cookie:session", "{token}")]),
     )])
     .before_request(crate::hooks::before_request::before_request)
     .arguments(&[

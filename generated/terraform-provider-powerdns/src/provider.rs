@@ -22,7 +22,19 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
 /// The provider's optional features.
 pub static EXTENSIONS: Extensions = Extensions::new()
     .controls()
-    .keeping_omitted(&["powerdns_tsigkey"]);
+    .keeping_omitted(&["powerdns_tsigkey"])
+    .safeguards(&[(
+        "*",
+        &[
+            Safeguard::EmptyLists,
+            Safeguard::Duplicates,
+            Safeguard::RenewedSecrets,
+            Safeguard::UnmanagedValues,
+            Safeguard::ExistingObjects,
+            Safeguard::Absence,
+            Safeguard::KnownOutcomes,
+        ],
+    )]);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",

@@ -51,7 +51,6 @@ pub fn load(
         return Err(Box::new(sources));
     };
     infer::pin_versions(&mut api, mapping.provider.parameters.keys());
-    api.envelope = lower::default_envelope(&api, &mapping, sink);
     let fallback = &inputs.fallback_name;
     let name = lower::former_names(&api, &mapping, fallback)
         .find(|name| inputs.lock.exists(name))
@@ -62,8 +61,10 @@ pub fn load(
             .provider
             .name
             .get_or_insert_with(|| previous.name.clone());
+        lower::keep_locked_meanings(&mut mapping, previous);
         lower::restore_path_parameters(&mut api, &mapping, previous);
     }
+    api.envelope = lower::default_envelope(&api, &mapping, sink);
     infer::keep_slashes(&mut api);
     infer::credentials::make_schemes(&mut api);
     infer::credentials::make_session_schemes(&mut api);

@@ -73,7 +73,7 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
                 | Code::RuleUnmatched
                 | Code::OverlayUnmatched
         );
-        if one.is_side_effect() || is_about_line && one.severity == Severity::Warning {
+        if is_about_line && one.severity == Severity::Warning {
             warnings.push(one.clone());
         }
     }
@@ -125,7 +125,7 @@ pub fn is_complete(sink: &Sink, model: &Provider) -> bool {
         && sink
             .diagnostics()
             .iter()
-            .all(|diagnostic| diagnostic.severity == Severity::Note || diagnostic.is_side_effect())
+            .all(|diagnostic| diagnostic.severity == Severity::Note)
 }
 
 /// `1 file`, `2 files`.

@@ -47,7 +47,8 @@ impl Draft {
     /// The smallest mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();
-        root.entry("version").raw("7");
+        root.entry("version")
+            .raw(&crate::mapping::VERSION.to_string());
         root.entry("provider");
         match origin {
             Origin::Speakeasy => root.entry("extensions").list([speakeasy::FAMILY]),

@@ -1,3 +1,3 @@
-version: 1
+version: 7
 custom:
   resources: [lamp, bulb, bulb]

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider:
   http: {rate_limit: 10 per second, concurrency: 0}
 resources:

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider: {headers: x}
 ignore: {x: y}
 extensions: x-ms

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 defaults: {unwrap: result, order: {arrays: bag}}
 resources:
   bed: {unwrap: auto, undocumented: true, read: {undocumented: true}}

@@ -1,4 +1,4 @@
-version: 3
+version: 7
 provider: {name: Lamp Shop}
 resources:
   lamp:

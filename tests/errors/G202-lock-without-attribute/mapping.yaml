@@ -1,3 +1,3 @@
-version: 1
+version: 7
 resources:
   lamp: {at: /lamps, lock: "lamps/{nam}/{autoscale}"}

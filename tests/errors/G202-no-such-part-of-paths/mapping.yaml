@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider:
   parameters:
     well_id: {default_env: WELL}

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 resources:
   lamp:
     hooks: [before_updates, before_then, before_list, encode.wats]

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 resources:
   lamps:
     on_destroy: forget

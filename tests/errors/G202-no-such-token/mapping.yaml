@@ -1,3 +1,3 @@
-version: 1
+version: 7
 provider:
   auth: {user: {call: dig, token: jwt}}

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider: {name: garden}
 resources:
   bed: {at: /beds, id: keys.ref}

@@ -1,3 +1,3 @@
-version: 1
+version: 7
 resources:
   shade: {at: /shades, create: create}

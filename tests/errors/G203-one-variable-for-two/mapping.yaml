@@ -1,3 +1,3 @@
-version: 1
+version: 7
 provider:
   server: {url: "https://{place}.garden.example", env: GARDEN_PLACE}

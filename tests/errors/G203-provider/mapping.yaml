@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider:
   endpoint: https://garden.example
   server: {url: "https://{place}.garden.example"}

@@ -1,4 +1,4 @@
-version: 4
+version: 7
 generate: {resources: listed}
 resources:
   card:

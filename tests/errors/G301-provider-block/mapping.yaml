@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider:
   extra_headers: true
   auth: {headers: {scheme: gate}}

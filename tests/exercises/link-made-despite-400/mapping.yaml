@@ -1,4 +1,4 @@
-version: 5
+version: 7
 resources:
   alarm_plan_target:
     create: {call: PUT /alarm_plan_targets.json, query: {target_ids: "{target_id}"}}

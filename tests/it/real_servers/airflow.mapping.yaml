@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider:
   name: airflow
   auth:
@@ -13,7 +13,7 @@ resources:
         slots: "{slots}"
         include_deferred: "{include_deferred}"
         description: "{description}"
-    attributes: {pool: {ignore: true}}
+    attributes: {name: {replace: true}}
   variable:
     at: /api/v2/variables
     attributes: {value: {type: string, sensitive: true}}

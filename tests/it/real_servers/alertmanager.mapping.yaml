@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider: {name: alertmanager}
 generate: {resources: listed, data_sources: none}
 resources:

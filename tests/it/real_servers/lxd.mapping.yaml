@@ -1,8 +1,10 @@
-version: 1
+version: 7
 provider:
   name: lxd
   tls: [ca_certificate, client_certificate]
 generate: {resources: listed, data_sources: none}
+# The server fills in many values, which an import would find.
+defaults: {server_defaults: all_optional}
 resources:
   project:
     at: /1.0/projects
@@ -79,6 +81,7 @@ resources:
   instance_metadata:
     at: /1.0/instances/{name}/metadata
     on_destroy: {reset: {properties: {}, templates: {}}}
+    attributes: {creation_date: {optional: true, computed: true}}
   instance_snapshot:
     at: /1.0/instances/{name}/snapshots
     update: PUT /1.0/instances/{name}/snapshots/{snapshot}

@@ -1,9 +1,11 @@
-version: 1
+version: 7
 provider:
   name: pdns
   http: {concurrency: 1}
   parameters: {server_id: PDNS_SERVER_ID}
 generate: {resources: listed, data_sources: none}
+# The server fills in many values, which an import would find.
+defaults: {server_defaults: all_optional}
 overlays: [powerdns.overlay.yaml]
 resources:
   zone:

@@ -1,4 +1,4 @@
-version: 1
+version: 7
 provider: {name: pf, http: {concurrency: 1}}
 generate: {resources: listed, data_sources: none}
 resources:
@@ -21,6 +21,7 @@ resources:
       labels: {own: listed}
       parameter_openapi_schema: {default: server}
       concurrency_limit: {read: never}
+      global_concurrency_limit_id: {read: never}
   deployment_schedule:
     create: {call: "POST /deployments/{id}/schedules", wrap: /0}
     read: {list: "GET /deployments/{id}/schedules"}
@@ -43,5 +44,5 @@ resources:
   work_pool: /work_pools
   work_pool_queue:
     at: /work_pools/{work_pool_name}/queues
-    attributes: &queue {priority: {default: server}}
-  work_queue: {at: /work_queues, attributes: *queue}
+    attributes: {name: {replace: true}, priority: {default: server}}
+  work_queue: {at: /work_queues, attributes: {priority: {default: server}}}

@@ -1,8 +1,10 @@
-version: 1
+version: 7
 provider:
   name: unleash
   auth: {token: {scheme: apiKey, env: UNLEASH_TOKEN}}
 generate: {resources: listed, data_sources: none}
+# The server fills in many values, which an import would find.
+defaults: {server_defaults: all_optional}
 resources:
   feature:
     at: /api/admin/projects/{projectId}/features

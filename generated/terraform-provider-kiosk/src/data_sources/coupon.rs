@@ -11,7 +11,22 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     get("/coupons/{couponId}"),
 )
 .path_parameters(&[("couponId", "id")])
+.found_by(&search(
+    get("/coupons")
+        .unwraps("/coupons")
+        .pages(&cursor("page_token", "/next_page_token").size("limit", 100)),
+    &["code"],
+))
 .doc("A discount coupon.");
 
 /// The arguments.
-static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];
+static ARGUMENTS: &[Attribute] = &[
+    string("code")
+        .optional()
+        .not_sent()
+        .doc("Code that the guest presents."),
+    string("id")
+        .optional()
+        .not_sent()
+        .validate(&[exactly_one_of(&["code"])]),
+];

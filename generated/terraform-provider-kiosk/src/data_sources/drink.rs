@@ -18,7 +18,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
         .pages(&one_page()),
     &["name"],
 ))
-.doc("Something to drink.");
+.doc("Something to drink.\n\nDrinks for sale.");
 
 /// The arguments.
 static ARGUMENTS: &[Attribute] = &[

@@ -11,7 +11,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     get("/stands/{standCode}"),
 )
 .path_parameters(&[("standCode", "code")])
-.doc("A place that sells drinks.");
+.doc("A place that sells drinks.\n\nSales locations.");
 
 /// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("code")

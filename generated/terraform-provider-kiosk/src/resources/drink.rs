@@ -4,8 +4,8 @@
 use tfsdk_rest::declaration::*;
 
 /// The resource's declaration.
-pub static RESOURCE: Resource =
-    Resource::new("kiosk_drink", ATTRIBUTES, &BINDING).doc("Something to drink.");
+pub static RESOURCE: Resource = Resource::new("kiosk_drink", ATTRIBUTES, &BINDING)
+    .doc("Something to drink.\n\nDrinks for sale.");
 
 /// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[

@@ -13,6 +13,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .keeps_imported()
         .validate(&[at_least("1"), at_most("3")])
         .resets_to(&number_value("2"))
         .doc("The API's default is `2`."),

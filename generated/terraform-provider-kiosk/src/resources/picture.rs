@@ -69,7 +69,7 @@ static BINDING: Binding = Binding::new()
             .media_type("multipart/form-data")
             .parts(&[
                 ("frame", typed("application/vnd.kiosk.frame+json")),
-                ("image", file("image/png")),
+                ("image", file("image/png, */*")),
                 ("motifs", joined(",")),
             ]),
     )

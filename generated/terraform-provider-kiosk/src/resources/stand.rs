@@ -4,8 +4,8 @@
 use tfsdk_rest::declaration::*;
 
 /// The resource's declaration.
-pub static RESOURCE: Resource =
-    Resource::new("kiosk_stand", ATTRIBUTES, &BINDING).doc("A place that sells drinks.");
+pub static RESOURCE: Resource = Resource::new("kiosk_stand", ATTRIBUTES, &BINDING)
+    .doc("A place that sells drinks.\n\nSales locations.");
 
 /// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[

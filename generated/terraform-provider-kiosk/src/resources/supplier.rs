@@ -33,19 +33,15 @@ pub static ATTRIBUTES: &[Attribute] = &[
 ];
 
 static CONTRACT: &[Attribute] = &[
-    object("fixed_contract", CONTRACT_FIXED_CONTRACT)
-        .optional()
-        .inline(),
-    object("open_contract", CONTRACT_OPEN_CONTRACT)
-        .optional()
-        .inline(),
+    object("fixed", CONTRACT_FIXED).optional().inline(),
+    object("open", CONTRACT_OPEN).optional().inline(),
 ];
 
-static CONTRACT_FIXED_CONTRACT: &[Attribute] = &[string("until")
+static CONTRACT_FIXED: &[Attribute] = &[string("until")
     .required()
     .equality(Equality::Form(Form::Date))];
 
-static CONTRACT_OPEN_CONTRACT: &[Attribute] = &[integer("notice").required()];
+static CONTRACT_OPEN: &[Attribute] = &[integer("notice").required()];
 
 /// How the resource maps onto the API.
 static BINDING: Binding = Binding::new()

@@ -94,6 +94,8 @@ pub enum Variants {
 /// One entry of `attributes`.
 #[derive(Clone, Debug, Default)]
 pub struct AttributeMapping {
+    /// `inferred: undo`: the conventions leave the attribute as the document has it.
+    pub undoes_conventions: bool,
     pub position: Position,
     pub ignore: bool,
     /// The property that the attribute stands for, in the document's spelling.

@@ -48,6 +48,14 @@ impl Mapping {
         let resources = self.resources.values().flat_map(ResourceMapping::calls);
         resources.chain(self.other_calls())
     }
+
+    pub(super) fn visit_calls(&mut self, mut visit: impl FnMut(&mut OperationMapping)) {
+        let resources = self.resources.values_mut();
+        resources
+            .flat_map(ResourceMapping::calls_mut)
+            .for_each(&mut visit);
+        self.other_calls_mut().for_each(visit);
+    }
 }
 
 impl OperationMapping {

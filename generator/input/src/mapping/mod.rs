@@ -9,6 +9,7 @@
 //! | How does YAML become a `Mapping`? | `read` |
 //! | How is one section parsed? | `provider`, `resource`, `operation`, `attribute`, `expression` |
 //! | Which operations does a mapping describe? | `calls` |
+//! | What did a line mean under an earlier `version`? | `syntax` |
 //! | How are the keys documented? | `help`, `schema` |
 
 mod attribute;
@@ -21,6 +22,7 @@ mod provider;
 mod read;
 mod resource;
 mod schema;
+mod syntax;
 
 pub use attribute::rule::{Rule, combine};
 #[doc(hidden)]
@@ -61,6 +63,7 @@ pub use resource::layout::LayoutMapping;
 pub use resource::refresh::Refresh;
 pub use resource::state::StateMapping;
 pub use schema::{reference, schema};
+pub use syntax::VERSION;
 
 use crate::model::{Confidence, Gone, OnDestroy, SoftDelete};
 use crate::source::Position;

@@ -26,6 +26,8 @@ pub struct OperationMapping {
     pub query: BTreeMap<String, String>,
     pub headers: BTreeMap<String, String>,
     pub cookies: BTreeMap<String, String>,
+    /// The placeholders among those values that are sent as text, unless they name an attribute. Only `syntax` sets them.
+    pub texts_in_braces: std::collections::BTreeSet<String>,
     pub wrap: Option<String>,
     pub unwrap: Option<String>,
     /// Whether the document describes the bodies without `wrap` and `unwrap`.

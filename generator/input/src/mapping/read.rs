@@ -46,7 +46,7 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-                    Tree::Number(digits) if matches!(digits.parse(), Ok(1..=7)) => {}
+                    Tree::Number(digits) if matches!(digits.parse(), Ok(1..=super::VERSION)) => {}
                     _ => self.reject(&place, value, "`1`, `2`, `3`, `4`, `5`, `6` or `7`"),
                 },
                 "$schema" => drop(self.text(value, &place)),
@@ -254,6 +254,9 @@ impl Reader<'_> {
             position: at.clone(),
             written: tree.members().to_vec(),
             reasons: vec![Reason::of(MappedEntry(written.collect()))],
+            // These two have no other purpose.
+            undoes_conventions: tree.members().is_empty()
+                || tree.get("ignore") == Some(&Tree::Boolean(false)),
             ..Default::default()
         };
         self.contradictions(Section::Attribute, tree, at);
@@ -317,8 +320,10 @@ impl Reader<'_> {
                 "type" => attribute.of = self.attribute_type(value, &place),
                 // Lowering reads it, because it must fit the final type.
                 "example" => {}
-                "inferred" if matches!(value.as_str(), Some("keep" | "undo")) => {}
-                "inferred" => self.reject(&place, value, "`keep` or `undo`"),
+                "inferred" => match value.as_str() {
+                    Some(word @ ("keep" | "undo")) => attribute.undoes_conventions = word == "undo",
+                    _ => self.reject(&place, value, "`keep` or `undo`"),
+                },
                 "undocumented" => drop(self.flag(value, &place)),
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),

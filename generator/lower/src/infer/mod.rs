@@ -6,8 +6,8 @@
 //! Operations are grouped in up to three passes:
 //!
 //! 1. `paths`, `operations` and `create` go by the shape of REST paths.
-//! 2. `evidence` joins the remaining operations to a create that yields their inputs .
-//! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources .
+//! 2. `evidence` joins the remaining operations to a create that yields their inputs.
+//! 3. `lower::assembly::pairing` runs `gen-search` on incomplete resources.
 //!
 //! Then `candidates` holds back unlikely resources, `names` names the types, and `safety` removes harmful operations.
 //!
@@ -83,7 +83,7 @@ pub use envelope::{
 pub use json_patch::commands;
 pub use keywords::is_single;
 pub use names::noun;
-pub(crate) use names::{drop_modules, make_nouns, make_standalone, plural, polish};
+pub(crate) use names::{drop_modules, make_nouns, make_standalone, plain_name, plural, polish};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};

@@ -15,14 +15,14 @@ pub fn is_read_only(description: &str) -> bool {
         let claim = server_values::READ_ONLY_SUBJECTS
             .iter()
             .find_map(|subject| sentence.strip_prefix(subject));
-        server_values::READ_ONLY_SENTENCES_V2.contains(&claim.unwrap_or(sentence))
+        server_values::READ_ONLY_SENTENCES.contains(&claim.unwrap_or(sentence))
     })
 }
 
 /// Whether the server always sets the value. Any condition or choice in the text leaves it to the client.
 pub fn is_server_owned(description: &str) -> bool {
-    mentions(description, &server_values::SET_BY_SERVER_V2)
-        && !has_word(description, &server_values::HEDGES_V2)
+    mentions(description, &server_values::SET_BY_SERVER)
+        && !has_word(description, &server_values::HEDGES)
 }
 
 fn has_word(description: &str, words: &[&str]) -> bool {

@@ -1,4 +1,4 @@
-//! How mapping version 5 recognises the values that a server sets, by the lists in `lexicon::server_values`.
+//! Recognises the values that a server sets, by the lists in `lexicon::server_values`.
 
 use crate::lexicon::server_values;
 use crate::naming;
@@ -25,13 +25,13 @@ pub fn audited_event(name: &str, is_time: bool) -> Option<Event> {
     let is_last = subject.split('_').any(|word| word == "last");
     let has_time = subject
         .split('_')
-        .any(|word| is_listed(word, server_values::AUDIT_TIMES_V5));
+        .any(|word| is_listed(word, server_values::AUDIT_TIMES));
     let has_user = subject
         .split('_')
-        .any(|word| is_listed(word, server_values::AUDIT_USERS_V5));
+        .any(|word| is_listed(word, server_values::AUDIT_USERS));
     let is_filler = |word: &str| {
-        is_listed(word, server_values::AUDIT_TIMES_V5)
-            || is_listed(word, server_values::AUDIT_USERS_V5)
+        is_listed(word, server_values::AUDIT_TIMES)
+            || is_listed(word, server_values::AUDIT_USERS)
             || is_listed(word, "by last")
     };
     let verb = String::from_iter(subject.split('_').filter(|word| !is_filler(word)));
@@ -81,16 +81,15 @@ fn has_phrase(spaced: &str, phrases: &str) -> bool {
 
 /// Whether the description suggests that a client may choose the value, at least sometimes.
 pub fn leaves_choice(description: &str) -> bool {
-    has_phrase(&spaced(description), server_values::HEDGES_V5)
+    has_phrase(&spaced(description), server_values::HEDGING_PHRASES)
 }
 
 /// Whether the description says that only the server sets the value.
 pub fn is_set_by_server(description: &str) -> bool {
     let text = spaced(description);
     let mut clauses = description.split(['.', ';', '(', ')', '[', ']']);
-    let is_claimed = has_phrase(&text, server_values::SET_BY_SERVER_V5)
-        || clauses
-            .any(|clause| server_values::READ_ONLY_CLAUSES_V5.contains(&spaced(clause).trim()));
+    let is_claimed = has_phrase(&text, server_values::SET_BY_SERVER_PHRASES)
+        || clauses.any(|clause| server_values::READ_ONLY_CLAUSES.contains(&spaced(clause).trim()));
     // "ro (read-only) or rw (read-write)" lists values.
     is_claimed && !has_phrase(&text, "write") && !leaves_choice(description)
 }

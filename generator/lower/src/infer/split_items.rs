@@ -1,5 +1,5 @@
 //! Completes resources whose operations are spread over several paths, such as a read at `/users/{id}` and a delete at
-//! `/admin/users/{id}`. It applies from mapping version 2.
+//! `/admin/users/{id}`.
 
 use super::paths::Paths;
 use super::request_fields::RequestFields;

@@ -13,10 +13,10 @@ pub const PARAMETER_ENDINGS: [&str; 9] = [
     "secretkey",
 ];
 
-/// The ends of the names of headers that may hold a credential. Since version 5 (`SessionHeaders`).
+/// The ends of the names of headers that may hold a credential.
 pub const SESSION_HEADER_ENDINGS: [&str; 5] = ["auth", "authentication", "key", "secret", "token"];
 
-/// Words for the owner of such a credential. Since version 5 (`SessionHeaders`).
+/// Words for the owner of such a credential.
 pub const SESSION_HOLDERS: &[&str] = &[
     "account",
     "app",
@@ -114,7 +114,7 @@ pub const USER_SCOPES: [&str; 6] = [
     "offline_access",
 ];
 
-/// Signs of a sentence that shows or describes a token. Since version 3 (`TokenFormats`).
+/// Signs of a sentence that shows or describes a token.
 pub const TOKEN_FORMAT_SIGNS: [&str; 9] = [
     "`",
     "<",
@@ -127,11 +127,11 @@ pub const TOKEN_FORMAT_SIGNS: [&str; 9] = [
     "begins with",
 ];
 
-/// Signs of a sentence that shows the scheme before a token. Since version 3 (`TokenFormats`).
+/// Signs of a sentence that shows the scheme before a token.
 pub const TOKEN_SCHEMES: [&str; 4] = [" \"Token ", " 'Token ", ": Token ", ": Bearer "];
 
-/// Values of `bearerFormat` that describe nothing. Since version 3 (`TokenFormats`).
+/// Values of `bearerFormat` that describe nothing.
 pub const PLAIN_TOKEN_FORMATS: [&str; 4] = ["", "bearer", "token", "string"];
 
-/// Words of a sentence that may contain a working credential. Since version 3 (`TokenFormats`).
+/// Words of a sentence that may contain a working credential.
 pub const SAMPLE_WORDS: [&str; 5] = ["demo", "sample", "test", "testing", "password"];

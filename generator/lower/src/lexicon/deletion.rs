@@ -7,7 +7,7 @@ use crate::source::Tree;
 use tfsdk_conventions::Template;
 use tfsdk_conventions::is_listed;
 
-/// Folded names of the time of deletion. Since version 2 (`InferredSoftDelete`).
+/// Folded names of the time of deletion.
 pub const TIMES: [&str; 9] = [
     "datedeleted",
     "deletedat",
@@ -20,22 +20,21 @@ pub const TIMES: [&str; 9] = [
     "softdeletedat",
 ];
 
-/// Folded names of a flag that marks an object as deleted. Since version 2 (`InferredSoftDelete`).
+/// Folded names of a flag that marks an object as deleted.
 pub const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"];
 
-/// Words in the description of a deletion that is yet to happen, or of another object's. Since version 2
-/// (`InferredSoftDelete`).
+/// Words in the description of a deletion that is yet to happen, or of another object's.
 pub const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
 
-/// Words that make a state a precondition of the delete. Since version 5.
+/// Words that make a state a precondition of the delete.
 const CONDITIONS: &str = "before cannot ensure first if must need needs not only prior require required requires \
     should unless until";
 
-/// Verbs that make a state the outcome of the delete. Since version 5.
+/// Verbs that make a state the outcome of the delete.
 const CHANGES: &str =
     "become change enter make mark marked move moved remain set stay transition will";
 
-/// Actions that bring an object back. Since version 5.
+/// Actions that bring an object back.
 const REVIVING: &str = "activate attach boot poweron provision reactivate recover reinstate reprovision restart \
     restore revive start unarchive undelete";
 

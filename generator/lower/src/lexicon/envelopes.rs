@@ -27,7 +27,7 @@ pub const OWN_OBJECTS: [&str; 9] = [
     "config", "data", "details", "item", "metadata", "resource", "result", "spec", "status",
 ];
 
-/// Sections whose secrets belong to the object around them. Since version 2 (`SecretsInContext`).
+/// Sections whose secrets belong to the object around them.
 pub const SECRET_SECTIONS: [&str; 3] = ["attributes", "properties", "spec"];
 
 /// Names of metadata that may also be the payload.

@@ -9,13 +9,13 @@ pub const USUAL_KEYS: [&str; 5] = ["id", "name", "key", "slug", "number"];
 /// Further names of a computed id that configurations refer to.
 pub const OTHER_IDS: &str = "gid sid slug";
 
-/// Words of a key that the user chooses. Since version 5 (`OwnIds`).
+/// Words of a key that the user chooses.
 pub const NATURAL_KEY_WORDS: &str = "alias code name slug";
 
-/// Formats of a key that the user chooses. Since version 5 (`OwnIds`).
+/// Formats of a key that the user chooses.
 pub const NATURAL_KEY_FORMATS: &str = "email hostname ipv4 ipv6";
 
-/// Arguments that may together identify a new object in a list. Since version 5 (`TrackedCreates`).
+/// Arguments that may together identify a new object in a list.
 pub const JOINT_KEY_NAMES: &str =
     "address alias display_name domain email host hostname label login title url username";
 
@@ -34,7 +34,7 @@ pub const LOOKUP_LOGINS: [&str; 3] = ["username", "login", "email"];
 /// Words beside the noun in the name of a new object's id.
 pub const NEW_ID_WORDS: [&str; 3] = ["new", "created", "inserted"];
 
-/// Words in the description of a scalar response that is no id. Since version 5 (`OwnIds`).
+/// Words in the description of a scalar response that is no id.
 pub const NOT_AN_ID: [&str; 4] = ["message", "status", "task", "job"];
 
 /// Words that are skipped in the description of a parameter that may accept an id.

@@ -23,11 +23,9 @@
 //! | [`nouns`] | Events, jobs, and the names of types |
 //! | [`vendors`] | The provider's name and hosts |
 //!
-//! Released models depend on these lists, so **never merge, reorder, extend or shorten one**, even if its neighbour
-//! looks the same. "Since version" names the mapping version, and the `Rule`, from which a list applies. A list without
-//! it is just as frozen: its callers show when it applies.
+//! A change of a list changes the drafts of new providers; the lock keeps existing ones. `tests/cases` shows its effect.
 //!
-//! The lists that only findings use are free to change. They are in `findings/checks/words.rs` of `gen-review`.
+//! The lists that only findings use are in `findings/checks/words.rs` of `gen-review`.
 //! Those that the runtime shares are in `tfsdk_conventions`.
 
 pub mod credentials;

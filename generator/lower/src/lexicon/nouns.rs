@@ -13,8 +13,7 @@ pub const EVENTS: [&str; 9] = [
     "task",
 ];
 
-/// Nouns for something that happened or that a user did, even where it can be edited. Since version 2
-/// (`EventsAreCandidates`).
+/// Nouns for something that happened or that a user did, even where it can be edited.
 pub const OCCURRENCES: [&str; 12] = [
     "execution",
     "feedback",
@@ -30,8 +29,7 @@ pub const OCCURRENCES: [&str; 12] = [
     "vote",
 ];
 
-/// Nouns for a job. The same noun may name a job's definition, which has an update and is a resource. Since version 2
-/// (`EventsAreCandidates`).
+/// Nouns for a job. The same noun may name a job's definition, which has an update and is a resource.
 pub const JOBS: [&str; 12] = [
     "analysis",
     "build",
@@ -47,7 +45,7 @@ pub const JOBS: [&str; 12] = [
     "task",
 ];
 
-/// Properties of the record of an event or a job. Since version 2 (`EventsAreCandidates`).
+/// Properties of the record of an event or a job.
 pub const EVENT_FIELDS: [&str; 4] = ["status", "state", "phase", "timestamp"];
 
 /// Nouns that mean little without their parent.
@@ -83,22 +81,22 @@ pub const LINKS: [&str; 9] = [
     "membership",
 ];
 
-/// The singulars of segments that only route a request: `apis`, `rest`, `sys`. Since version 2 (`ConventionalNames`).
+/// The singulars of segments that only route a request: `apis`, `rest`, `sys`.
 pub const ROUTES: [&str; 3] = ["api", "rest", "sy"];
 
-/// Nouns of a parent that fit many objects. Since version 2 (`ConventionalNames`).
+/// Nouns of a parent that fit many objects.
 pub const GENERIC_PARENTS: [&str; 3] = ["cluster", "instance", "check"];
 
-/// Nouns that may only stand for the segment before them. Since version 2 (`ConventionalNames`).
-pub const PLACEHOLDERS_V2: [&str; 4] = ["instance", "item", "entry", "object"];
+/// Nouns that may only stand for the segment before them.
+pub const PLACEHOLDERS: [&str; 4] = ["instance", "item", "entry", "object"];
 
-/// Nouns that may only stand for the segment before them. Since version 5 (`StandaloneNames`).
-pub const PLACEHOLDERS_V5: [&str; 5] = ["entry", "instance", "item", "model", "object"];
+/// Nouns that may only stand for the segment before them.
+pub const PLACEHOLDERS_IN_GROUPS: [&str; 5] = ["entry", "instance", "item", "model", "object"];
 
-/// Nouns that fit any object. Since version 5 (`StandaloneNames`).
+/// Nouns that fit any object.
 pub const GENERIC: [&str; 5] = ["data", "entry", "item", "object", "resource"];
 
-/// Segments that hold the configuration of whatever precedes them. Since version 3 (`PublishableNames`).
+/// Segments that hold the configuration of whatever precedes them.
 pub const SETTINGS_SEGMENTS: [&str; 5] =
     ["config", "configuration", "preference", "settings", "setup"];
 
@@ -139,14 +137,14 @@ pub const FIELD_ABBREVIATIONS: [(&str, &str); 5] = [
     ("app", "application"),
 ];
 
-/// Verbs with which a path segment begins a search. Since version 6 (`NounNames`).
+/// Verbs with which a path segment begins a search.
 pub const SEARCH_VERBS: &str = "fetch find get retrieve";
 
-/// Further verbs of a search, which may also be nouns. Since version 6 (`NounNames`).
+/// Further verbs of a search, which may also be nouns.
 pub const SEARCH_VERBS_OR_NOUNS: &str = "filter list lookup query search";
 
-/// Words that frameworks put into operation ids and schema names. Since version 6 (`NounNames`).
+/// Words that frameworks put into operation ids and schema names.
 pub const FRAMEWORK_WORDS: &str = "collection controller entity resource";
 
-/// Products whose names end like a plural. Since version 6 (`NounNames`).
+/// Products whose names end like a plural.
 pub const NO_PLURALS: &str = "jenkins nats postgres";

@@ -1,6 +1,6 @@
 //! The names and phrases that show whether the order of an array matters.
 
-/// Last words in the names of unordered arrays of scalars or objects. Since version 2 (`UnorderedByName`).
+/// Last words in the names of unordered arrays of scalars or objects.
 pub const MEMBERSHIPS: [&str; 17] = [
     "admins",
     "assignees",
@@ -21,7 +21,7 @@ pub const MEMBERSHIPS: [&str; 17] = [
     "users",
 ];
 
-/// Last words in the names of unordered arrays of scalars. Since version 2 (`UnorderedByName`).
+/// Last words in the names of unordered arrays of scalars.
 pub const UNORDERED_SCALARS: [&str; 34] = [
     "accessors",
     "allowlist",
@@ -59,7 +59,7 @@ pub const UNORDERED_SCALARS: [&str; 34] = [
     "words",
 ];
 
-/// Words of lists that are only tested for membership, such as `allowed_headers`. Since version 2 (`UnorderedByName`).
+/// Words of lists that are only tested for membership, such as `allowed_headers`.
 pub const FILTERS: [&str; 9] = [
     "allowed",
     "blocked",
@@ -72,7 +72,7 @@ pub const FILTERS: [&str; 9] = [
     "trusted",
 ];
 
-/// Words in the names of ordered arrays. Since version 2 (`UnorderedByName`).
+/// Words in the names of ordered arrays.
 pub const ORDERED_NAMES: [&str; 31] = [
     "algorithms",
     "args",
@@ -107,7 +107,7 @@ pub const ORDERED_NAMES: [&str; 31] = [
     "suites",
 ];
 
-/// Phrases for an array whose order does not matter. Since version 2 (`UnorderedByName`).
+/// Phrases for an array whose order does not matter.
 pub const UNORDERED_PHRASES: [&str; 7] = [
     "in any order",
     "no particular order",
@@ -118,7 +118,7 @@ pub const UNORDERED_PHRASES: [&str; 7] = [
     "unordered",
 ];
 
-/// Words of a description by which the order may matter. Since version 2 (`UnorderedByName`).
+/// Words of a description by which the order may matter.
 pub const ORDER_WORDS: [&str; 8] = [
     "first",
     "order",

@@ -61,8 +61,7 @@ pub const BACKWARDS: &[&str] = &["before", "pagebefore", "endingbefore", "previo
 /// Names so common that they count only beside another pagination parameter.
 pub const AMBIGUOUS: &[&str] = &["size", "top", "count", "start", "next", "skip", "marker"];
 
-/// Parameters for the page's position, each with its possible size parameters. They are too vague to count alone. Since
-/// version 2 (`PaginationPairs`).
+/// Parameters for the page's position, each with its possible size parameters. They are too vague to count alone.
 pub const PAIRS: &[(&str, &[&str])] = &[
     ("first", &["max"]),
     ("firstresult", &["maxresults"]),

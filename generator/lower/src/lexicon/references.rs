@@ -53,7 +53,7 @@ pub const ROLES: [&str; 9] = [
     "user",
 ];
 
-/// Links to an object's page for people. Since version 4 (`PublishableAttributes`).
+/// Links to an object's page for people.
 pub const PAGE_LINKS: [&str; 3] = ["html_url", "web_url", "display_url"];
 
 /// Words after the noun in the name of a referenced schema.

@@ -21,8 +21,8 @@ pub const SEGMENTS: [&str; 17] = [
     "workspace",
 ];
 
-/// Further segments that name the owner of an object. Since version 5 (`StandaloneNames`).
-pub const OWNER_SEGMENTS_V5: [&str; 4] = ["organisation", "repository", "self", "user"];
+/// Further segments that name the owner of an object.
+pub const OWNER_SEGMENTS: [&str; 4] = ["organisation", "repository", "self", "user"];
 
 /// Folded names of the first part of a key such as `{owner}/{repo}`.
 pub const OWNER_PARAMETERS: [&str; 6] = [
@@ -34,11 +34,11 @@ pub const OWNER_PARAMETERS: [&str; 6] = [
     "account",
 ];
 
-/// Nouns of an optional parameter that selects a scope. Since version 5 (`OptionalScopes`).
+/// Nouns of an optional parameter that selects a scope.
 pub const OPTIONAL_OWNERS: &str = "account business company customer environment namespace org organisation \
     organization project realm space store subaccount team tenant workspace";
 
-/// Words that may follow one of [`OPTIONAL_OWNERS`]. Since version 5 (`OptionalScopes`).
+/// Words that may follow one of [`OPTIONAL_OWNERS`].
 pub const KEY_SUFFIXES: &str = "id uuid slug name";
 
 /// At a path without parameters, these nouns mean the authenticated user.

@@ -3,11 +3,11 @@
 use super::{first_sentence, has_phrase, sentences};
 use tfsdk_conventions::is_listed;
 
-/// Last words in the name of a secret. Since version 5.
+/// Last words in the name of a secret.
 const LAST_WORDS: &str = "apikey apisecret apitoken authtoken cvc cvc2 cvv cvv2 kubeconfig passcode privkey \
     secretkey ssn";
 
-/// Endings of several words in the name of a secret. Since version 5.
+/// Endings of several words in the name of a secret.
 const ENDINGS: &[&str] = &[
     "access_code",
     "card_number",
@@ -27,24 +27,24 @@ const ENDINGS: &[&str] = &[
     "token_plaintext",
 ];
 
-/// Words before `key` in the name of a secret. Since version 5.
+/// Words before `key` in the name of a secret.
 const NAMED_KEYS: &str = "auth authentication cipher decryption encryption hmac license master preshared priv shared \
     signing stream";
 
-/// Words before "key" in the description of a secret. Since version 5.
+/// Words before "key" in the description of a secret.
 const DESCRIBED_KEYS: &str = "api encryption pre-shared private sdk secret shared";
 
-/// Words before "token" in the description of a secret. Since version 5.
+/// Words before "token" in the description of a secret.
 const DESCRIBED_TOKENS: &str = "access api auth authentication bearer refresh secret session";
 
-/// Words before a `pass` that is no password. Since version 5.
+/// Words before a `pass` that is no password.
 const OTHER_PASSES: &str = "boarding by day first last multi proxy season second single two";
 
-/// Words for a reference to a secret, or a fact about it. Since version 5.
+/// Words for a reference to a secret, or a fact about it.
 const REFERENCES: &str = "arn at by cel date expr expression field file fingerprint hint id identifier ids label \
     method mode name names path policy prefix ref reference sid status time type username uuid version";
 
-/// Phrases for a value that is no secret. Since version 5.
+/// Phrases for a value that is no secret.
 const DENIALS: &[&str] = &[
     "not secret",
     "not a secret",
@@ -54,10 +54,10 @@ const DENIALS: &[&str] = &[
     "last four",
 ];
 
-/// The description of a secret contains one of these. Since version 5.
+/// The description of a secret contains one of these.
 const HINTS: &[&str] = &["pass", "secret", "key", "token", "sensitive"];
 
-/// Phrases that ask to keep a value secret. Since version 5.
+/// Phrases that ask to keep a value secret.
 const WARNINGS: &[&str] = &[
     "be considered sensitive",
     "keep it secret",
@@ -67,7 +67,7 @@ const WARNINGS: &[&str] = &[
     "value is sensitive",
 ];
 
-/// Phrases for a value that contains a secret. Since version 5.
+/// Phrases for a value that contains a secret.
 const CONTENTS: &[&str] = &[
     "contains the password",
     "includes the password",
@@ -75,11 +75,11 @@ const CONTENTS: &[&str] = &[
     "including the password",
 ];
 
-/// Words that end the subject of a description. Since version 5.
+/// Words that end the subject of a description.
 const SUBJECT_ENDS: &str = "about above after as at before below by can for from generated if in is must of on or \
     required sent shared should string that to used when whether which will with without";
 
-/// What precedes the name of an argument in the name of its computed copy. Since version 2 (`SecretsInContext`).
+/// What precedes the name of an argument in the name of its computed copy.
 pub const COPY_PREFIXES: [&str; 6] = [
     "actual_",
     "current_",

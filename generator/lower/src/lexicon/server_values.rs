@@ -1,6 +1,6 @@
 //! The names and phrases of values that a server sets, and that are therefore no arguments.
 
-/// Properties that record the creation. Since version 2 (`FieldConventions`).
+/// Properties that record the creation.
 pub const CREATION_FIELDS: [&str; 9] = [
     "created_at",
     "created_by",
@@ -13,7 +13,7 @@ pub const CREATION_FIELDS: [&str; 9] = [
     "date_created",
 ];
 
-/// Properties that record the last change. Since version 2 (`FieldConventions`).
+/// Properties that record the last change.
 pub const MODIFICATION_FIELDS: [&str; 13] = [
     "date_modified",
     "date_updated",
@@ -30,21 +30,20 @@ pub const MODIFICATION_FIELDS: [&str; 13] = [
     "updated_on",
 ];
 
-/// Words beside the verb in the name of an audit value. Since version 4 (`PublishableAttributes`).
-pub const AUDIT_FILLERS_V4: &str = "at by date datetime id last name on time timestamp ts user utc";
+/// Words beside the verb in the name of an audit value.
+pub const AUDIT_FILLERS: &str = "at by date datetime id last name on time timestamp ts user utc";
 
-/// Words for the time in the name of an audit value. Since version 5.
-pub const AUDIT_TIMES_V5: &str =
-    "at on date datetime time timestamp ts utc gmt epoch ms millis when";
+/// Words for the time in the name of an audit value.
+pub const AUDIT_TIMES: &str = "at on date datetime time timestamp ts utc gmt epoch ms millis when";
 
-/// Words for the user in the name of an audit value. Since version 5.
-pub const AUDIT_USERS_V5: &str = "user id uuid name username email";
+/// Words for the user in the name of an audit value.
+pub const AUDIT_USERS: &str = "user id uuid name username email";
 
-/// Events that are recorded after `last`, as in `last_login`. Since version 5.
+/// Events that are recorded after `last`, as in `last_login`.
 pub const AUDIT_USES: &str = "access accessed active activity checked connected contact edit error executed \
     heartbeat login logon run seen signin sync synced triggered use used verified";
 
-/// The name of an audit value contains one of these. Since version 5.
+/// The name of an audit value contains one of these.
 pub const AUDIT_STEMS: [&str; 8] = [
     "creat", "insert", "updat", "modif", "edit", "chang", "delet", "last",
 ];
@@ -52,10 +51,10 @@ pub const AUDIT_STEMS: [&str; 8] = [
 /// Words that keep a name such as `created_by_email` from being a fixed fact of the creation.
 pub const CHANGEABLE_AUDIT_WORDS: &str = "last name username email url";
 
-/// An object with all of these is a Kubernetes object. Since version 2 (`FieldConventions`).
+/// An object with all of these is a Kubernetes object.
 pub const KUBERNETES_FIELDS: [&str; 3] = ["api_version", "kind", "metadata"];
 
-/// The metadata that a Kubernetes server maintains. Since version 2 (`FieldConventions`).
+/// The metadata that a Kubernetes server maintains.
 pub const OBJECT_META_FIELDS: [&str; 8] = [
     "creation_timestamp",
     "deletion_grace_period_seconds",
@@ -84,32 +83,32 @@ pub const CHOSEN_NAMES: [&str; 13] = [
     "href",
 ];
 
-/// Last words in the name of an object's version. Since version 5.
+/// Last words in the name of an object's version.
 pub const VERSION_NOUNS: &str = "etag fingerprint generation rev revision version";
 
 /// Words in the names of computed values that configurations refer to.
 pub const OUTPUT_WORDS: &str = "address arn certificate cidr dns domain endpoint error fqdn host hostname ip ipv4 \
     ipv6 phase record state status uri url verification";
 
-/// Prefixes of a counter's name. Since version 5.
+/// Prefixes of a counter's name.
 pub const COUNTER_PREFIXES: [&str; 4] = ["count_", "num_", "number_of_", "total_"];
 
-/// Words of a limit or a size, which counts nothing. Since version 5.
+/// Words of a limit or a size, which counts nothing.
 pub const LIMIT_WORDS: &str = "max maximum min minimum limit desired target initial expected required allowed per \
     retry retries cpu cpus vcpu vcpus gpu gpus core cores bytes msecs secs seconds minutes hours days";
 
-/// Nouns whose count the server keeps. Since version 5 (`ServerValues`).
+/// Nouns whose count the server keeps.
 pub const COUNTED_ACTIVITY: &str =
     "child comment download follower following like login member reply view vote";
 
-/// Nouns whose count the user sets. Since version 5 (`ServerValues`).
+/// Nouns whose count the user sets.
 pub const COUNTED_CAPACITY: &str = "address agent broker container disk host instance ip license machine node \
     partition pod port replica seat server shard task unit vm volume worker zone";
 
-/// Words in the name of a filter, whose properties only look like the server's. Since version 5 (`ServerValues`).
+/// Words in the name of a filter, whose properties only look like the server's.
 pub const FILTER_WORDS: &str = "filter filters condition conditions criteria query";
 
-/// What may precede one of [`READ_ONLY_SENTENCES_V2`]. Since version 2 (`DescribedReadOnly`).
+/// What may precede one of [`READ_ONLY_SENTENCES`].
 pub const READ_ONLY_SUBJECTS: [&str; 4] = [
     "this field is ",
     "this property is ",
@@ -117,8 +116,8 @@ pub const READ_ONLY_SUBJECTS: [&str; 4] = [
     "this attribute is ",
 ];
 
-/// Whole sentences that call a property read-only. Since version 2 (`DescribedReadOnly`).
-pub const READ_ONLY_SENTENCES_V2: [&str; 6] = [
+/// Whole sentences that call a property read-only.
+pub const READ_ONLY_SENTENCES: [&str; 6] = [
     "read-only",
     "read only",
     "readonly",
@@ -127,8 +126,8 @@ pub const READ_ONLY_SENTENCES_V2: [&str; 6] = [
     "populated by the system",
 ];
 
-/// Whole clauses that call a property read-only. Since version 5.
-pub const READ_ONLY_CLAUSES_V5: [&str; 10] = [
+/// Whole clauses that call a property read-only.
+pub const READ_ONLY_CLAUSES: [&str; 10] = [
     "read only",
     "readonly",
     "read only field",
@@ -141,8 +140,8 @@ pub const READ_ONLY_CLAUSES_V5: [&str; 10] = [
     "computed",
 ];
 
-/// Phrases for a value that only the server sets. Since version 2 (`DescribedReadOnly`).
-pub const SET_BY_SERVER_V2: [&str; 20] = [
+/// Phrases for a value that only the server sets.
+pub const SET_BY_SERVER: [&str; 20] = [
     "(read only)",
     "(read-only)",
     "(readonly)",
@@ -165,16 +164,16 @@ pub const SET_BY_SERVER_V2: [&str; 20] = [
     "system-generated",
 ];
 
-/// Phrases, separated by commas, for a value that only the server sets. Since version 5.
-pub const SET_BY_SERVER_V5: &str = "response attribute, response only, only in responses, output only field, field \
+/// Phrases, separated by commas, for a value that only the server sets.
+pub const SET_BY_SERVER_PHRASES: &str = "response attribute, response only, only in responses, output only field, field \
     is read only, property is read only, attribute is read only, value is read only, is a read only field, is a read \
     only property, read only auto generated, cannot be set via, ignored in post and put, ignored on input, ignored \
     in requests, not settable, set by backend, set by the backend, calculated by the server, maintained by the \
     server, set by the api, value is automatically generated, field is automatically generated, field is set \
     automatically";
 
-/// Words that leave the value to the client, at least sometimes. Since version 2 (`DescribedReadOnly`).
-pub const HEDGES_V2: [&str; 22] = [
+/// Words that leave the value to the client, at least sometimes.
+pub const HEDGES: [&str; 22] = [
     "after",
     "both",
     "can",
@@ -199,8 +198,8 @@ pub const HEDGES_V2: [&str; 22] = [
     "with",
 ];
 
-/// Phrases, separated by commas, that leave the value to the client. Since version 5.
-pub const HEDGES_V5: &str = "if, unless, except, otherwise, optional, optionally, default, defaults, omit, omitted, \
+/// Phrases, separated by commas, that leave the value to the client.
+pub const HEDGING_PHRASES: &str = "if, unless, except, otherwise, optional, optionally, default, defaults, omit, omitted, \
     override, overridden, overriden, provide, provided, supply, supplied, specify, choose, chosen, custom, must, \
     required, but, after creation, once, no longer, to create, can be set, can be updated, can be changed, may be, \
     user defined, user specified, user assigned, customer assigned, client assigned, client generated, user \
@@ -218,9 +217,9 @@ pub const GENERATED: [&str; 8] = [
     "chosen by",
 ];
 
-/// Last words in the name, and formats, of a URL or a host's address. Since version 6 (`ReadableValues`).
+/// Last words in the name, and formats, of a URL or a host's address.
 pub const ADDRESS_WORDS: &str = "endpoint fqdn hostname ip ipv4 ipv6 mac uri url";
 
-/// Properties of a referenced object that only label it. Since version 6 (`ReadableValues`).
+/// Properties of a referenced object that only label it.
 pub const REFERENCE_LABELS: &str =
     "code description display display_name key kind label name object slug title type";

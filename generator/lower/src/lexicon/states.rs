@@ -7,27 +7,27 @@ use crate::source::Tree;
 use std::rc::Rc;
 use tfsdk_conventions::{is_listed, status};
 
-/// Last words in the name of a status. Since version 5 (`LifecycleStates`).
+/// Last words in the name of a status.
 pub const STATUS_NOUNS: &str = "phase stage state status";
 
 /// Names of the status in a copy of another object.
 pub const STATUS_OF_COPY: &str = "state status phase";
 
-/// Names of a status that the server may set. Since version 5 (`ServerValues`).
+/// Names of a status that the server may set.
 pub const SERVER_STATUS_NAMES: &str = "state status phase lifecycle_state provisioning_state provisioning_status \
     current_state current_status effective_status operational_status";
 
-/// Values of such a status for an object that is ready. Since version 5 (`ServerValues`).
+/// Values of such a status for an object that is ready.
 pub const READY_VALUES: &str = "active ready available";
 
-/// Words in the path of an object's own status. Since version 5.
+/// Words in the path of an object's own status.
 const SECTIONS: &str =
     "attributes current lifecycle metadata phase properties provisioning state status";
 
-/// Further words that may qualify an object's own status. Since version 5.
+/// Further words that may qualify an object's own status.
 const QUALIFIERS: &str = "attachment operation ready stage";
 
-/// Signs that a state waits for a person. Since version 5.
+/// Signs that a state waits for a person.
 const ACTS_OF_PEOPLE: &[&str] = &[
     "accepts",
     "acceptance",
@@ -39,10 +39,10 @@ const ACTS_OF_PEOPLE: &[&str] = &[
     "until you",
 ];
 
-/// Words of a state that means failure. Since version 5.
+/// Words of a state that means failure.
 const FAILED: &str = "failed failure error errored rejected cancelled canceled aborted rollback";
 
-/// Folded values whose meaning is that of the whole value. Since version 5.
+/// Folded values whose meaning is that of the whole value.
 const WHOLE_VALUES: [(State, &str); 10] = [
     (State::Failed, "notprovisioned notdeprovisioned"),
     (

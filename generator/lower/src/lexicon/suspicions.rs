@@ -1,4 +1,4 @@
-//! The words of values that may be secrets. Since version 7 (`SuspectedSecrets`); older versions ask about such values.
+//! The words of values that may be secrets.
 
 use super::{last_word, secrets};
 use tfsdk_conventions::{is_listed, secret};

@@ -1,4 +1,4 @@
-//! The words in a task that a write returns. Since version 6 (`Tasks`).
+//! The words in a task that a write returns.
 
 /// What a task calls the object that it works on.
 pub const TARGETS: &str = "entity object reference resource result subject target";

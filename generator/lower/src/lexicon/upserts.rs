@@ -1,4 +1,4 @@
-//! The phrases that show what a create does if its object exists. `writes` has those of version 5.
+//! The phrases that show what a create does if its object exists. `writes` has further ones.
 
 /// Phrases of a create that may return an existing object.
 pub const RETURNS_EXISTING: [&str; 6] = [
@@ -10,7 +10,7 @@ pub const RETURNS_EXISTING: [&str; 6] = [
     "the existing",
 ];
 
-/// Phrases by which a 200 beside a 201 reports an object that existed. Since version 7.
+/// Phrases by which a 200 beside a 201 reports an object that existed.
 pub const REPORTS_EXISTING: [&str; 7] = [
     "already",
     "exist",

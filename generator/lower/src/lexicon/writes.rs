@@ -5,7 +5,7 @@ use crate::naming::{self, Verb};
 use crate::openapi::Operation;
 use tfsdk_conventions::id;
 
-/// Phrases of a write that may create its object. Since version 5.
+/// Phrases of a write that may create its object.
 const UPSERTS: &[&str] = &[
     "not exist",
     "n't exist",
@@ -18,7 +18,7 @@ const UPSERTS: &[&str] = &[
     "create a new one",
 ];
 
-/// Phrases for a key that the server assigns. Since version 5.
+/// Phrases for a key that the server assigns.
 const ASSIGNED: &[&str] = &[
     "server assigned",
     "server-assigned",
@@ -37,7 +37,7 @@ const ASSIGNED: &[&str] = &[
     "output only",
 ];
 
-/// Phrases that cancel [`ASSIGNED`]. Since version 5.
+/// Phrases that cancel [`ASSIGNED`].
 const ASSIGNED_HEDGES: &[&str] = &["if ", "unless", "otherwise", " or ", "default"];
 
 /// The verbs of an operation's id and summary, and of the start of its description. An id may just repeat the method.

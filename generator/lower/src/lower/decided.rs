@@ -3,19 +3,18 @@
 //! | Asked of | When | Functions |
 //! | --- | --- | --- |
 //! | A type's entry | In any phase | [`in_entry`], [`has_attribute_entry`], [`refers_to`], [`names_property`], [`sensitivity`] |
-//! | An attribute's entry, or a rule | In any phase | [`keeps_inferred`], [`undoes_conventions`], [`is_argument`], [`reading`] |
+//! | An attribute's entry, or a rule | In any phase | [`keeps_inferred`],  [`is_argument`], [`reading`] |
 //! | An operation's entry | In any phase | [`in_operation`], [`key_locations`], [`query_parameter`] |
 //! | An attribute's reasons, which also show the mapping's `rules` | After the overrides | [`on_attribute`], [`by_mention`] |
 //!
-//! Similar questions differ in their arguments, and released mapping versions depend on each difference. The caller also
-//! chooses the entry: `Subject::entry` includes the keys that the search has found, and `Subject::user_entry` does not.
+//! Similar questions differ in their arguments. The caller also chooses the entry: `Subject::entry` includes the keys that the search has found, and `Subject::user_entry` does not.
 //!
 //! Code that applies or validates a key reads the entry itself, and `locked` compares the reasons of two models.
 
 use crate::mapping::{AttributeMapping, Id, Mapping, OperationMapping, ResourceMapping, Step};
 use crate::model::{Attribute, Body, Fact, Presence};
 use crate::naming::fold;
-use crate::source::{Position, Tree};
+use crate::source::Tree;
 use tfsdk_conventions::{is_listed, placeholder};
 
 /// A key of a type's entry.
@@ -71,16 +70,14 @@ fn value<'a>(keys: &'a AttributeMapping, key: &str) -> Option<&'a Tree> {
     Some(value)
 }
 
-/// Whether the entry or rule has `inferred: keep`, so that its mere existence decides nothing.
+/// Whether the mere existence of the entry or rule decides nothing.
 pub fn keeps_inferred(keys: &AttributeMapping) -> bool {
-    value(keys, "inferred").and_then(Tree::as_str) == Some("keep")
+    !keys.undoes_conventions
 }
 
-/// Whether it is written in order to turn off conventions.
-pub fn undoes_conventions(keys: &AttributeMapping) -> bool {
-    keys.written.is_empty()
-        || value(keys, "ignore") == Some(&Tree::Boolean(false))
-        || value(keys, "inferred").and_then(Tree::as_str) == Some("undo")
+/// Whether it spells out that default, as `inferred: keep`.
+pub fn states_keep(keys: &AttributeMapping) -> bool {
+    value(keys, "inferred").and_then(Tree::as_str) == Some("keep")
 }
 
 /// Whether its keys only make sense for a value that requests have.
@@ -108,23 +105,6 @@ pub fn reading_of(entry: Option<&ResourceMapping>, name: &str) -> bool {
     entry
         .and_then(|entry| entry.attributes.get(name))
         .is_some_and(reading)
-}
-
-/// Whether the entry has `inferred: keep` for the attribute `name`.
-pub fn keeps_inferred_of(entry: Option<&ResourceMapping>, name: &str) -> bool {
-    entry
-        .and_then(|entry| entry.attributes.get(name))
-        .is_some_and(keeps_inferred)
-}
-
-/// The one attribute that `id` names, if only that key mentions it.
-pub fn id_without_entry(entry: Option<&ResourceMapping>) -> Option<(&str, &Position)> {
-    let id = entry?.identity.id.as_ref()?;
-    let Id::Attributes(names) = &id.value else {
-        return None;
-    };
-    let [name] = &names[..] else { return None };
-    (!entry?.attributes.contains_key(name)).then_some((name, &id.position))
 }
 
 /// Whether `address` is listed under the entry's `attributes`, even without a key.
@@ -306,11 +286,15 @@ pub fn on_attribute(attribute: &Attribute, aspect: Aspect) -> bool {
     attribute.mapped_keys().any(|key| is_listed(key, keys))
 }
 
-/// Like [`on_attribute`], but any entry or rule counts unless it has `inferred: keep`.
+/// Like [`on_attribute`], but any entry or rule counts that undoes conventions.
 pub fn by_mention(attribute: &Attribute, aspect: Aspect) -> bool {
-    if attribute.is(Fact::KeepsInferred) {
-        on_attribute(attribute, aspect)
-    } else {
-        attribute.is_mapped()
-    }
+    is_undone(attribute) || on_attribute(attribute, aspect)
+}
+
+/// Whether its entry or a rule has `inferred: undo` or `ignore: false`.
+pub fn is_undone(attribute: &Attribute) -> bool {
+    !attribute.is(Fact::KeepsInferred)
+        && attribute
+            .mapped_keys()
+            .any(|key| is_listed(key, "ignore inferred"))
 }

@@ -66,11 +66,11 @@ use self::operation::arguments;
 use self::overrides::rules;
 use self::provider::server::Servers;
 use self::provider::{authentication, block, connection, default_values, path_defaults};
-use self::reference::operation_index::Calls;
+use self::reference::operation_index::{self, Calls};
 use self::selection::extent;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::Mapping;
-use crate::model::{Known, Provider};
+use crate::model::{Argument, Known, Operation, Provider};
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::Position;
@@ -100,6 +100,22 @@ pub(crate) fn restate(api: &mut Api, mapping: &mut Mapping, provider: &str, sink
     body::restated::other_types(api, mapping, sink);
 }
 
+/// Gives each line the meaning of an earlier syntax that the `locked` requests show it to have.
+pub(crate) fn keep_locked_meanings(mapping: &mut Mapping, locked: &Provider) {
+    let has = |call: &Operation, text: &str| {
+        let is_constant =
+            |argument: &Argument| matches!(argument, Argument::Constant(own) if own == text);
+        let starts_path = |path: &str| {
+            path.strip_prefix(text)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        starts_path(&call.wraps) || starts_path(&call.unwraps) || call.arguments().any(is_constant)
+    };
+    mapping.keep_locked_meanings(|text| {
+        operation_index::calls(locked).any(|(call, _)| has(call, text))
+    });
+}
+
 /// Builds the provider model, and returns it with its distinct nested objects. The caller deduplicates those after
 /// dropping the API, to save memory. `fallback` names the provider when neither the mapping nor the title does.
 pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (Provider, Known) {
@@ -126,6 +142,19 @@ pub fn lower_after(
 
 /// Runs all passes, for all types or `only` a part, and also returns the types as inferred without the `previous` model.
 pub(crate) fn lower_part(
+    only: Option<Part<'_>>,
+    previous: Option<Previous<'_>>,
+    api: &Api,
+    mapping: &Mapping,
+    fallback: &str,
+    sink: &mut Sink,
+) -> (Provider, Known, Inferred) {
+    assembly::needed_undos::lower(mapping, sink, |mapping, sink| {
+        run_passes(only, previous, api, mapping, fallback, sink)
+    })
+}
+
+fn run_passes(
     only: Option<Part<'_>>,
     previous: Option<Previous<'_>>,
     api: &Api,

@@ -1,4 +1,4 @@
-//! The folders of `tests/cases` , compared with their expected outputs and `wanted.txt`.
+//! The folders of `tests/cases`, compared with their expected outputs and `wanted.txt`.
 
 use crate::surface;
 use gen_lower::{Inputs, understand};

@@ -82,7 +82,7 @@ fn a_name_has_an_origin() {
         ("FastAPI", local, FILE, File),
         ("My App", local, "myapp", Placeholder),
     ] {
-        let mapping = json!({"version": 6});
+        let mapping = json!({});
         let model = lowered(&document(title, server), &mapping, Lock::default()).expect(title);
         assert_eq!((&*model.name, NameOrigin::of(&model, FILE)), (name, origin));
     }
@@ -105,30 +105,27 @@ fn a_crate_under_a_name_of_an_earlier_release_keeps_it() {
 #[test]
 fn a_parameter_that_may_be_either_id_must_be_named() {
     let document = document("Marina", "http://localhost");
-    for version in 1..=6 {
-        let with = |update: &str| {
-            let boat = json!({"at": "/piers/{pier}/boats", "update": update});
-            let mapping = json!({"version": version, "resources": {"boat": boat}});
-            lowered(&document, &mapping, Lock::default())
-        };
-        let error = with("PUT /fleets/{fleet}").expect_err("an ambiguous parameter");
-        assert!(error.contains("`PUT /fleets/{ATTRIBUTE}`"), "{error}");
-        for attribute in ["id", "pier"] {
-            let model = with(&format!("PUT /fleets/{{{attribute}}}")).expect(attribute);
-            let update = model.resources["marina_boat"].operations.update.as_ref();
-            assert_eq!(
-                update.expect("an update").path_parameters["fleet"],
-                attribute
-            );
-        }
+
+    let with = |update: &str| {
+        let boat = json!({"at": "/piers/{pier}/boats", "update": update});
+        let mapping = json!({"resources": {"boat": boat}});
+        lowered(&document, &mapping, Lock::default())
+    };
+    let error = with("PUT /fleets/{fleet}").expect_err("an ambiguous parameter");
+    assert!(error.contains("`PUT /fleets/{ATTRIBUTE}`"), "{error}");
+    for attribute in ["id", "pier"] {
+        let model = with(&format!("PUT /fleets/{{{attribute}}}")).expect(attribute);
+        let update = model.resources["marina_boat"].operations.update.as_ref();
+        assert_eq!(
+            update.expect("an update").path_parameters["fleet"],
+            attribute
+        );
     }
 }
 
 #[test]
-fn a_computed_attribute_takes_the_parameter_of_a_follow_up_only_from_version_6_on() {
-    for (version, is_computed, expected) in
-        [(5, true, "id"), (5, false, "hull_id"), (6, true, "hull_id")]
-    {
+fn a_computed_attribute_takes_the_parameter_of_a_follow_up() {
+    for is_computed in [true, false] {
         let properties = json!({
             "id": {"type": "string", "readOnly": true},
             "name": {"type": "string"},
@@ -143,9 +140,9 @@ fn a_computed_attribute_takes_the_parameter_of_a_follow_up_only_from_version_6_o
             "/hulls/{hullId}/paint": {"parameters": parameter("hullId"), "post": {"responses": {"204": {"description": "Done"}}}},
         });
         let entry = json!({"at": "/boats", "then": [{"when": "create", "call": "POST /hulls/{hullId}/paint"}]});
-        let mapping = json!({"version": version, "resources": {"boat": entry}});
+        let mapping = json!({ "resources": {"boat": entry}});
         let model = lowered(&document, &mapping, Lock::default()).expect("a model");
         let paint = &model.resources["marina_boat"].operations.then[0].call;
-        assert_eq!(paint.path_parameters["hullId"], expected, "{version}");
+        assert_eq!(paint.path_parameters["hullId"], "hull_id");
     }
 }

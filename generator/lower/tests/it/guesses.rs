@@ -53,7 +53,7 @@ fn model(document: &Value, mapping: &Value, lock: Option<&Provider>) -> Provider
         document: add("openapi.json", document),
         mapping: Some(add(
             "mapping.json",
-            &patched(&json!({"version": 5}), mapping),
+            &patched(&json!({"version": 7}), mapping),
         )),
         lock: lock.cloned().map(Lock::of).unwrap_or_default(),
         ..Inputs::default()

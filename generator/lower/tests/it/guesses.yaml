@@ -152,11 +152,6 @@ rows:
     patch: *edit
     locked: {paths: {"/yards/{yard_id}/kilns": null}}
     wanted: *posted
-  - name: the same in an earlier version
-    patch: *edit
-    mapping: {version: 4}
-    locked: {paths: {"/yards/{yard_id}/kilns": null}}
-    wanted: *posted
 
   # Secrets
   - name: masks
@@ -209,4 +204,4 @@ rows:
         /kilns/{id}/door:
           get: {responses: {"200": &door_found {description: Done, content: {application/json: {schema: *door}}}}}
           put: {requestBody: {content: {application/json: {schema: *door}}}, responses: {"200": *door_found}}
-    wanted: ["acme_kiln.door: required object, never returned"]
+    wanted: ["acme_kiln.door: required object", "acme_kiln requests PUT /kilns/{id}/door"]

@@ -3,7 +3,7 @@
 use crate::surface::surface;
 use gen_lower::evolve::Lock;
 use gen_lower::{Inputs, understand};
-use gen_model::diagnostic::{Diagnostic, Sink};
+use gen_model::diagnostic::Sink;
 use gen_model::model::{Attribute, Kind, Presence, Provider, Sent};
 use gen_model::source::Sources;
 use serde_json::{Value, json};
@@ -31,7 +31,6 @@ const MOVED: [[&str; 4]; 9] = [
 
 struct Lowered {
     model: Provider,
-    side_effects: Vec<Diagnostic>,
 }
 
 impl Lowered {
@@ -49,11 +48,8 @@ impl Lowered {
             ..Inputs::default()
         };
         let model = understand(sources, &inputs, &mut sink).1;
-        let mut side_effects = sink.diagnostics().to_vec();
-        side_effects.retain(Diagnostic::is_side_effect);
         Self {
             model: model.unwrap_or_else(|_| panic!("{mapping}: {:?}", sink.diagnostics())),
-            side_effects,
         }
     }
 
@@ -61,6 +57,10 @@ impl Lowered {
         self.model.resources[&format!("acme_{resource}")]
             .attributes
             .find(address)
+    }
+
+    fn presence(&self, resource: &str, address: &str) -> Option<Presence> {
+        Some(self.attribute(resource, address)?.presence)
     }
 
     fn places(&self, resource: &str, address: &str) -> Option<(&str, &str)> {
@@ -79,12 +79,12 @@ impl Lowered {
 
 fn entry(resource: &str, address: &str, keys: &Value) -> Value {
     let own = json!({"at": format!("/{resource}s"), "attributes": {address: keys}});
-    json!({"version": 5, "resources": {resource: own}})
+    json!({"resources": {resource: own}})
 }
 
 fn rule(resource: &str, address: &str, keys: &Value) -> Value {
     let rule = with(keys, "match", format!("{resource}:{address}"));
-    json!({"version": 5, "rules": [rule]})
+    json!({"rules": [rule]})
 }
 
 fn with(object: &Value, key: &str, value: impl Into<Value>) -> Value {
@@ -102,43 +102,22 @@ fn restatements(from: &str, to: &str) -> [Value; 3] {
 }
 
 #[test]
-fn a_restated_place_keeps_both_directions_in_every_version() {
-    for version in 2..=5 {
-        let inferred = Lowered::of(&json!({"version": version}));
-        for [resource, name, from, to] in MOVED {
-            // Version 2 flattens no wrapper.
-            if (version, resource) == (2, "glaze") {
-                continue;
-            }
-            for keys in restatements(from, to) {
-                let mapping = with(&entry(resource, name, &keys), "version", version);
-                let stated = Lowered::of(&mapping);
-                assert_eq!(
-                    stated.places(resource, name),
-                    inferred.places(resource, name),
-                    "{mapping}"
-                );
-            }
-        }
-    }
-}
-
-#[test]
-fn a_restated_place_changes_nothing_or_prints_the_line_that_ends_its_effect() {
-    let inferred = Lowered::of(&json!({"version": 5}));
+fn a_restated_place_changes_nothing() {
+    let inferred = Lowered::of(&json!({}));
     for [resource, name, from, to] in MOVED {
         for keys in restatements(from, to) {
             for form in [entry, rule] {
-                let mut stated = Lowered::of(&form(resource, name, &keys));
-                if !stated.side_effects.is_empty() {
-                    stated = Lowered::of(&form(resource, name, &with(&keys, "inferred", "keep")));
-                }
+                let stated = Lowered::of(&form(resource, name, &keys));
                 assert_eq!(
                     stated.facts(resource),
                     inferred.facts(resource),
                     "{name}: {keys}"
                 );
-                assert_eq!(stated.side_effects, []);
+                assert_eq!(
+                    stated.places(resource, name),
+                    inferred.places(resource, name),
+                    "{name}: {keys}"
+                );
             }
         }
     }
@@ -182,7 +161,6 @@ fn an_exact_rule_makes_an_argument_as_an_entry_does() {
         Some(("updated_at", ""))
     );
     assert_eq!(of_rule.facts("wheel"), of_entry.facts("wheel"));
-    assert_eq!(of_entry.side_effects, []);
 }
 
 #[test]
@@ -212,15 +190,9 @@ fn a_neighbour_keeps_its_read() {
     }
 }
 
-#[test]
-fn a_released_side_effect_stays_until_the_printed_line_ends_it() {
-    let role = |lowered: &Lowered, resource, name| {
-        lowered
-            .attribute(resource, name)
-            .map(|found| found.presence)
-    };
-    let inferred = Lowered::of(&json!({"version": 5}));
-    for (resource, address, keys, affected) in [
+/// Lines with which `inferred: undo` changes an attribute: the resource, the address, the keys, and that attribute.
+fn undoable() -> [(&'static str, &'static str, Value, &'static str); 4] {
+    [
         (
             "wheel",
             "updated_at",
@@ -230,32 +202,67 @@ fn a_released_side_effect_stays_until_the_printed_line_ends_it() {
         ("kiln", "lit", json!({"to": "lit"}), "is_lit"),
         ("kiln", "owner_id", json!({"from": "owner.id"}), "owner"),
         ("glaze", "name", json!({"from": "label"}), "profile"),
-    ] {
-        let mapping = |inferred| entry(resource, address, &with(&keys, "inferred", inferred));
-        let released = Lowered::of(&entry(resource, address, &keys));
-        assert_ne!(
-            role(&released, resource, affected),
-            role(&inferred, resource, affected)
-        );
-        assert!(
-            released.side_effects[0]
-                .message
-                .contains(&format!("`{affected}`"))
-        );
+    ]
+}
 
-        let accepted = Lowered::of(&mapping("undo"));
-        assert_eq!(accepted.facts(resource), released.facts(resource));
-        assert_eq!(accepted.side_effects, []);
-
-        for lock in [None, Some(released.model)] {
-            let ended = Lowered::after(lock, DOCUMENT, &mapping("keep"));
-            assert_eq!(
-                role(&ended, resource, affected),
-                role(&inferred, resource, affected),
-                "{address}"
-            );
+#[test]
+fn only_undo_turns_a_convention_off() {
+    let inferred = Lowered::of(&json!({}));
+    for (resource, address, keys, affected) in undoable() {
+        let stating = |word| entry(resource, address, &with(&keys, "inferred", word));
+        let usual = inferred.presence(resource, affected);
+        let plain = Lowered::of(&entry(resource, address, &keys));
+        assert_eq!(plain.presence(resource, affected), usual, "{address}");
+        assert_eq!(
+            Lowered::of(&stating("keep")).facts(resource),
+            plain.facts(resource)
+        );
+        for lock in [None, Some(plain.model)] {
+            let undone = Lowered::after(lock, DOCUMENT, &stating("undo"));
+            assert_ne!(undone.presence(resource, affected), usual, "{address}");
         }
     }
+}
+
+#[test]
+fn a_lock_keeps_the_side_effect_of_an_earlier_release_until_the_line_says_keep() {
+    let inferred = Lowered::of(&json!({}));
+    for (resource, address, keys, affected) in undoable() {
+        let stating = |word| entry(resource, address, &with(&keys, "inferred", word));
+        // Such a release has lowered the line as `undo` does, without that key among its reasons.
+        let text = serde_json::to_string(&Lowered::of(&stating("undo")).model).unwrap();
+        let text = text.replace(", `inferred`", "").replace("`inferred`, ", "");
+        let released = Lowered {
+            model: serde_json::from_str(&text).unwrap(),
+        };
+        assert!(!text.contains("`inferred`"));
+
+        let mut kept = Lowered {
+            model: released.model.clone(),
+        };
+        for _ in 0..2 {
+            kept = Lowered::after(Some(kept.model), DOCUMENT, &entry(resource, address, &keys));
+            assert_eq!(kept.facts(resource), released.facts(resource), "{address}");
+        }
+        let ended = Lowered::after(Some(kept.model), DOCUMENT, &stating("keep"));
+        assert_eq!(
+            ended.presence(resource, affected),
+            inferred.presence(resource, affected),
+            "{address}"
+        );
+    }
+}
+
+#[test]
+fn an_address_that_only_the_document_has_turns_its_convention_off() {
+    let keys = json!({"description": "Its rack."});
+    let stated = Lowered::of(&entry("kiln", "rack.id", &keys));
+    assert_eq!(
+        stated.attribute("kiln", "rack.id").unwrap().description,
+        "Its rack."
+    );
+    assert_eq!(stated.attribute("kiln", "rack_id"), None);
+    assert!(stated.attribute("kiln", "owner_id").is_some());
 }
 
 #[test]
@@ -347,14 +354,11 @@ fn a_converted_id_keeps_the_list_for_imports() {
 }
 
 #[test]
-fn a_restated_id_reports_that_it_becomes_an_argument() {
-    let mut mapping = json!({"version": 5, "resources": {"wheel": {"at": "/wheels", "id": "id"}}});
-    assert_eq!(Lowered::of(&mapping).side_effects.len(), 1);
-    mapping["resources"]["wheel"]["attributes"] = json!({"id": {"inferred": "keep"}});
-    let ended = Lowered::of(&mapping);
+fn a_restated_id_stays_computed() {
+    let mapping = json!({"resources": {"wheel": {"at": "/wheels", "id": "id"}}});
     assert_eq!(
-        ended.attribute("wheel", "id").unwrap().presence,
-        Presence::Computed
+        Lowered::of(&mapping).presence("wheel", "id"),
+        Some(Presence::Computed)
     );
 }
 

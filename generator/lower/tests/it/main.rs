@@ -9,5 +9,6 @@ mod layers;
 mod local_lines;
 mod rules;
 mod surface;
+mod syntax;
 
 use gen_model::model;

@@ -203,8 +203,7 @@ rows:
     properties: {id: null, zone: {type: string, description: It can only be set on creation.}}
     paths: {/kilns: null, "/kilns/{id}": null, "/kilns/{name}": {parameters: *name, get: *read, put: *write, delete: *bare}}
   receipt:
-    shows: [wait.receipt, wait.poll]
-    mapping: {version: 6}
+    shows: [wait.poll]
     paths:
       /kilns/{id}: {delete: {responses: {"204": null, "202": &receipt {description: Accepted, content: {application/json: {schema: {type: object, properties: {taskId: *text}}}}}}}}
       /tasks/{taskId}:
@@ -221,7 +220,6 @@ rows:
     shows: [presence.setting]
     properties: {id: null, heat: {nullable: true}}
     paths: {/settings: {get: *read, patch: *write}}
-    mapping: {version: 4}
   list-that-children-change:
     shows: [returned.children]
     properties: {shelves: {type: array, items: *shelf}}
@@ -239,7 +237,6 @@ rows:
   generic-noun:
     shows: [name.schema]
     paths: {/kilns: null, "/kilns/{id}": null, /kilns/instances: {post: *create}, "/kilns/instances/{id}": *item}
-    mapping: {version: 2}
   product-area:
     shows: [name.area]
     paths:
@@ -247,23 +244,19 @@ rows:
       /yards/{yard_id}/firing/kilns/{id}: {parameters: [*yard, &own_id {name: id, in: path, required: true, schema: *text}], get: *read, delete: *bare}
       /shops/{shop_id}/firing/kilns: {parameters: [&shop {name: shop_id, in: path, required: true, schema: *text}], post: *tagged}
       /shops/{shop_id}/firing/kilns/{id}: {parameters: [*shop, *own_id], get: *read, delete: *bare}
-    mapping: {version: 2}
 
   # Doubts about a create
   create-that-updates:
     shows: [create.action]
     paths: {/kilns: {post: {summary: Update a kiln, responses: {"201": null, "200": *found}}}, "/kilns/{id}": {delete: null}}
-    mapping: {version: 2}
   second-key:
     shows: [create.alias]
     paths: {"/kilns/name/{name}": {parameters: *name, get: *read, put: *write, delete: *bare}}
-    mapping: {version: 2}
   several-members:
     shows: [create.bulk]
     paths:
       /kilns/{id}/shelves: {parameters: *id, get: *shelves, post: {requestBody: {content: {application/json: {schema: {type: object, properties: {shelves: {type: array, items: *text}}}}}}, responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *shelf}}}}}}}
       /kilns/{id}/shelves/{shelf}: {parameters: [*own_id, {name: shelf, in: path, required: true, schema: *text}], delete: *bare}
-    mapping: {version: 2}
   permanent-object:
     shows: [create.record]
     large: true
@@ -314,7 +307,7 @@ rows:
   reference:
     shows: [mapping.reference]
     properties: {shelf: {type: object, properties: {id: *text, label: *text}}}
-    mapping: {version: 4, resources: {kiln: {attributes: {shelf: {type: reference}}}}}
+    mapping: {resources: {kiln: {attributes: {shelf: {type: reference}}}}}
   one-place-stated:
     shows: [field.edited]
     properties: {owner_id: {type: string, writeOnly: true}, owner: {type: object, readOnly: true, properties: {id: *text, login: *text}}}

@@ -80,22 +80,6 @@ impl Diagnostic {
         }
     }
 
-    /// Warns that a mapping line changes more of `resource` than it names. Such a line was valid in earlier releases, so
-    /// the warning fails no command.
-    #[doc(hidden)]
-    pub fn side_effect(resource: &str, message: String) -> Self {
-        Self {
-            subjects: vec![resource.to_owned()],
-            ..Self::warning(Code::MappingContradiction, message)
-        }
-    }
-
-    /// No other diagnostic of its code has subjects.
-    #[doc(hidden)]
-    pub fn is_side_effect(&self) -> bool {
-        self.code == Code::MappingContradiction && !self.subjects.is_empty()
-    }
-
     /// Points at the key of a node.
     #[must_use]
     pub fn at(mut self, position: &Position, text: impl Into<String>) -> Self {

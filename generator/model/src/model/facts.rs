@@ -155,7 +155,6 @@ facts! {
     Omitted = "attribute.omitted",
     NoDelete = "destroy.forget",
     WaitUndecided = "wait.undecided",
-    WaitsForReceipt = "wait.receipt",
     ListResource = "list.resource",
     /// Reads share the list.
     RefreshesFromList = "refresh.mapping",

@@ -1,7 +1,6 @@
 //! The English verbs by which inference and the search tell what an operation does.
 //!
-//! [`Verb`] classifies any word; [`verbs`] has the narrower lists of single rules. Released schemas depend on all of
-//! them, so adding or removing a word needs a new mapping version.
+//! [`Verb`] classifies any word; [`verbs`] has the narrower lists of single rules.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -35,7 +34,7 @@ enum Usage {
     Certain,
     /// It may also be a noun.
     Common,
-    /// Mapping version 3 chooses no operation by it.
+    /// `infer::evidence` chooses no operation by it.
     Rare,
 }
 

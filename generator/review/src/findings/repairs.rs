@@ -307,7 +307,6 @@ impl Written {
         for message in sink.diagnostics() {
             match message.severity {
                 Severity::Error => errors.extend(self.labelled(message)),
-                Severity::Warning if message.is_side_effect() => {}
                 Severity::Warning => warnings.extend(self.labelled(message)),
                 Severity::Note => {}
             }

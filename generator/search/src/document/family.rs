@@ -87,7 +87,7 @@ impl Family {
     }
 
     /// Lets the search find an object that each list element wraps, as in `rows.*.entry`. Inference does without
-    /// that, because its results belong to released mapping versions.
+    /// that, because no server confirms its result.
     #[doc(hidden)]
     pub fn unwrap_rows(&mut self) {
         self.unwraps_rows = true;

@@ -1,7 +1,6 @@
 //! Splits an operation's id, summary and path into lower-case words.
 //!
-//! The search and every pass of inference take their words from here. Each weighs them by its own rules, on which
-//! released schemas depend.
+//! The search and every pass of inference take their words from here. Each weighs them by its own rules.
 
 use gen_input::openapi::{Method, Operation};
 use gen_model::naming::{self, Verb};

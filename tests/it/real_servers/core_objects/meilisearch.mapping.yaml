@@ -1,3 +1,3 @@
-version: 2
+version: 7
 resources:
   index_settings: {attributes: {sortable_attributes: {order: ignore}}}

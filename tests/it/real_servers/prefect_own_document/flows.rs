@@ -93,10 +93,10 @@ const SCHEDULE: Object = Object {
     address: "pf_deployment_schedule.main",
     base: r#"
   deployment_id = pf_deployment.parent.id
-  schedule      = { cron_schedule = { cron = "0 3 * * *" } }
+  schedule      = { cron = { cron = "0 3 * * *" } }
 "#,
     changes: &[r#"
-  schedule           = { r_rule_schedule = { rrule = "DTSTART:20500101T000000\nFREQ=DAILY", timezone = "UTC" } }
+  schedule           = { r_rule = { rrule = "DTSTART:20500101T000000\nFREQ=DAILY", timezone = "UTC" } }
   active             = false
   max_scheduled_runs = 5
   slug               = "daily"

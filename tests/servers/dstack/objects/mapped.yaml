@@ -1,5 +1,5 @@
 # Every operation is a POST, and each delete takes a list of keys.
-version: 4
+version: 7
 provider: {name: dstack}
 generate: {resources: listed}
 resources:

@@ -1,5 +1,5 @@
 # A key has another name in each operation, no read repeats it, and responses omit zero values.
-version: 4
+version: 7
 provider:
   name: etcd
   auth: {login: {scheme: ApiKey, call: POST /v3/auth/authenticate, names: {username: name}}}

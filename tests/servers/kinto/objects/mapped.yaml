@@ -1,4 +1,4 @@
-version: 2
+version: 7
 provider: {name: kinto, extra_headers: true}
 defaults: {gone: [404, {status: 403, body: {errno: 121}}]}
 rules:

@@ -1,5 +1,5 @@
 # Only a PUT removes a key of a map, but that of a category deletes its applications.
-version: 4
+version: 7
 provider: {name: llng}
 resources:
   menu_cat:

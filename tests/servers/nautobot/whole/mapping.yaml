@@ -1,5 +1,5 @@
 # The whole API, less what a live test must not touch. `--fix` has written the lines with a `live:` comment.
-version: 4
+version: 7
 provider:
   name: nautobot
   auth: {api_key: {scheme: tokenAuth, prefix: "Token "}}

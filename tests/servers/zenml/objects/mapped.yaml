@@ -1,4 +1,4 @@
-version: 2
+version: 7
 provider: {name: zenml}
 resources:
   project:

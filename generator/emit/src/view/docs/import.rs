@@ -134,7 +134,7 @@ fn identity_schema(owner: &Owner<'_>, parts: &[Part]) -> String {
 /// The identity as the runtime derives it; `tests/it/publishing/pages.rs` compares the two.
 fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
     let formats = resource.import_formats();
-    // Before mapping version 5, an inferred import ID may name an attribute twice.
+    // A locked import ID may name an attribute twice.
     let in_id = import_names(formats.first()?)
         .unwrap_or_else(|_| resource.import.iter().map(String::as_str).collect());
     let mut parts = Vec::<Part>::new();

@@ -118,10 +118,13 @@ pub fn combine(
     let mut reader = Reader {
         sink: &mut Sink::default(),
     };
+    let combined = reader.attribute(&Tree::Object(written), position);
+    let first = own.unwrap_or(&last.0.settings);
     Some(AttributeMapping {
         reasons,
+        undoes_conventions: combined.undoes_conventions || first.undoes_conventions,
         typed_by_rule: own.is_none_or(|own| own.of.is_none()),
-        ..reader.attribute(&Tree::Object(written), position)
+        ..combined
     })
 }
 

@@ -358,7 +358,7 @@ resources:
 resources:
   widget:
     attributes:
-      updated_at: {description: When the widget was last changed., inferred: keep}
+      updated_at: {inferred: undo}
 ---
 # An argument that only a body template uses.
 resources:
@@ -440,7 +440,7 @@ defaults:
 ---
 # Every safeguard is on, except that the API keeps what a widget's update omits, and returns 200 for a new widget.
 defaults:
-  safeguards: {empty_lists: true, duplicates: true, renewed_secrets: true, unmanaged_values: true, existing_objects: true, absence: true, known_outcomes: true}
+  safeguards: {empty_lists: true, duplicates: false, renewed_secrets: true, unmanaged_values: true, existing_objects: true, absence: true, known_outcomes: false}
 resources:
   widget:
     safeguards: {unmanaged_values: false, existing_on_200: false, absence: true}

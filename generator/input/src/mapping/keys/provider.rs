@@ -13,7 +13,7 @@ blocks! {
     PROVIDER_BLOCKS =>
     MAPPING: "The mapping file of `gen`. Every key is optional." {
         "$schema": Text => "The URL of the mapping file's JSON Schema, for editors. `gen` does not fetch it.";
-        "version": Whole(1, 7) => "The version of the rules by which `gen` infers a provider and interprets this file. Default: 7 for a new provider; a regenerated provider keeps the version that it was generated with.";
+        "version": Whole(1, 7) => "The version of this file's syntax. `gen` reads every version, and gives each the same inference and safeguards. Default: 7.";
         "include": TEXTS => "More mapping files to load, as paths relative to this file. Paths may have the wildcards `*`, `**` and `{a,b}`, as in `mapping/*.yaml`. The files must be inside the main mapping file's folder.";
         "provider": Object(&PROVIDER) => "The provider's name, documents, server and authentication.";
         "generate": Object(&GENERATE) => "Which resources, data sources, other types, documentation and tests `gen` generates.";
@@ -89,7 +89,7 @@ blocks! {
         "in": List(&Words(&["path", "query", "body", "header"])) => "Where in a request the provider block's value is used. `[]` removes a parameter that `gen` has added to the provider block by itself. Default: `[path]`.";
     }
     AUTH + LOGIN_SEND: "One authentication method." {
-        "scheme": Text => "The name of the OpenAPI security scheme whose inferred settings this entry replaces. Without it, an entry with `to`, `send` or a cookie replaces all schemes, and any other entry adds a way to get a bearer token. From version 7 on, that way replaces the document's for the same `flow`.";
+        "scheme": Text => "The name of the OpenAPI security scheme whose inferred settings this entry replaces. Without it, an entry with `to`, `send` or a cookie replaces all schemes, and any other entry adds a way to get a bearer token. That way replaces the document's for the same `flow`.";
         "flow": Words(&["client_credentials", "password", "refresh_token", "jwt_bearer", "token_exchange"]) => "The OAuth 2 flow. `jwt_bearer` and `token_exchange` send the provider's `oidc_token` argument as the grant, and not as a client assertion. The default is the flow whose credentials you list under `env`, or else all flows of the security scheme. If the `auth` entry is named `token`, or its `env` is a single variable, users supply a ready bearer token instead.";
         "env": Either(&[Text, Map(&Text)]) => "The environment variable that holds the credential. For a method with several values, give a map to variable names, with keys from `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `oidc_token`, `oidc_token_file`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "The OAuth 2 scopes to request; `[]` lets the server choose. By default, the `client_credentials` and `password` flows request the scopes of all operations that the provider uses, except scopes that the OpenAPI document lists only for other flows.";
@@ -175,14 +175,14 @@ blocks! {
         "takes_over": Words(&["sdkv2", "framework"]) => "Makes all resources accept state written by an earlier provider that was built with Terraform's Plugin SDK v2 (`sdkv2`) or Plugin Framework (`framework`). Do not remove this key after you have released a provider with it.";
     }
     SAFEGUARDS: "Checks by which the provider stops, where it would otherwise guess and might lose data. Write them under `defaults` or under a resource." {
-        "empty_lists": Flag => "A response that lacks its list means an empty list only if it reports success or counts no results. On by default, except before version 7 under a lock of 0.1.7.";
-        "duplicates": Flag => "A create is not repeated after a 503 if the API shows an object with its values. On from version 6.";
-        "renewed_secrets": Flag => "The state takes a new secret that an update returns. Otherwise it keeps the old one, and the apply warns. On from version 6.";
-        "unmanaged_values": Flag => "A request omits an unmanaged property that a rejection names only with evidence that this erases nothing. On from version 7.";
-        "existing_objects": Flag => "A create fails if it returns an old object, or one that another resource has just created. On from version 7.";
+        "empty_lists": Flag => "A response that lacks its list means an empty list only if it reports success or counts no results.";
+        "duplicates": Flag => "A create is not repeated after a 503 if the API shows an object with its values.";
+        "renewed_secrets": Flag => "The state takes a new secret that an update returns. Otherwise it keeps the old one, and the apply warns.";
+        "unmanaged_values": Flag => "A request omits an unmanaged property that a rejection names only with evidence that this erases nothing.";
+        "existing_objects": Flag => "A create fails if it returns an old object, or one that another resource has just created.";
         "existing_on_200": Flag => "A create fails if it returns 200. On with `existing_objects` if the document describes a 200 for an existing object beside a 201.";
-        "absence": Flag => "Neither an HTML page nor a response with an unknown flag or word in place of its list shows that an object is gone. On from version 7.";
-        "known_outcomes": Flag => "A write fails if the outcome of its task is unknown, and no request inherits the wait of another step. On from version 7.";
+        "absence": Flag => "Neither an HTML page nor a response with an unknown flag or word in place of its list shows that an object is gone.";
+        "known_outcomes": Flag => "A write fails if the outcome of its task is unknown, and no request inherits the wait of another step.";
     }
     DEFAULT_LOOKUPS: "Default settings for all data sources, written under `defaults.data_sources`." {
         "one": Object(&ONE) => "More attributes by which every single-object data source can find its object, as in `{by: [slug]}`. A resource's own `data_sources.one.by` overrides this list.";
@@ -198,7 +198,7 @@ blocks! {
     }
     LINT: "Checks that can make `gen` print a warning (`warn`) or fail (`error`)." {
         "unused_operations": LEVEL => "Reports API operations that the provider does not use and that you have not listed under `ignore` (diagnostic G206). Default: `allow`.";
-        "unmarked_secrets": LEVEL => "Reports attributes that look like secrets but have no `sensitive` setting (diagnostic G307). By default, `gen` prints only a note. From mapping version 7 on, such attributes are sensitive, so nothing is reported.";
+        "unmarked_secrets": LEVEL => "Has no effect: attributes that look like secrets are sensitive.";
         "low_confidence": LEVEL => "Reports resources that `gen` inferred with low confidence, or left out because their confidence is below `generate.confidence` (diagnostic G206). Default: `allow`.";
     }
 }

@@ -16,7 +16,7 @@ blocks! {
         "delete": OPERATION => "The operation that deletes the object.";
         "list": OPERATION => "The operation that lists all objects.";
         "refresh": Words(&["read", "list"]) => "With `list`, a Terraform run refreshes all objects from one list instead of reading each. The list must return the same values as a read. Default: `read`.";
-        "exact_writes": Flag => "Whether requests leave out what the plan does not change, and a request before the delete must succeed. Set it to `false` if the server needs every listed property in a `PATCH`, or erases a password that a `PUT` omits. Default: `true` from version 6 on.";
+        "exact_writes": Flag => "Whether requests leave out what the plan does not change, and a request before the delete must succeed. Set it to `false` if the server needs every listed property in a `PATCH`, or erases a password that a `PUT` omits. Default: `true`.";
         "safeguards": Object(&SAFEGUARDS) => "Turns safeguards on or off for this resource.";
         "skip": List(&Words(&["update", "delete"])) => "Operations that the provider must not use for this resource, although the API has them.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Requests that the provider sends in addition to the main create, update or delete request, in the order listed.";

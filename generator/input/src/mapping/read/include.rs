@@ -2,7 +2,7 @@
 
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::mapping::{Mapping, Placed};
+use crate::mapping::{Mapping, Placed, VERSION, syntax};
 use crate::source::{FileType, Position, Sources, Tree};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -26,10 +26,12 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Mapping {
         open: Vec::new(),
         done: Vec::new(),
         defined: BTreeMap::new(),
+        version: VERSION,
         reader: Reader { sink },
     };
     let mut mapping = Mapping::default();
     files.read(number, &mut mapping);
+    syntax::migrate(&mut mapping, files.version, files.reader.sink);
     for entry in mapping
         .resources
         .values_mut()
@@ -54,6 +56,8 @@ struct Files<'a> {
     open: Vec<usize>,
     done: Vec<usize>,
     defined: BTreeMap<String, Position>,
+    /// That of the main file, or else of the last included file that has one.
+    version: u8,
     reader: Reader<'a>,
 }
 
@@ -98,6 +102,9 @@ impl Files<'_> {
                     self.define(format!("{key}.{name}"), &at.child(key).child(name));
                 }
             }
+        }
+        if let Some(Tree::Number(digits)) = file.tree.get("version") {
+            self.version = digits.parse().unwrap_or(VERSION);
         }
         self.reader.mapping(&file.tree, &at, mapping);
     }

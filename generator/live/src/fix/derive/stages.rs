@@ -228,7 +228,7 @@ impl Pass<'_> {
         Ok(())
     }
 
-    /// Before mapping version 4, `from` without `to` can make an argument read-only, which would meet any need.
+    /// With `inferred: undo`, `from` without `to` can make an argument read-only, which would meet any need.
     fn loses_argument(&self, fixes: &[Fix], analysis: &Analysis) -> bool {
         let entries = fixes.iter().flat_map(|fix| &fix.entries);
         let mut moved = entries.filter_map(|(keys, _)| match &keys[..] {

@@ -66,7 +66,8 @@ pub fn find(api: &Api, call: &Operation, object: &Schema) -> Vec<Task> {
     let tasks = sections.into_iter().filter_map(|mut section| {
         section.is_started =
             may_start && (is_named_task(&section) || is_receipt && section.path.is_empty());
-        let poll = poll_of(api, call, &section).filter(|poll| !is_edited_by(api, call, poll))?;
+        let poll = poll_of(api, call, &section)
+            .filter(|poll| !is_edited_by(api, call, poll) && !is_own_status(api, call, &section))?;
         let result = target::named(api, &poll.task, &own_noun(call));
         // A receipt may come with the object.
         let has_object =
@@ -105,6 +106,19 @@ fn is_edited_by(api: &Api, call: &Operation, poll: &Poll<'_>) -> bool {
         matches!(one.method, Method::Put | Method::Patch) && key(&one.path) == item
     };
     own_noun(call) == collection_noun(poll.operation) && api.operations.iter().any(is_edit)
+}
+
+/// Whether the write returns what `GET /kilns/{id}/status` does: the status of its object, whose `id` is no task's.
+fn is_own_status(api: &Api, call: &Operation, section: &Section) -> bool {
+    let own = key(&format!("{}/status", call.path));
+    let returns_it = |one: &Operation| {
+        one.method == Method::Get
+            && key(&one.path) == own
+            && one
+                .success()
+                .is_some_and(|schema| flat(api, schema).position == section.schema.position)
+    };
+    !section.is_started && super::starting_with(api, &call.path).iter().any(returns_it)
 }
 
 /// The task that the mapping describes by `wait`, if `call` returns it.

@@ -1,4 +1,4 @@
-//! Refines draft names from mapping version 2 on, towards what a provider's author would choose: the document's own
+//! Refines draft names towards what a provider's author would choose: the document's own
 //! term for the object, prefixed with its product area and its parent.
 
 use super::{Draft, Word};
@@ -103,7 +103,7 @@ pub fn refine(draft: &mut Draft, proposal: &Proposal, context: &Context<'_>) {
 fn drop_generic_noun(draft: &mut Draft, context: &Context<'_>) {
     if let [.., group, noun] = draft.words.as_slice()
         && group.is_group
-        && nouns::PLACEHOLDERS_V2.contains(&noun.singular.as_str())
+        && nouns::PLACEHOLDERS.contains(&noun.singular.as_str())
         && context.evidence.is_schema(&group.singular)
     {
         draft.words.pop();

@@ -106,6 +106,13 @@ pub fn assign(api: &Api, proposals: &mut [Proposal]) {
     }
 }
 
+/// The last `width` nouns of its path, without any correction: `repo_action_secret` for a width of 3.
+pub fn plain_name(api: &Api, proposal: &Proposal, width: usize) -> String {
+    let mut draft = Draft::of(path(api, proposal), proposal);
+    draft.width = width.min(draft.words.len());
+    draft.name()
+}
+
 const COLLISION: (&str, &str) = (
     "name.collision",
     "includes more path segments, because a shorter name is ambiguous",

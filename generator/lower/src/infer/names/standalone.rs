@@ -107,7 +107,7 @@ fn parts(name: &str) -> Vec<&str> {
 }
 
 fn is_owner(word: &str) -> bool {
-    scopes::SEGMENTS.contains(&word) || scopes::OWNER_SEGMENTS_V5.contains(&word)
+    scopes::SEGMENTS.contains(&word) || scopes::OWNER_SEGMENTS.contains(&word)
 }
 
 /// `/{realm}` gives `realm`, and `/v1/{payment_id}` gives `payment`.
@@ -132,7 +132,7 @@ fn without_placeholder(name: &str, subject: &Subject<'_>) -> Option<String> {
     };
     let noun = noun.singular.as_str();
     let is_placeholder =
-        group.is_group && nouns::PLACEHOLDERS_V5.contains(&noun) && name.ends_with(noun);
+        group.is_group && nouns::PLACEHOLDERS_IN_GROUPS.contains(&noun) && name.ends_with(noun);
     if !is_placeholder || !subject.evidence.is_schema_of(&group.singular) {
         return None;
     }

@@ -1,10 +1,10 @@
 //! Handles the texts in braces in requests: respells placeholders with Terraform names, and reports misspelled ones.
 
-use crate::check::placeholder_path::respelled;
+use crate::check::placeholder_path::{respelled, selected};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::body::template;
 use crate::mapping::{Mapping, OperationMapping};
-use crate::model::{AttributeMap, Operation, Provider};
+use crate::model::{Argument, AttributeMap, Operation, Provider};
 use crate::naming;
 use tfsdk_conventions::placeholder;
 
@@ -52,9 +52,10 @@ fn constants(entry: &OperationMapping) -> Vec<(&'static str, String)> {
     let in_body = template::strings(&body)
         .into_iter()
         .map(|(_, text)| ("body", text));
-    let all = parameters
-        .chain(in_body)
-        .filter(|(_, text)| placeholder::address(text).is_none());
+    let all = parameters.chain(in_body).filter(|(key, text)| match *key {
+        "body" => placeholder::address(text).is_none(),
+        _ => placeholder::address(text.trim_start_matches('\\')).is_none(),
+    });
     all.map(|(key, text)| (key, text.to_owned())).collect()
 }
 
@@ -125,7 +126,8 @@ fn embedded(text: &str) -> impl Iterator<Item = &str> {
     inner.filter(|path| placeholder::address(&format!("{{{path}}}")).is_some())
 }
 
-/// Respells each placeholder with Terraform names.
+/// Respells each placeholder with Terraform names, and turns one of `texts_in_braces` that names no attribute into a
+/// constant.
 pub fn respell(provider: &mut Provider, mapping: &Mapping) {
     let mut paths = mapping
         .calls()
@@ -135,6 +137,21 @@ pub fn respell(provider: &mut Provider, mapping: &Mapping) {
             call.rename_attributes(&|path| respelled(path, attributes))
         });
     }
+    let texts = Vec::from_iter(mapping.calls().flat_map(|own| &own.texts_in_braces));
+    if texts.is_empty() {
+        return;
+    }
+    each_call(provider, |call, attributes| {
+        for argument in call.arguments_mut() {
+            if let Argument::Attribute(name) = argument
+                && texts.contains(&&*name)
+                && attributes.find(name).is_none()
+                && selected(name, attributes).is_err()
+            {
+                *argument = Argument::Constant(format!("{{{name}}}"));
+            }
+        }
+    });
 }
 
 fn each_call(provider: &mut Provider, visit: impl Fn(&mut Operation, &AttributeMap)) {

@@ -144,11 +144,6 @@ pub fn report(
     }
 }
 
-/// Whether the attributes may be lowered again `times` times.
-pub fn is_affordable(attributes: &AttributeMap, times: usize) -> bool {
-    count(attributes) * times <= BUDGET
-}
-
 fn count(attributes: &AttributeMap) -> usize {
     let nested = attributes.values().filter_map(|one| one.kind.object());
     attributes.len() + nested.map(|members| count(members)).sum::<usize>()
@@ -179,7 +174,7 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
             );
         } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
         {
-            // Mapping version 4 implies this key, but the provider's errors suggest it for all versions.
+            // This key is implied, but the provider's errors suggest it.
         } else if key == "deprecated" && *at == Pointer::root() {
             // A resource gets its deprecation after it is lowered.
         } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
@@ -189,7 +184,7 @@ fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
     all
 }
 
-pub fn without_types(mapping: &Mapping) -> Mapping {
+fn without_types(mapping: &Mapping) -> Mapping {
     let mut base = mapping.clone();
     base.resources.clear();
     base.data_sources.clear();

@@ -13,18 +13,18 @@
 //! | What is added to the finished types? | `expressions`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
 //! | Does a mapping key have no effect? | `ineffective_keys`, `other_values` |
-//! | Does a mapping line change more than it names? | `side_effects` |
+//! | Which lines work only without the conventions? | `needed_undos` |
 
 mod braces;
 pub mod custom;
 mod expressions;
 pub mod import_lists;
 mod ineffective_keys;
+pub mod needed_undos;
 mod other_values;
 mod overruled;
 mod pairing;
 mod proposals;
-mod side_effects;
 mod split;
 mod unworkable;
 
@@ -119,7 +119,6 @@ pub(super) fn add_types(
     locked::record(context, &proposals, provider);
     expressions::report(context, provider, sink);
     if !sink.has_errors() {
-        side_effects::report(context, &proposals, (&empty, provider), sink);
         ineffective_keys::report(context, locked, &proposals, &empty, sink);
     }
     let called = operation_index::called(provider);

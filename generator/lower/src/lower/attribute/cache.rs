@@ -91,7 +91,7 @@ impl Objects {
     }
 
     /// Returns the attributes of the object `schema` from the cache, or lowers and caches them. Either way they count
-    /// against the budget of `inside`, and their likely secrets are added to it.
+    /// against the budget of `inside`.
     pub fn lower(&self, api: &Api, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Attributes {
         if schema.name().is_none() || !inside.is_ordinary() {
             return object::lower(api, shapes, inside).into();

@@ -199,7 +199,7 @@ impl Scope {
             && !self.overrides.corrections.has_type(&self.address, name)
     }
 
-    /// The number of findings so far, except likely secrets.
+    /// The number of findings so far.
     pub fn findings(&self) -> usize {
         self.dropped.borrow().len()
             + self.collisions.borrow().len()

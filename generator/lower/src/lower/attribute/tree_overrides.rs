@@ -25,7 +25,7 @@ pub struct TreeOverrides {
     pub ordered: Vec<String>,
     /// The addresses at which a schema recurred under a `max_depth`.
     pub recursions: RefCell<BTreeSet<String>>,
-    /// Attributes with `inferred: keep`.
+    /// Attributes whose lines leave the conventions on.
     pub keeps_inferred: BTreeSet<String>,
     /// Attributes that the mapping makes arguments, although they are not `named`.
     pub arguments: BTreeSet<String>,
@@ -65,7 +65,7 @@ impl TreeOverrides {
                 .iter()
                 .any(|inner| inner.starts_with(address))
             && self.corrections.is_empty()
-            && self.arguments.is_empty()
+            && !self.arguments.iter().any(|one| one.starts_with(address))
             && !self.named.iter().any(|one| one.starts_with(address))
     }
 

@@ -12,7 +12,6 @@
 //! | `assembly::overruled` | What would `--update` change? | `Notes` |
 //! | `assembly::pairing` | Is the search's proposal better? | `Mapping` |
 //! | `assembly::ineffective_keys` | Does a key take effect? | `Mapping` |
-//! | `assembly::side_effects` | Does a line change more than it names? | `Mapping` |
 //!
 //! No trial isolates the `Api`'s derived schemas or the servers that operations have used. Mapping lines are tried on a
 //! *finished* model by `for_review::lower_amended`, which starts a new lowering and so has no context to isolate.

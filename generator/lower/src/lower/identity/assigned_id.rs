@@ -37,7 +37,8 @@ pub fn withhold(
     settings: &Settings<'_>,
     resource: &mut Resource,
 ) {
-    let is_mapped = decided::in_entry(subject.user_entry(), &[EntryKey::Id, EntryKey::OnConflict]);
+    // To adopt an object, users have to set its id.
+    let adopts = decided::in_entry(subject.user_entry(), &[EntryKey::OnConflict]);
     let create = Create {
         subject,
         crud,
@@ -46,7 +47,8 @@ pub fn withhold(
     };
     let mut names = Vec::from_iter(resource.attributes.keys().cloned());
     names.retain(|name| {
-        let is_open = !is_mapped || decided::keeps_inferred_of(subject.entry, name);
+        let own = subject.entry.and_then(|entry| entry.attributes.get(name));
+        let is_open = !adopts || own.is_some_and(decided::states_keep);
         is_open
             && create.is_assigned(name, resource.import.last() == Some(name))
             && !settings.mentions(&resource.attributes, name)

@@ -97,7 +97,8 @@ pub fn add_stated(subject: Subject<'_>, call: &mut model::Operation, arguments: 
     };
     call.rename_attributes(&flat);
     for name in call.inputs().chain(placeholder::in_pointer(&call.unwraps)) {
-        if !arguments.contains_key(name) {
+        let is_text = entry.calls().any(|own| own.texts_in_braces.contains(name));
+        if !arguments.contains_key(name) && !is_text {
             let argument = Attribute {
                 wire: name.to_owned(),
                 presence: Presence::Required,

@@ -33,7 +33,7 @@ pub fn lower(
     let arguments = |texts: &BTreeMap<String, String>| {
         let argument = |text: &String| match placeholder::address(text) {
             Some(address) => Argument::Attribute(address.to_owned()),
-            None => Argument::Constant(text.clone()),
+            None => Argument::Constant(unescaped(text).to_owned()),
         };
         texts
             .iter()
@@ -98,6 +98,15 @@ pub fn whole(media: &MediaType) -> Option<Whole> {
         Encoding::Text => Whole::Text(WHOLE.to_owned()),
         Encoding::Base64 => Whole::Bytes(WHOLE.to_owned()),
     })
+}
+
+/// `\{edges}` is the text `{edges}`, and `\\{edges}` the text `\{edges}`.
+fn unescaped(constant: &str) -> &str {
+    let is_escaped = placeholder::address(constant.trim_start_matches('\\')).is_some();
+    constant
+        .strip_prefix('\\')
+        .filter(|_| is_escaped)
+        .unwrap_or(constant)
 }
 
 /// The form fields that are files, or have an explicit content type or separator.

@@ -151,7 +151,7 @@ pub fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     if let Some(message) = &entry.deprecated {
         attribute.deprecated.clone_from(message);
     }
-    if decided::keeps_inferred(entry) {
+    if decided::states_keep(entry) {
         let because = "the mapping changes only what its keys name";
         attribute.reasons.push(Fact::KeepsInferred.because(because));
     }

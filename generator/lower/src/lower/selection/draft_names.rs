@@ -7,6 +7,7 @@
 //! ```
 
 use crate::infer::{self, Proposal};
+use crate::lower::decided::{self, OperationKey};
 use crate::mapping::Mapping;
 use crate::model::data::InferredName;
 use crate::model::{Reason, Topic};
@@ -14,8 +15,15 @@ use crate::naming;
 use crate::openapi::Api;
 use crate::source::glob;
 
-/// Whether a name or a pattern of the mapping matches a type's name.
-type Mention<'a> = Box<dyn Fn(&str) -> bool + 'a>;
+/// A name or a pattern in the mapping.
+struct Mention<'a> {
+    matches: Box<dyn Fn(&str) -> bool + 'a>,
+    /// Whether it is an entry that may describe a resource of its own.
+    names_create: bool,
+}
+
+/// The most nouns of a path that a name was made of.
+const WIDEST: usize = 4;
 
 pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
     let passes: [&dyn Fn(&mut Vec<Proposal>); 4] = [
@@ -35,9 +43,15 @@ pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
     if let [_, _, qualified, _] = &drafts[..] {
         keep_matched(mapping, &mentions, qualified, &mut proposals);
     }
-    for draft in drafts.iter().rev() {
-        for mention in &mentions {
-            revive(mapping, mention, draft, &mut proposals);
+    for mention in &mentions {
+        let plain = (1..=WIDEST)
+            .filter(|_| !mention.names_create)
+            .map(|width| plain_drafts(api, &drafts[0], width));
+        let mut earlier = drafts.iter().rev().cloned().chain(plain);
+        while !is_matched(mapping, mention, &proposals)
+            && let Some(draft) = earlier.next()
+        {
+            revive(mention, draft, &mut proposals);
         }
     }
     proposals
@@ -54,33 +68,45 @@ fn keep_matched(
         let Some(draft) = drafts.iter().find(|draft| is_same(draft, proposal)) else {
             continue;
         };
-        let is_lost = |matches: &Mention<'_>| matches(&draft.name) && !matches(&proposal.name);
+        let is_lost =
+            |one: &Mention<'_>| (one.matches)(&draft.name) && !(one.matches)(&proposal.name);
         if !mapping.resources.contains_key(&proposal.name) && mentions.iter().any(is_lost) {
             proposal.clone_from(draft);
         }
     }
 }
 
-/// Gives back the draft names that `matches`, unless it matches a finished name.
-fn revive(
-    mapping: &Mapping,
-    matches: &Mention<'_>,
-    drafts: &[Proposal],
-    proposals: &mut [Proposal],
-) {
-    let given = mapping
+fn is_matched(mapping: &Mapping, mention: &Mention<'_>, proposals: &[Proposal]) -> bool {
+    let resources = mapping
         .resources
         .keys()
         .filter(|name| gives_name(mapping, name));
-    if proposals
-        .iter()
-        .map(|one| &one.name)
-        .chain(given)
-        .any(|name| matches(name))
-    {
-        return;
-    }
-    for draft in drafts.iter().filter(|draft| matches(&draft.name)) {
+    let given = resources
+        .chain(mapping.data_sources.keys())
+        .chain(mapping.actions.keys())
+        .chain(mapping.ephemeral.keys());
+    let mut names = proposals.iter().map(|one| &one.name).chain(given);
+    names.any(|name| (mention.matches)(name))
+}
+
+fn plain_drafts(api: &Api, proposals: &[Proposal], width: usize) -> Vec<Proposal> {
+    let plain = |proposal: &Proposal| Proposal {
+        name: infer::plain_name(api, proposal, width),
+        ..proposal.clone()
+    };
+    proposals.iter().map(plain).collect()
+}
+
+/// Gives back the draft names that `mention` matches. A resource has priority for a name, and two equals get none.
+fn revive(mention: &Mention<'_>, mut drafts: Vec<Proposal>, proposals: &mut [Proposal]) {
+    drafts.retain(|draft| (mention.matches)(&draft.name));
+    for draft in &drafts {
+        let is_rival = |other: &&Proposal| {
+            other.name == draft.name && other.create.is_some() >= draft.create.is_some()
+        };
+        if drafts.iter().filter(is_rival).count() > 1 {
+            continue;
+        }
         let Some(proposal) = proposals.iter_mut().find(|one| is_same(draft, one)) else {
             continue;
         };
@@ -105,30 +131,32 @@ fn gives_name(mapping: &Mapping, name: &str) -> bool {
 }
 
 fn mentions(mapping: &Mapping) -> Vec<Mention<'_>> {
-    let mut all = Vec::<Mention<'_>>::new();
-    for name in mapping
+    let entries = mapping
         .resources
-        .keys()
-        .filter(|name| !gives_name(mapping, name))
-    {
-        all.push(Box::new(move |other| other == name));
-    }
-    for ignored in mapping
+        .iter()
+        .filter(|(name, _)| !gives_name(mapping, name));
+    let entries = entries.map(|(name, own)| Mention {
+        matches: Box::new(move |other| other == name),
+        names_create: decided::in_operation(own.create.as_ref(), &[OperationKey::Call]),
+    });
+    let ignored = mapping
         .ignore
         .iter()
-        .filter(|one| !one.value.contains(['/', ':']))
-    {
-        all.push(Box::new(|name| glob::text(&ignored.value, name)));
-    }
-    for rule in &mapping.rules {
-        all.push(Box::new(|name| {
+        .filter(|one| !one.value.contains(['/', ':']));
+    let ignored = ignored.map(|one| Mention {
+        matches: Box::new(|name| glob::text(&one.value, name)),
+        names_create: false,
+    });
+    let rules = mapping.rules.iter().map(|rule| Mention {
+        matches: Box::new(|name| {
             let names = [
                 name.to_owned(),
                 naming::plural(name),
                 format!("{name}_list"),
             ];
             names.iter().any(|name| rule.matches_resource(name))
-        }));
-    }
-    all
+        }),
+        names_create: false,
+    });
+    entries.chain(ignored).chain(rules).collect()
 }

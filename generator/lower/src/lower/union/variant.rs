@@ -205,7 +205,7 @@ fn typed(name: &str, schema: Option<&Schema>) -> Literal {
     }
 }
 
-/// The name that versions 1 and 2 give a variant that has no other.
+/// The draft name of a variant that has no other.
 fn numbered(index: usize) -> String {
     format!("form_{}", index + 1)
 }

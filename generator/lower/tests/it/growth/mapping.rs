@@ -1,7 +1,7 @@
 //! The mapping outranks the lock.
 
-use super::bar::{Api, LIMITED, Run, SIZE, document, lower, with};
-use crate::model::{Kind, Presence, Validator};
+use super::bar::{Api, Run, SIZE, document, lower, with};
+use crate::model::{Kind, Presence};
 use gen_lower::evolve::Lock;
 use gen_model::diagnostic::Code;
 
@@ -99,27 +99,6 @@ fn the_mapping_outranks_the_lock_and_takes_no_other_offer() {
         });
         assert_eq!(own, first, "{change}");
     }
-}
-
-#[test]
-fn another_mapping_version_gives_every_decision_back() {
-    let kept = Run::first(Api {
-        mapping: "version: 3",
-        ..with(SIZE)
-    });
-    let kept = kept.then(Api {
-        mapping: "version: 3",
-        ..with(LIMITED)
-    });
-    assert_eq!(kept.drink().attributes["size"].validators, []);
-    let later = kept.then(Api {
-        mapping: "version: 4",
-        ..with(LIMITED)
-    });
-    assert_eq!(
-        later.drink().attributes["size"].validators,
-        [Validator::LengthAtMost(3)]
-    );
 }
 
 #[test]

@@ -21,7 +21,11 @@ use similar::TextDiff;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-fn model(document: &str, mapping: &str, lock: Option<&Provider>) -> Result<Provider, String> {
+pub(crate) fn model(
+    document: &str,
+    mapping: &str,
+    lock: Option<&Provider>,
+) -> Result<Provider, String> {
     let sources = Sources::default();
     let add = |name: &str, text: &str| {
         let added = sources.add(Path::new(name), text.to_owned());

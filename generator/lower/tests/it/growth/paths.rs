@@ -4,8 +4,6 @@ use super::model;
 use crate::model::{Operation, Provider};
 use serde_json::{Value, json};
 
-const VERSIONS: [u8; 3] = [5, 6, 7];
-
 /// Boats below piers, with one further `call`.
 fn document(call: &str) -> String {
     let string = json!({"type": "string"});
@@ -44,18 +42,13 @@ fn document(call: &str) -> String {
 /// The request under one `key` of the boat's entry.
 #[derive(Clone, Copy)]
 struct Request {
-    version: u8,
     key: &'static str,
     documented: &'static str,
 }
 
 impl Request {
-    fn all(key: &'static str, documented: &'static str) -> [Self; 3] {
-        VERSIONS.map(|version| Self {
-            version,
-            key,
-            documented,
-        })
+    fn new(key: &'static str, documented: &'static str) -> Self {
+        Self { key, documented }
     }
 
     /// The provider for a mapping that has `placeholder` in place of the path's only parameter.
@@ -72,7 +65,7 @@ impl Request {
             "then" => json!([{"when": "update", "call": call}]),
             _ => json!(call),
         };
-        let mapping = json!({"version": self.version, "resources": {"boat": entry}});
+        let mapping = json!({ "resources": {"boat": entry}});
         model(&document(self.documented), &mapping.to_string(), lock)
     }
 
@@ -117,12 +110,12 @@ impl Request {
 #[test]
 fn a_locked_request_that_may_work_stays() {
     let requests = [
-        Request::all("then", "POST /boats/{location}/publish"),
-        Request::all("then", "POST /hulls/{serial}/paint"),
-        Request::all("update", "PUT /inventory/{location}"),
-        Request::all("update", "PUT /boats/{location}"),
+        Request::new("then", "POST /boats/{location}/publish"),
+        Request::new("then", "POST /hulls/{serial}/paint"),
+        Request::new("update", "PUT /inventory/{location}"),
+        Request::new("update", "PUT /boats/{location}"),
     ];
-    for request in requests.concat() {
+    for request in requests {
         let once = request
             .lowered(None, Some(&request.lock("pier")))
             .expect(request.documented);
@@ -134,13 +127,13 @@ fn a_locked_request_that_may_work_stays() {
 #[test]
 fn a_locked_request_whose_parameter_is_named_as_another_key_is_corrected() {
     let requests = [
-        Request::all("then", "POST /boats/{id}/launch"),
-        Request::all("update", "PUT /boats/{boatKey}"),
-        Request::all("delete", "DELETE /boats/{boatId}"),
-        Request::all("delete", "DELETE /wrecks/{boatId}"),
-        Request::all("delete", "DELETE /wrecks/{id}"),
+        Request::new("then", "POST /boats/{id}/launch"),
+        Request::new("update", "PUT /boats/{boatKey}"),
+        Request::new("delete", "DELETE /boats/{boatId}"),
+        Request::new("delete", "DELETE /wrecks/{boatId}"),
+        Request::new("delete", "DELETE /wrecks/{id}"),
     ];
-    for request in requests.concat() {
+    for request in requests {
         let attribute = request.attribute(None, Some(&request.lock("pier")));
         assert_eq!(attribute.as_deref(), Ok("id"), "{}", request.documented);
     }
@@ -149,10 +142,10 @@ fn a_locked_request_whose_parameter_is_named_as_another_key_is_corrected() {
 #[test]
 fn a_locked_delete_that_may_reach_another_object_stops_until_the_mapping_decides() {
     let requests = [
-        Request::all("delete", "POST /wrecks/{wreckId}/scrap"),
-        Request::all("delete", "DELETE /boats/{location}"),
+        Request::new("delete", "POST /wrecks/{wreckId}/scrap"),
+        Request::new("delete", "DELETE /boats/{location}"),
     ];
-    for request in requests.concat() {
+    for request in requests {
         let lock = request.lock("pier");
         let error = request
             .attribute(None, Some(&lock))
@@ -185,24 +178,21 @@ fn with_pier_in_query(is_required_by_read: bool) -> String {
 
 #[test]
 fn a_locked_delete_by_id_stays_if_the_import_id_ends_with_a_parent() {
-    for version in VERSIONS {
-        let mapping = format!("version: {version}");
-        let lock = model(&with_pier_in_query(true), &mapping, None).expect("a lock");
-        assert_eq!(lock.resources["acme_boat"].import, ["id", "pier"]);
-        let later = model(&with_pier_in_query(false), &mapping, Some(&lock)).expect("a model");
-        let delete = later.resources["acme_boat"].operations.delete.as_ref();
-        assert_eq!(delete.expect("a delete").path_parameters["boatId"], "id");
-    }
+    let lock = model(&with_pier_in_query(true), "{}", None).expect("a lock");
+    assert_eq!(lock.resources["acme_boat"].import, ["id", "pier"]);
+    let later = model(&with_pier_in_query(false), "{}", Some(&lock)).expect("a model");
+    let delete = later.resources["acme_boat"].operations.delete.as_ref();
+    assert_eq!(delete.expect("a delete").path_parameters["boatId"], "id");
 }
 
 #[test]
 fn a_placeholder_overrules_the_lock() {
     let requests = [
-        Request::all("then", "POST /boats/{location}/publish"),
-        Request::all("update", "PUT /inventory/{location}"),
-        Request::all("delete", "DELETE /boats/{boatId}"),
+        Request::new("then", "POST /boats/{location}/publish"),
+        Request::new("update", "PUT /inventory/{location}"),
+        Request::new("delete", "DELETE /boats/{boatId}"),
     ];
-    for request in requests.concat() {
+    for request in requests {
         for (locked, written) in [("pier", "id"), ("id", "pier"), ("id", "serial")] {
             let attribute = request.attribute(Some(written), Some(&request.lock(locked)));
             assert_eq!(attribute.as_deref(), Ok(written), "{}", request.documented);
@@ -227,22 +217,20 @@ fn a_placeholder_in_the_read_changes_the_locked_key() {
 
 #[test]
 fn a_placeholder_with_the_name_of_the_parameter_means_the_attribute() {
-    for (key, call, by_version) in [
-        ("then", "POST /hulls/{serial}/paint", ["serial"; 3]),
-        ("then", "POST /boats/{serial}/launch", ["serial"; 3]),
-        ("then", "POST /v2/piers/{serial}/refresh", ["pier"; 3]),
-        ("then", "POST /boats/{name}/launch", ["id"; 3]),
-        ("delete", "DELETE /wrecks/{serial}", ["id", "id", "serial"]),
+    for (key, call, expected) in [
+        ("then", "POST /hulls/{serial}/paint", "serial"),
+        ("then", "POST /boats/{serial}/launch", "serial"),
+        ("then", "POST /v2/piers/{serial}/refresh", "pier"),
+        ("then", "POST /boats/{name}/launch", "id"),
+        ("delete", "DELETE /wrecks/{serial}", "serial"),
     ] {
-        let found =
-            Request::all(key, call).map(|request| request.attribute(None, None).expect(call));
-        assert_eq!(found, by_version, "{call}");
+        let found = Request::new(key, call).attribute(None, None).expect(call);
+        assert_eq!(found, expected, "{call}");
     }
 }
 
 #[test]
 fn a_list_below_its_own_collection_gets_the_parent() {
-    for request in Request::all("list", "GET /boats/{location}") {
-        assert_eq!(request.attribute(None, None).as_deref(), Ok("pier"));
-    }
+    let request = Request::new("list", "GET /boats/{location}");
+    assert_eq!(request.attribute(None, None).as_deref(), Ok("pier"));
 }

@@ -23,7 +23,7 @@ const HEADER: &str = "\
 [CONTRIBUTING.md](../../CONTRIBUTING.md#add-an-inference-rule) has the steps to add one.
 
 Each reason is worded as in the rule's case. That is a row of `rules.yaml`, or the folder of `tests/cases` with the
-smallest input. A version after a folder's name is the newest mapping version under which the case shows the rule.
+smallest input.
 ";
 
 /// An input for which a rule gives its reason.

@@ -74,7 +74,6 @@ const WITHOUT_EFFECT: &[Fact] = &[
     Fact::Omitted,
     Fact::NoDelete,
     Fact::WaitUndecided,
-    Fact::WaitsForReceipt,
     Fact::ListResource,
     Fact::MappedEphemeral,
     Fact::SplitVariant,

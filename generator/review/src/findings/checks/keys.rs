@@ -157,7 +157,7 @@ fn key_of_task(subject: &Subject<'_>) -> Option<Finding> {
         let mut names = body.schemas.iter().filter_map(|one| one.name());
         names.any(|name| has_phrase(&name, words::TASKS))
     };
-    // Without the safeguard, any poll ends the question, so that an older mapping still passes `--strict`.
+    // Without the safeguard, any poll ends the question.
     let safeguards = subject.audit.provider.safeguards(Safeguard::OTHER_TYPES);
     let needs_result = safeguards.contains(&Safeguard::KnownOutcomes);
     let mut polls = resource.waiting.waits.iter().filter(|wait| {

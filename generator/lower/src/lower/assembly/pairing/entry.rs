@@ -93,7 +93,12 @@ fn read(context: Context<'_>, proposal: &Proposal) -> Option<ResourceMapping> {
             context.api.file,
         )
         .then_some(())?;
-    mapping.resources.remove(&name)
+    let mut entry = mapping.resources.remove(&name)?;
+    // The search names properties as the document has them.
+    for line in entry.attributes.values_mut() {
+        line.undoes_conventions = true;
+    }
+    Some(entry)
 }
 
 /// Completes the user's keys for one operation with those that the search found.

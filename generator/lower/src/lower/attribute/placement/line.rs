@@ -217,8 +217,9 @@ impl<'a> Line<'a> {
     /// Whether its origin decides more than the names of properties would.
     fn follows_inference(&self, scope: &Scope, places: &Places) -> bool {
         let is_corrected = self.literal.as_ref() != Some(places) && self.listed(scope).is_none();
-        self.origin.is_some()
-            && (is_corrected || scope.overrides.keeps_inferred.contains(&self.address))
+        let keeps_inferred = scope.overrides.keeps_inferred.contains(&self.address);
+        self.origin
+            .is_some_and(|origin| is_corrected || keeps_inferred && origin.is_moved())
     }
 
     fn field(&self, api: &Api, scope: &Scope, places: &Places) -> Field {

@@ -1,7 +1,7 @@
 //! Infers the fields beside those that lines place.
 //!
-//! Released mappings depend on the attributes that arise when a line's properties are taken out before the conventions
-//! run, so only a local line leaves them in. Either way, no argument loses its read, and no two share a write.
+//! The properties of a line with `inferred: undo` are taken out before the conventions run, and a *local* line leaves
+//! them in. Either way, no argument loses its read, and no two share a write.
 
 use super::Unplaced;
 use super::line::{Line, Places};
@@ -57,7 +57,7 @@ fn infer(
     super::unplaced(api, left, scope, &local)
 }
 
-/// Whether an argument encloses the line's `to`. The model would be invalid, so no released mapping relies on that.
+/// Whether an argument encloses the line's `to`. The model would be invalid.
 fn is_overwritten(api: &Api, line: &Line<'_>, fields: &[Field]) -> bool {
     let (Some(_), Some(to)) = (line.origin, &line.to) else {
         return false;

@@ -115,7 +115,7 @@ impl Origin {
     }
 
     /// Whether a convention has lifted it out of an object, or paired two properties.
-    fn is_moved(&self) -> bool {
+    pub fn is_moved(&self) -> bool {
         self.places.read.len() > 1 || self.places.read != self.places.sent
     }
 

@@ -1,4 +1,4 @@
-//! Hides the values that a name, a description or an example shows to be secrets, in mapping version 5.
+//! Hides the values that a name, a description or an example shows to be secrets.
 
 use super::{Decided, Facts};
 use crate::infer;

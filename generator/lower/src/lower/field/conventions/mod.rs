@@ -31,8 +31,7 @@
 //! | inherited | In requests only because they share the schema of responses |
 //! | entry | An attribute's line in the mapping |
 //!
-//! A property that has an entry in the mapping keeps its name and structure, unless the entry has `inferred: keep`.
-//! `assembly::side_effects` reports where that matters.
+//! A property whose entry in the mapping has `inferred: undo` keeps its name and structure.
 
 mod expanded;
 mod index;

@@ -1,5 +1,5 @@
 //! Removes from requests the optional properties that only the server sets, by their well-known names. They are in the
-//! request schema only because responses share it. `server_values` finds more .
+//! request schema only because responses share it. `server_values` finds more.
 //!
 //! | Property | Fact |
 //! | --- | --- |
@@ -124,7 +124,7 @@ fn audit_field(name: &str) -> Option<Evidence> {
     // Words such as `last`, `at` and `by` are dropped, which leaves the event.
     let words = name
         .split('_')
-        .filter(|word| !is_listed(word, server_values::AUDIT_FILLERS_V4));
+        .filter(|word| !is_listed(word, server_values::AUDIT_FILLERS));
     match Vec::from_iter(words)[..] {
         // Alone, a noun may be a section of settings.
         _ if matches!(name, "creation" | "modification") => None,

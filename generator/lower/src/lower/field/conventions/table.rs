@@ -15,7 +15,7 @@
 //! | --- | --- | --- |
 //! | [`Table::has_entry`] | `size: {required: true}` | Rename, reshape or remove the row |
 //! | [`Table::is_mentioned`] | The same, or `{size}` in a body template | Take its name from it, or find that the server sets it |
-//! | [`Table::stays_argument`] | The same entry, even with `inferred: keep` | Take it out of requests |
+//! | [`Table::stays_argument`] | The same entry, even without `inferred: undo` | Take it out of requests |
 //! | [`Table::is_read_as_stated`] | `size` with a key such as `read` or `type` | Change how it is read |
 
 use super::{Index, Row, Site};

@@ -7,7 +7,7 @@
 //! | [`hides_write_only`] | Text that is `writeOnly` | The attribute is sensitive |
 //! | [`is_likely`] | A name or description that suggests a secret | A value in a data source's list or an action's response counts as secret |
 //! | [`is_secret_key`] | Such a name alone | Conventions do not take the property for a key or for noise |
-//! | [`is_suspected`] | Like `is_likely`, with more names | From mapping version 7 on, `suspicion` hides the attribute. Before, a note asks the author to decide |
+//! | [`is_suspected`] | Like `is_likely`, with more names | `suspicion` hides the attribute |
 //! | [`is_unmarked_secret`] | The same, for a finished attribute that is not sensitive | The live test treats its value as a secret |
 //!
 //! The word lists are in `tfsdk_conventions::secret`. A schema's `values` are its enum, whose values are public.

@@ -1,6 +1,6 @@
 //! Gives a provider without a documented credential an optional `token` and `headers`. Most such APIs need one anyway.
 //!
-//! | The document has | From mapping version 7 on, the provider block gains |
+//! | The document has | The provider block gains |
 //! | --- | --- |
 //! | No security scheme, or one that only unused operations require | `token`, for a bearer token, and `headers` |
 //! | A scheme that it lacked when the lock was written | The same, since users may have set them |

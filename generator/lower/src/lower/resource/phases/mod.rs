@@ -1,5 +1,5 @@
 //! The phases that turn a create, read, update and delete into a resource. Each module's header specifies what it may
-//! still change, and released mapping versions depend on the order of all calls.
+//! still change, so the order of all calls matters.
 //!
 //! | | Phase | Decides | Final afterwards |
 //! | --- | --- | --- | --- |

@@ -97,7 +97,7 @@ fn read_from_itself(table: &mut Table<'_>, at: usize, wanted: &Wanted<'_>, steps
     let reads_id = steps
         .last()
         .is_some_and(|key| id::OF_REFERENCES.contains(&key.as_str()));
-    // A name such as `rack_id` already says so. A list such as `editors` keeps its name .
+    // A name such as `rack_id` already says so. A list such as `editors` keeps its name.
     if reads_id && !wanted.name.names_key() && !wanted.is_list {
         name_as_id(table, at);
     }
@@ -125,7 +125,7 @@ fn without_recursion(table: &Table<'_>, source: &Row, mut steps: Vec<String>) ->
     steps
 }
 
-/// `rack` becomes `rack_id` , unless the mapping or a path parameter has either name.
+/// `rack` becomes `rack_id`, unless the mapping or a path parameter has either name.
 fn name_as_id(table: &mut Table<'_>, at: usize) {
     let (row, site) = (&table.rows[at], table.site);
     let name = references::single_id_name(&row.name);

@@ -9,6 +9,7 @@
 //! (none)                sensitive                sensitivity, presence
 //! ```
 
+use crate::lower::decided;
 use crate::model::data::VendorExtension;
 use crate::model::{Attribute, Fact, Presence, Reason};
 use std::collections::BTreeSet;
@@ -140,8 +141,9 @@ impl MappedDecisions {
 fn has_other_origin(locked: &Attribute, inferred: &Attribute) -> bool {
     // A vendor extension that was added or removed is a change of the API.
     let has_other_extensions = !extension_reasons(locked).eq(extension_reasons(inferred));
-    // `inferred: keep` decides whether the field conventions apply to an attribute that has an entry.
-    let has_other_conventions = locked.is(Fact::KeepsInferred) != inferred.is(Fact::KeepsInferred);
+    // `inferred` decides whether the field conventions apply. A new `keep` ends what an earlier release did without it.
+    let has_other_conventions = decided::is_undone(locked) != decided::is_undone(inferred)
+        || inferred.is(Fact::KeepsInferred) && !locked.is(Fact::KeepsInferred);
     // The mapping has supplied the schema, or has turned an object into its id.
     let has_mapped_schema = |attribute: &Attribute| {
         attribute.is(Fact::MappedSchema) || attribute.is(Fact::MappedReference)

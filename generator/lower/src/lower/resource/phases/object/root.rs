@@ -24,7 +24,7 @@ pub struct Root<'a> {
 }
 
 impl<'a> Root<'a> {
-    /// Lowers the object's fields to attributes, drops the unusable and noisy ones, and reports likely secrets. Fails
+    /// Lowers the object's fields to attributes, and drops the unusable and noisy ones. Fails
     /// if none remain. `variant` selects one variant of a split resource.
     pub fn of(
         subject: Subject<'a>,
