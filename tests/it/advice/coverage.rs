@@ -80,7 +80,6 @@ fn the_generator_spells_no_line_by_hand() {
         ("rules/fit.rs", "`type: set` gives"),
         ("explain/attribute.rs", "attributes: {{{key}"),
         ("resource/refresh.rs", "`refresh: list`"),
-        ("lint/requests.rs", "with `clear: omit`"),
         ("operation/conditional_headers.rs", "sets `etag: required`"),
         ("lifecycle/soft_delete.rs", "`soft_delete: none`"),
         ("attribute/noise.rs", "{{ignore: false}}` keeps"),
@@ -99,7 +98,7 @@ fn the_generator_spells_no_line_by_hand() {
         ("project/search.rs", "{specs: "),
         ("project/shared.rs", "`lock: "),
     ];
-    // The reasons of mapping versions 5 and later, which models store, end with the line that undoes their rule.
+    // Reasons, which models store, end with the line that undoes their rule.
     const UNDOING: &[(&str, &str)] = &[
         (
             "attribute/labelled_enum.rs",

@@ -255,18 +255,6 @@ fn a_list_that_would_hide_drift_gives_way_to_reads() {
 }
 
 #[test]
-fn an_attribute_that_loses_its_argument_is_confirmed_as_computed() {
-    let document = described("crud /widgets name,size id!,name,volume");
-    let before = "version: 3\nresources: {widget: {attributes: {size: {from: volume}}}}";
-    cured(
-        &document,
-        before,
-        Code::MappingContradiction,
-        "computed: true",
-    );
-}
-
-#[test]
 fn lines_for_a_variant_name_its_entry() {
     let variants = "Cat=name!,lives!,routing_key|Dog=name!,breed!";
     let calls = format!("post /pets {variants} {variants}\nget /pets/{{name}} - {variants}");
@@ -287,7 +275,6 @@ fn a_security_scheme_that_is_not_used_gets_an_entry_or_a_hook() {
     let http = |scheme: &str| json!({"type": "http", "scheme": scheme});
     let key = |name: &str| json!({"type": "apiKey", "in": "header", "name": name});
     for (scheme, code, part) in [
-        (Some(http("digest")), Code::Unread, "digest: true"),
         (
             Some(http("negotiate")),
             Code::Unread,

@@ -51,12 +51,8 @@ async fn json_api_attributes_and_relationships_are_arguments() {
 }
 
 #[test]
-fn version_1_and_named_properties_keep_their_structure() {
+fn named_properties_keep_their_structure() {
     let outline = |mapping| outline(&model(&json_api(), mapping).0.resources["acme_widget"]);
-    assert_eq!(
-        outline("version: 1"),
-        "attributes id links relationships type"
-    );
     let named = outline("resources: {widget: {attributes: {attributes.name: {replace: true}}}}");
     assert!(named.starts_with("attributes id owner_id<"), "{named}");
 }
@@ -383,11 +379,10 @@ fn a_resource_whose_arguments_are_mostly_unread_has_a_doubt() {
 
 #[test]
 fn a_parameter_that_is_a_path_keeps_its_slashes_unless_it_is_described_as_encoded() {
-    for (name, description, version, expected) in [
-        ("path", "", 2, "/widgets/{path+}"),
-        ("path", "", 1, "/widgets/{path}"),
-        ("file_path", "URL-encoded.", 2, "/widgets/{file_path}"),
-        ("id_or_path", "", 2, "/widgets/{id_or_path}"),
+    for (name, description, expected) in [
+        ("path", "", "/widgets/{path+}"),
+        ("file_path", "URL-encoded.", "/widgets/{file_path}"),
+        ("id_or_path", "", "/widgets/{id_or_path}"),
     ] {
         let (mut declared, note) = (parameters(&[name]), body(&json!({"note": "string"})));
         declared[0]["description"] = description.into();
@@ -396,7 +391,7 @@ fn a_parameter_that_is_a_path_keeps_its_slashes_unless_it_is_described_as_encode
             "get": {"responses": {"200": note}},
             "put": {"requestBody": note, "responses": {"200": note}},
         }}));
-        let provider = model(&document, &format!("version: {version}")).0;
+        let provider = model(&document, "").0;
         assert_eq!(
             provider.resources["acme_widget"].operations.create.path,
             expected

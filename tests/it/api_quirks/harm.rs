@@ -1,4 +1,4 @@
-//! Guesses that would change, delete or lose something, and their harmless lookalikes, under every mapping version.
+//! Guesses that would change, delete or lose something, and their harmless lookalikes.
 
 use super::widgets::{api, body, model, parameters};
 use fake_api::FakeApi;
@@ -9,7 +9,6 @@ use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
 const WIDGET: &str = "acme_widget.w";
-const VERSIONS: [u8; 4] = [1, 2, 3, 4];
 
 fn write(summary: &str, request: Json, status: &str, response: Json) -> Json {
     let response = match response {
@@ -40,8 +39,8 @@ fn shop(object: &Json, key: &str, mut collection: Json, mut item: Json) -> Json 
     api(json!({"/shops/{shop}/widgets": collection, path: item}))
 }
 
-fn resource(document: &Json, version: u8) -> Option<Resource> {
-    let provider = model(document, &format!("version: {version}")).0;
+fn resource(document: &Json) -> Option<Resource> {
+    let provider = model(document, "").0;
     provider.resources.into_values().next()
 }
 
@@ -126,10 +125,8 @@ fn a_write_that_changes_existing_objects_is_no_create() {
         .iter()
         .flat_map(|one| ["put", "patch", "post"].map(|method| (one, method)))
     {
-        for version in VERSIONS {
-            let found = resource(&tickets(method, operation.clone()), version);
-            assert!(found.is_none(), "version {version}: {method} {operation}");
-        }
+        let found = resource(&tickets(method, operation.clone()));
+        assert!(found.is_none(), "{method} {operation}");
     }
 }
 
@@ -137,11 +134,7 @@ fn a_write_that_changes_existing_objects_is_no_create() {
 fn a_put_with_an_unexplained_filter_is_no_create() {
     let put = write("Set widgets", json!({"title!": "string"}), "200", ticket());
     let document = tickets("put", query(put, "floor", json!("string")));
-    assert!(
-        VERSIONS
-            .iter()
-            .all(|one| resource(&document, *one).is_none())
-    );
+    assert!(resource(&document).is_none());
 }
 
 #[test]
@@ -179,10 +172,8 @@ fn a_create_may_resemble_such_a_write() {
         ("put", write("Create a widget", change(), "200", ticket())),
     ];
     for (method, operation) in creates {
-        for version in VERSIONS {
-            let found = resource(&tickets(method, operation.clone()), version);
-            assert!(found.is_some(), "version {version}: {method} {operation}");
-        }
+        let found = resource(&tickets(method, operation.clone()));
+        assert!(found.is_some(), "{method} {operation}");
     }
 }
 
@@ -277,13 +268,11 @@ fn an_upsert_is_the_update_and_a_mere_create_is_not() {
             true => shop(&crew(), "code", none, own),
             false => shop(&crew(), "code", own, none),
         };
-        for version in VERSIONS {
-            let found = resource(&document, version).unwrap();
-            let what = format!("version {version}: {method} {operation}");
-            assert_eq!(found.operations.update.is_some(), updates, "{what}");
-            assert_eq!(found.attributes["name"].replaces, !updates, "{what}");
-            assert!(found.attributes["code"].replaces || !updates, "{what}");
-        }
+        let found = resource(&document).unwrap();
+        let what = format!("{method} {operation}");
+        assert_eq!(found.operations.update.is_some(), updates, "{what}");
+        assert_eq!(found.attributes["name"].replaces, !updates, "{what}");
+        assert!(found.attributes["code"].replaces || !updates, "{what}");
     }
 }
 
@@ -298,13 +287,8 @@ fn an_upsert_outranks_a_setter_and_may_name_its_key_otherwise() {
     let named = json!({"name!": "string", "members": ["string"]});
     let by_name = json!({"put": write("", named.clone(), "200", named.clone())});
     for document in [with_setter, shop(&named, "id", by_name, json!({}))] {
-        for version in VERSIONS {
-            let found = resource(&document, version).unwrap();
-            assert!(
-                !found.attributes["members"].replaces,
-                "version {version}: {document}"
-            );
-        }
+        let found = resource(&document).unwrap();
+        assert!(!found.attributes["members"].replaces, "{document}");
     }
 }
 
@@ -344,18 +328,16 @@ async fn a_link_takes_the_id_that_its_schema_calls_read_only() -> Result<(), Fai
         ),
     ];
     for (document, config, sent, stored) in cases {
-        for version in VERSIONS {
-            let (mapping, stored) = (format!("version: {version}"), stored.clone());
-            let (mut core, server) =
-                serve(&document, &mapping, move |_, _| (200, stored.clone())).await?;
-            core.apply(WIDGET, config.clone()).await?;
-            assert_eq!(server.take()[0].1, sent);
-            core.refresh(WIDGET).await?;
-            assert_eq!(
-                core.plan(WIDGET, config.clone()).await?.action,
-                Action::NoOp
-            );
-        }
+        let (mapping, stored) = (String::new(), stored.clone());
+        let (mut core, server) =
+            serve(&document, &mapping, move |_, _| (200, stored.clone())).await?;
+        core.apply(WIDGET, config.clone()).await?;
+        assert_eq!(server.take()[0].1, sent);
+        core.refresh(WIDGET).await?;
+        assert_eq!(
+            core.plan(WIDGET, config.clone()).await?.action,
+            Action::NoOp
+        );
     }
     Ok(())
 }
@@ -366,21 +348,16 @@ fn a_create_that_cannot_say_what_to_add_is_left_out() {
         json!({"summary": read_only()}),
         json!({"id!": read_only(), "token": read_only()}),
     );
-    for version in VERSIONS {
-        let document = links("Attach a widget", blank.clone(), token.clone());
-        let provider = model(&document, &format!("version: {version}")).0;
-        assert!(provider.resources.is_empty());
-        let mut reasons = provider.skipped.iter();
-        assert!(reasons.any(|one| one.reason.contains("says what to add")));
-        let generated = resource(
-            &links("Create a widget", token.clone(), token.clone()),
-            version,
-        );
-        assert_eq!(
-            generated.unwrap().attributes["id"].presence,
-            Presence::Computed
-        );
-    }
+    let document = links("Attach a widget", blank.clone(), token.clone());
+    let provider = model(&document, "").0;
+    assert!(provider.resources.is_empty());
+    let mut reasons = provider.skipped.iter();
+    assert!(reasons.any(|one| one.reason.contains("says what to add")));
+    let generated = resource(&links("Create a widget", token.clone(), token.clone()));
+    assert_eq!(
+        generated.unwrap().attributes["id"].presence,
+        Presence::Computed
+    );
 }
 
 #[tokio::test]
@@ -424,24 +401,22 @@ async fn what_only_the_create_returns_reaches_the_state() -> Result<(), Failure>
             json!({"post": create}),
             json!({"put": update}),
         );
-        for version in VERSIONS {
-            assert!(
-                resource(&document, version).unwrap().attributes[name].sensitive,
-                "{name}"
-            );
-            let (created, stored) = (created.clone(), stored.clone());
-            let respond = move |line: &str, _: &Json| match line {
-                "POST /shops/s/widgets" => (201, created.clone()),
-                "GET /shops/s/widgets" => (200, json!([])),
-                _ => (200, stored.clone()),
-            };
-            let (mut core, _) = serve(&document, &format!("version: {version}"), respond).await?;
-            let config = json!({"shop": "s", "name": "a"});
-            core.apply(WIDGET, config.clone()).await?;
-            core.refresh(WIDGET).await?;
-            assert_eq!(state(&core)[name], "once", "{name}, version {version}");
-            assert_eq!(core.plan(WIDGET, config).await?.action, Action::NoOp);
-        }
+        assert!(
+            resource(&document).unwrap().attributes[name].sensitive,
+            "{name}"
+        );
+        let (created, stored) = (created.clone(), stored.clone());
+        let respond = move |line: &str, _: &Json| match line {
+            "POST /shops/s/widgets" => (201, created.clone()),
+            "GET /shops/s/widgets" => (200, json!([])),
+            _ => (200, stored.clone()),
+        };
+        let (mut core, _) = serve(&document, "", respond).await?;
+        let config = json!({"shop": "s", "name": "a"});
+        core.apply(WIDGET, config.clone()).await?;
+        core.refresh(WIDGET).await?;
+        assert_eq!(state(&core)[name], "once", "{name}");
+        assert_eq!(core.plan(WIDGET, config).await?.action, Action::NoOp);
     }
     Ok(())
 }
@@ -485,8 +460,6 @@ fn a_create_that_returns_a_part_is_found_in_the_list() {
         json!({"post": create}),
         json!({}),
     );
-    for version in VERSIONS {
-        let find = resource(&document, version).unwrap().find.unwrap();
-        assert_eq!(find.among["name"], "widget.name");
-    }
+    let find = resource(&document).unwrap().find.unwrap();
+    assert_eq!(find.among["name"], "widget.name");
 }

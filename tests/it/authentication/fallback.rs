@@ -27,10 +27,9 @@ async fn users_may_set_a_token_or_headers_or_nothing() {
 }
 
 #[test]
-fn an_older_mapping_and_any_entry_leave_them_out() {
-    for mapping in ["version: 6", "provider: {auth: {token: {ignore: true}}}"] {
-        let model = model(&open_document(), mapping).0;
-        assert!(model.authentication.is_empty(), "{mapping}");
-        assert_eq!(model.connection, None, "{mapping}");
-    }
+fn an_entry_leaves_them_out() {
+    let mapping = "provider: {auth: {token: {ignore: true}}}";
+    let model = model(&open_document(), mapping).0;
+    assert!(model.authentication.is_empty(), "{mapping}");
+    assert_eq!(model.connection, None, "{mapping}");
 }

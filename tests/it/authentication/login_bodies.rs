@@ -86,39 +86,20 @@ async fn the_fields_of_a_grant_take_variables() {
 }
 
 #[tokio::test]
-async fn a_scope_of_the_document_keeps_its_braces_except_in_version_6() {
+async fn a_scope_of_the_document_keeps_its_braces() {
     const SCOPE: &str = "regions/{region}/write";
     let flow = json!({"tokenUrl": "/token", "scopes": {SCOPE: ""}});
     let mut document = document(json!({"type": "oauth2", "flows": {"clientCredentials": flow}}));
     document["security"] = json!([{"main": [SCOPE]}]);
     document["servers"] = json!([{"url": "https://{region}.acme.example", "variables": {"region": {"default": "eu"}}}]);
     let written = format!("provider: {{auth: {{oauth: {{scheme: main, scopes: ['{SCOPE}']}}}}}}");
-    for (version, keys, sent) in [
-        (5, "", SCOPE),
-        (6, "", "regions/eu/write"),
-        (7, "", SCOPE),
-        (5, &written, "regions/eu/write"),
-        (7, &written, "regions/eu/write"),
-    ] {
+    for (keys, sent) in [("", SCOPE), (&written, "regions/eu/write")] {
         let api = FakeApi::with_log(one_widget);
-        let mut core = core(&document, &format!("version: {version}\n{keys}"), None).await;
+        let mut core = core(&document, keys, None).await;
         let block = json!({"endpoint": api.url, "client_id": "me", "client_secret": "pw"});
         create(&mut core, block).await.unwrap();
         let fields = api.take_requests().remove(0).form();
         let scope = ("scope".to_owned(), sent.to_owned());
-        assert!(fields.contains(&scope), "{version} {keys}: {fields:?}");
+        assert!(fields.contains(&scope), "{keys}: {fields:?}");
     }
-}
-
-#[test]
-fn a_placeholder_must_name_a_value_before_version_7() {
-    let mapping = "version: 6\nprovider: {auth: {login: {call: POST /token, undocumented: true, body: {domain: '{domain}'}}}}";
-    let messages = widgets::messages(
-        &document(json!({"type": "http", "scheme": "bearer"})),
-        mapping,
-    );
-    assert!(
-        messages.contains("declare `domain` under `provider.arguments`"),
-        "{messages}"
-    );
 }

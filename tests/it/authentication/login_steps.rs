@@ -205,10 +205,7 @@ fn a_scheme_that_only_the_login_requires_gives_way_to_it() {
     document["components"]["securitySchemes"]["basic"] = json!({"type": "http", "scheme": "basic"});
     let login = json!({"security": [{"basic": []}], "responses": {"200": {"description": ""}}});
     document["paths"]["/token"] = json!({"post": login});
-    for (version, name) in [(6, "login_username"), (7, "username")] {
-        let mapping =
-            format!("version: {version}\nprovider: {{auth: {{login: {{call: POST /token}}}}}}");
-        let schemes = model(&document, &mapping).0.authentication;
-        assert_eq!(schemes[1].name(), name);
-    }
+    let mapping = "provider: {auth: {login: {call: POST /token}}}";
+    let schemes = model(&document, mapping).0.authentication;
+    assert_eq!(schemes[1].name(), "username");
 }

@@ -12,60 +12,40 @@ fn each_scheme_has_attributes_or_a_warning_that_names_the_fix() {
         "x-amazon-apigateway-authtype": "awsSigv4"});
     let signature = json!({"type": "apiKey", "in": "header", "name": "X-Signature"});
     let open_id = json!({"type": "openIdConnect", "openIdConnectUrl": "https://login.example"});
-    let entry =
-        |version: u8, entry: &str| format!("version: {version}\nprovider: {{auth: {{{entry}}}}}");
+    let entry = |entry: &str| format!("provider: {{auth: {{{entry}}}}}");
     let discovered = "client_id client_secret discovery_url oidc_token oidc_token_file token_url";
     for (scheme, mapping, attributes, warning) in [
         (sigv4.clone(), "", "", "hooks: [before_request]"),
         (
             sigv4.clone(),
-            "version: 1",
-            "api_key",
-            "Signature Version 4",
-        ),
-        (
-            sigv4.clone(),
-            &entry(2, "token: {}"),
+            &entry("token: {}"),
             "token",
             "Signature Version 4",
         ),
         (sigv4, HOOK, "", ""),
         (signature.clone(), "", "api_key", "hooks: [before_request]"),
-        (
-            signature.clone(),
-            &entry(2, "key: {scheme: main}"),
-            "key",
-            "",
-        ),
+        (signature.clone(), &entry("key: {scheme: main}"), "key", ""),
         (signature, HOOK, "", ""),
         (http("negotiate"), "", "", "hooks: [before_request]"),
         (http("hoba"), HOOK, "", ""),
         (http("digest"), "", "password username", ""),
-        (http("digest"), "version: 1", "", "digest: true"),
-        (http("digest"), &entry(1, "key: {scheme: main}"), "key", ""),
         (
             http("digest"),
-            &entry(1, "a: {scheme: main, digest: true}"),
+            &entry("a: {scheme: main, digest: true}"),
             "password username",
             "",
         ),
-        (
-            http("digest"),
-            &entry(2, "token: {scheme: main}"),
-            "token",
-            "",
-        ),
+        (http("digest"), &entry("token: {scheme: main}"), "token", ""),
         (
             json!({"type": "mutualTLS"}),
             "",
             "client_certificate client_key",
             "",
         ),
-        (open_id.clone(), "version: 1", "token", ""),
         (open_id.clone(), "", &format!("{discovered} token"), ""),
         (
             open_id,
-            &entry(1, "a: {scheme: main, flow: client_credentials}"),
+            &entry("a: {scheme: main, flow: client_credentials}"),
             discovered,
             "",
         ),

@@ -102,15 +102,13 @@ async fn the_inputs_are_the_placeholders_of_the_request() {
 }
 
 #[tokio::test]
-async fn a_login_with_only_a_key_needs_no_user_from_version_7_on() {
+async fn a_login_with_only_a_key_needs_no_user() {
     let provider = "arguments: {access_key: {}, site: {sensitive: false}}, auth: {login: {call: POST /login, \
         undocumented: true, token: /data/csrf, body: {key: '{access_key}', site: '{site}'}}}";
-    let with_user = json!({"access_key": "k-123456", "username": "x", "password": "x"});
-    for (version, block) in [(6, with_user), (7, json!({"access_key": "k-123456"}))] {
-        let (_, api, created) = start(version, provider, with_session, block).await;
-        created.unwrap();
-        assert_eq!(api.take_requests()[0].json(), json!({"key": "k-123456"}));
-    }
+    let block = json!({"access_key": "k-123456"});
+    let (_, api, created) = start(7, provider, with_session, block).await;
+    created.unwrap();
+    assert_eq!(api.take_requests()[0].json(), json!({"key": "k-123456"}));
 }
 
 #[tokio::test]
@@ -136,8 +134,7 @@ async fn a_session_is_renewed_after_the_statuses_that_mean_its_end() {
     }
     for (version, keys, is_renewed) in [
         (7, "token: /data/csrf", true),
-        (6, "token: /data/csrf", false),
-        (6, "token: 'cookie:sid'", true),
+        (7, "token: 'cookie:sid'", true),
         (7, "token: 'cookie:sid', expired: [419]", false),
     ] {
         let provider =
@@ -240,20 +237,11 @@ fn an_entry_that_cannot_be_carried_out_is_an_error() {
 }
 
 #[test]
-fn an_oauth_entry_corrects_the_documented_flow_from_version_7_on() {
+fn an_oauth_entry_corrects_the_documented_flow() {
     let flows = json!({"clientCredentials": {"tokenUrl": "/token", "scopes": {}}});
     let document = document(json!({"type": "oauth2", "flows": flows}));
-    let mapping = |version: u8| {
-        format!(
-            "version: {version}\nprovider: {{auth: {{oauth: {{flow: client_credentials, token_url: /token, fields: {{audience: api}}}}}}}}"
-        )
-    };
-    let names = |version| {
-        let schemes = model(&document, &mapping(version)).0.authentication;
-        Vec::from_iter(schemes.iter().map(|scheme| scheme.name().to_owned()))
-    };
-    assert_eq!(names(7), ["token", "client_id"]);
-    assert!(names(6).contains(&"oauth_client_id".to_owned()));
-    let messages = model(&document, &mapping(6)).1;
-    assert!(messages.contains("scheme: main"), "{messages}");
+    let mapping = "provider: {auth: {oauth: {flow: client_credentials, token_url: /token, fields: {audience: api}}}}";
+    let schemes = model(&document, mapping).0.authentication;
+    let names = Vec::from_iter(schemes.iter().map(|scheme| scheme.name()));
+    assert_eq!(names, ["token", "client_id"]);
 }

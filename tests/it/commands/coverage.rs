@@ -20,7 +20,6 @@ fn each_operation_is_used_ignored_or_unused() {
         coverage["operations"][0]["used_by"],
         json!([{"address": "garden_bed", "role": "create"}])
     );
-    assert_eq!(coverage["unmarked_secrets"], json!(["bed.gate_pin"]));
     assert_has(
         &project.text("coverage"),
         &[

@@ -59,9 +59,8 @@ fn unawaited() -> Value {
 }
 
 #[test]
-fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
+fn each_command_shows_a_finding() {
     let project = project(&unawaited());
-    project.write("mapping.yaml", "version: 4");
     for command in [
         "init --print --format json",
         "coverage",
@@ -69,10 +68,7 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
         "explain kiln",
         "test",
     ] {
-        assert_has(
-            &project.text(&format!("{command} --strict")),
-            &["state.unawaited", WAIT, "REASON"],
-        );
+        assert_has(&project.text(command), &["state.unawaited", WAIT, "REASON"]);
     }
     assert_has(
         &project.text("coverage --format html"),
@@ -83,7 +79,7 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
         &["1 question: state.unawaited", "1 passed with questions"],
     );
     assert_has(
-        &project.text("provider --out out --sdk 1 --strict"),
+        &project.text("provider --out out --sdk 1"),
         &[
             "Decide before release:\n  1. acme_kiln: ",
             "gen review kiln",
@@ -96,7 +92,7 @@ fn each_command_shows_a_finding_and_none_fails_for_it_before_version_5() {
 
     project.write(
         "mapping.yaml",
-        "version: 4\ndeclined: {kiln: [{state.unawaited: it is usable at once}]}",
+        "declined: {kiln: [{state.unawaited: it is usable at once}]}",
     );
     assert_has(&project.text("provider --out out --check"), &["up to date"]);
     assert_eq!(project.json("coverage")["findings"], json!([]));

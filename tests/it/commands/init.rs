@@ -150,12 +150,12 @@ fn from_dikhan() {
 }
 
 #[test]
-fn a_draft_keeps_the_version_of_an_existing_crate() {
+fn a_draft_has_the_newest_version_also_beside_an_older_mapping() {
     let project = Project::new(GARDEN);
     assert_has(&project.text("init --print"), &["version: 7"]);
     project.write("mapping.yaml", "version: 1\n");
     project.text("provider --out out --sdk 1");
-    assert_has(&project.text("init --print --lock out"), &["version: 1"]);
+    assert_has(&project.text("init --print --lock out"), &["version: 7"]);
 }
 
 #[test]

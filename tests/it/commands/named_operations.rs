@@ -1,4 +1,4 @@
-//! An operation that the mapping names gets its inputs, keys and replacements like an inferred one, from version 7 on.
+//! An operation that the mapping names gets its inputs, keys and replacements like an inferred one.
 
 use super::set::OVENS;
 use super::{Project, assert_has};
@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 const CALLSIGN: &str = "apply/mapping/data-source-sends-its-required-body";
 
-/// The document and the mapping of a scenario, under a mapping version.
-fn scenario(path: &str, version: u8) -> Project {
+/// The document and the mapping of a scenario.
+fn scenario(path: &str) -> Project {
     let read = |file| {
         std::fs::read_to_string(format!(
             "{}/scenarios/{path}/{file}",
@@ -15,30 +15,29 @@ fn scenario(path: &str, version: u8) -> Project {
         ))
     };
     let project = Project::new(&read("openapi.yaml").expect("a document"));
-    let mapping = read("mapping.yaml").unwrap_or_default();
-    project.write("mapping.yaml", &format!("version: {version}\n{mapping}"));
+    project.write(
+        "mapping.yaml",
+        &read("mapping.yaml").unwrap_or_else(|_| "version: 7".to_owned()),
+    );
     project
 }
 
-fn model(path: &str, version: u8) -> Value {
-    scenario(path, version).json("model --name acme")
+fn model(path: &str) -> Value {
+    scenario(path).json("model --name acme")
 }
 
 #[test]
 fn a_part_of_the_import_id_replaces_although_the_update_sends_it() {
-    let replaces = |version| {
-        let model = model(
-            "apply/mapping/changed-part-of-the-import-id-replaces",
-            version,
-        );
-        model["resources"]["acme_option"]["attributes"]["component"]["replaces"] == true
-    };
-    assert_eq!([replaces(6), replaces(7)], [false, true]);
+    let model = model("apply/mapping/changed-part-of-the-import-id-replaces");
+    assert_eq!(
+        model["resources"]["acme_option"]["attributes"]["component"]["replaces"],
+        true
+    );
 }
 
 #[test]
 fn a_data_source_sends_its_required_body_or_says_what_is_missing() {
-    let source = &model(CALLSIGN, 7)["data_sources"]["acme_callsign"];
+    let source = &model(CALLSIGN)["data_sources"]["acme_callsign"];
     let arguments = Vec::from_iter(source["arguments"].as_object().expect("a map").keys());
     assert_eq!(arguments, ["role", "site"]);
     assert_eq!(
@@ -46,13 +45,7 @@ fn a_data_source_sends_its_required_body_or_says_what_is_missing() {
         r#"{"role":"{role}","site":"{site}"}"#
     );
 
-    let older = scenario(CALLSIGN, 6).output("model --strict", 0).stderr;
-    assert_has(
-        &String::from_utf8_lossy(&older),
-        &["requires `role`, `site`"],
-    );
-
-    let project = scenario(CALLSIGN, 7);
+    let project = scenario(CALLSIGN);
     let nested = "site: {type: object, properties: {city: {type: string}}}";
     project.write(
         "openapi.yaml",
@@ -82,25 +75,19 @@ fn the_path_of_a_list_takes_the_argument_of_that_name() {
 
 #[test]
 fn a_removed_setting_gets_the_default_of_the_response() {
-    let reset = |version| {
-        let model = model(
-            "apply/writes/settings-return-to-the-documented-default",
-            version,
-        );
-        model["resources"]["acme_settings"]["attributes"]["idle_minutes"]["reset"].to_string()
-    };
-    assert_has(&reset(7), &["30"]);
-    assert_has(&reset(6), &["null"]);
+    let model = model("apply/writes/settings-return-to-the-documented-default");
+    let reset = &model["resources"]["acme_settings"]["attributes"]["idle_minutes"]["reset"];
+    assert_has(&reset.to_string(), &["30"]);
 }
 
 #[test]
 fn an_error_or_a_warning_has_the_line_that_mends_it() {
-    let lone_post = scenario("apply/inference/lone-post-leads-to-a-data-source", 7);
+    let lone_post = scenario("apply/inference/lone-post-leads-to-a-data-source");
     assert_has(
         &lone_post.error("model"),
         &["`data_sources: {callsign: POST /get_callsign}`"],
     );
-    let shared_delete = scenario("apply/inference/missing-delete-names-the-unused-one", 7);
+    let shared_delete = scenario("apply/inference/missing-delete-names-the-unused-one");
     let warning = shared_delete.output("model", 0).stderr;
     assert_has(
         &String::from_utf8_lossy(&warning),
@@ -143,7 +130,7 @@ fn the_key_error_finds_a_failure_only_in_a_documented_property() {
 
 #[test]
 fn an_action_and_an_ephemeral_resource_show_and_check_their_error() {
-    let project = scenario("apply/mapping/error-inside-a-success-of-other-types", 7);
+    let project = scenario("apply/mapping/error-inside-a-success-of-other-types");
     let sheets = project.text("review action.flush ephemeral.pass");
     assert_has(&sheets, &["invoke.error", "open.error", "close.error"]);
     let misspelled = "actions: {flush: {call: POST /flush, error: outcmoe}}";

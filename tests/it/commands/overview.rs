@@ -69,11 +69,10 @@ fn both_commands_name_the_types_the_decisions_and_one_next_command() {
 fn questions_beyond_the_fifth_lead_to_their_sheet() {
     let mut document = with_paths(&["/orders"]);
     for letter in 'a'..='g' {
-        document["components"]["schemas"]["Crate"]["properties"][format!("{letter}_jwt")] =
-            json!({"type": "string"});
+        document["components"]["schemas"]["Crate"]["properties"][format!("{letter}_zone")] =
+            json!({"type": "string", "description": "It cannot be changed."});
     }
     let project = Project::new(&document.to_string());
-    project.write("mapping.yaml", "version: 6\n");
     assert_has(
         &project.text("provider --out out --sdk 1"),
         &["  6. 2 more questions, about acme_order.\n     gen review order --spec openapi.yaml\n"],

@@ -59,18 +59,6 @@ fn variants_have_speakeasys_names_and_all_their_properties() {
 }
 
 #[test]
-fn a_mapping_of_version_1_keeps_its_schema() {
-    let project = Project::new(HARBOUR);
-    project.write("mapping.yaml", "version: 1\nextensions: [x-speakeasy]");
-    let resources = &project.decided()["resources"];
-    assert_eq!(
-        members(&resources["harbour_boat"]["attributes"]["drive"]),
-        ["diesel", "oars", "pole", "sail"]
-    );
-    assert_eq!(resources["harbour_permit"], Json::Null);
-}
-
-#[test]
 fn every_entity_and_variant_passes_its_lifecycle() {
     let result = converted().json("test --attributes=2");
     for name in ["crew_member", "permit", "signal", "berth.floating.name"] {

@@ -1,4 +1,4 @@
-//! From mapping version 7 on, a suspected secret is hidden until the mapping says otherwise, also under a lock.
+//! A suspected secret is hidden until the mapping says otherwise, also under a lock.
 
 use super::{Project, assert_has, elements};
 use serde_json::{Value, json};
@@ -10,17 +10,14 @@ actions: {open: 'POST /gates/{cookie}/open'}
 ephemeral: {visit: POST /visits}
 ";
 
-fn gates(version: u8, lines: &str) -> Project {
+fn gates(lines: &str) -> Project {
     let project = Project::new(DOCUMENT);
-    map(&project, version, lines);
+    map(&project, lines);
     project
 }
 
-fn map(project: &Project, version: u8, lines: &str) {
-    project.write(
-        "mapping.yaml",
-        &format!("version: {version}\n{TYPES}{lines}\n"),
-    );
+fn map(project: &Project, lines: &str) {
+    project.write("mapping.yaml", &format!("{TYPES}{lines}\n"));
 }
 
 fn lock(project: &Project) {
@@ -48,20 +45,13 @@ fn questions(project: &Project) -> Vec<String> {
 }
 
 #[test]
-fn version_7_hides_what_version_6_asks_about() {
-    let mut asked = questions(&gates(6, ""));
-    asked.sort();
-    let wanted = "access_key back.pin cookie env_vars.value front.pin otp pin root_key seed";
-    assert_eq!(asked.join(" "), wanted);
-    assert_has(
-        &gates(6, "lint: {unmarked_secrets: error}").error("model"),
-        &["G307"],
-    );
-
-    let project = gates(7, "lint: {unmarked_secrets: error}");
+fn a_suspected_value_is_hidden_without_a_question() {
+    let project = gates("lint: {unmarked_secrets: error}");
     assert_eq!(questions(&project), [""; 0]);
-    for address in asked.iter().filter(|one| *one != "pin") {
-        let is_hidden = !["access_key", "cookie"].contains(&address.as_str());
+    for address in
+        "access_key back.pin cookie env_vars.value front.pin otp root_key seed".split(' ')
+    {
+        let is_hidden = !["access_key", "cookie"].contains(&address);
         assert_eq!(hides(&project, "", address), [is_hidden; 2], "{address}");
     }
     let why = "its name is that of key material; `sensitive: false` shows it";
@@ -95,9 +85,9 @@ fn an_entry_a_rule_or_a_dismissal_shows_the_value_with_and_without_a_lock() {
             "code",
         ),
     ] {
-        let project = gates(7, "");
+        let project = gates("");
         lock(&project);
-        map(&project, 7, lines);
+        map(&project, lines);
         for flags in ["", " --lock model.yaml"] {
             assert_eq!(
                 hides(&project, flags, address),
@@ -112,7 +102,7 @@ fn an_entry_a_rule_or_a_dismissal_shows_the_value_with_and_without_a_lock() {
         }
         assert!(!notes(&project).contains("no such question"), "{lines}");
     }
-    let misspelled = gates(7, "declined: {gate: [{secret.shown/opt: no secret}]}");
+    let misspelled = gates("declined: {gate: [{secret.shown/opt: no secret}]}");
     assert_has(
         &notes(&misspelled),
         &["gate: secret.shown/opt", "no such question"],
@@ -122,7 +112,7 @@ fn an_entry_a_rule_or_a_dismissal_shows_the_value_with_and_without_a_lock() {
 #[test]
 fn another_name_or_type_does_not_show_the_value() {
     let lines = "resources: {gate: {attributes: {otp: {rename: code}, front: {type: json}}}}";
-    let project = gates(7, lines);
+    let project = gates(lines);
     for address in ["code", "front"] {
         assert_eq!(hides(&project, "", address), [true; 2], "{address}");
     }
@@ -131,7 +121,7 @@ fn another_name_or_type_does_not_show_the_value() {
 #[test]
 fn what_identifies_an_object_stays_visible_and_a_lookup_stays() {
     let lines = "resources: {gate: {import: '{cookie}/{seed}', derived: {label: '{front.pin}'}, data_sources: {one: {by: [otp]}}}}";
-    let project = gates(7, lines);
+    let project = gates(lines);
     assert_eq!(hides(&project, "", "seed"), [false; 2]);
     assert_eq!(hides(&project, "", "front.pin"), [false; 2]);
     assert_eq!(hides(&project, "", "otp"), [true; 2]);
@@ -161,7 +151,7 @@ fn the_members_of_a_list_with_requests_of_its_own_are_hidden() {
     let guard = "    Guard: {type: object, required: [seed], properties: {seed: {type: string}, pin: {type: string}}}\n";
     let lines = "resources: {gate: {members: {guards: {key: seed, list: 'GET /gates/{cookie}/guards', \
         add: 'POST /gates/{cookie}/guards', remove: 'DELETE /gates/{cookie}/guards/{guards.seed}'}}}}";
-    let project = gates(7, lines);
+    let project = gates(lines);
     project.write(
         "openapi.yaml",
         &(DOCUMENT.replacen("paths:\n", paths, 1) + guard),
@@ -180,8 +170,8 @@ fn the_members_of_a_list_with_requests_of_its_own_are_hidden() {
 }
 
 #[test]
-fn a_lock_is_stable_and_raising_the_version_is_reported() {
-    let project = gates(7, "declined: {gate: [{secret.shown/back.pin: no secret}]}");
+fn a_lock_is_stable_and_a_newly_hidden_value_is_reported() {
+    let project = gates("declined: {gate: [{secret.shown/back.pin: no secret}]}");
     lock(&project);
     let again = project.output("model --lock model.yaml", 0);
     assert_eq!(String::from_utf8_lossy(&again.stderr), "");
@@ -190,9 +180,9 @@ fn a_lock_is_stable_and_raising_the_version_is_reported() {
         project.read("model.yaml")
     );
 
-    map(&project, 6, "");
+    map(&project, "rules: [{match: '*:root_key', sensitive: false}]");
     lock(&project);
-    map(&project, 7, "");
+    map(&project, "");
     let diff = project.output("diff model.yaml --format json", 3).stdout;
     let diff: Value = serde_json::from_slice(&diff).expect("JSON");
     let is_reported = |change: &Value| {

@@ -12,20 +12,23 @@ use tfsdk_testing::{Core, Failure};
 const DOCUMENT: &str = include_str!("../../../generator/review/tests/findings/tasks.yaml");
 
 #[test]
-fn the_mock_fails_a_provider_that_takes_the_task_for_the_object() {
-    for document in [DOCUMENT, &DOCUMENT.replace("/tasks", "/errands")] {
-        let project = Project::new(document);
-        assert_has(&project.text("test"), &["1 passed, 0 failed"]);
-
-        project.write("mapping.yaml", "version: 5");
-        let report = String::from_utf8(project.output("test", 1).stdout).expect("UTF-8");
-        assert_has(&report, &["0 passed, 1 failed", "state.unawaited/task"]);
-
-        let repair = project.json("coverage")["questions"][0]["repair"][0].clone();
-        let repair = repair.as_str().expect("a repair");
-        project.write("mapping.yaml", &format!("version: 5\n{repair}"));
-        assert_has(&project.text("test"), &["1 passed, 0 failed"]);
+fn the_mock_fails_a_provider_that_does_not_poll_the_task() {
+    let errands = DOCUMENT.replace("/tasks", "/errands");
+    for document in [DOCUMENT, &errands] {
+        assert_has(
+            &Project::new(document).text("test"),
+            &["1 passed, 0 failed"],
+        );
     }
+
+    // Inference leaves a state that it does not know to the mapping.
+    let project = Project::new(&errands.replace("failure]", "failure, parked]"));
+    let report = String::from_utf8(project.output("test", 1).stdout).expect("UTF-8");
+    assert_has(&report, &["0 passed, 1 failed", "state.unawaited/task"]);
+
+    let repair = project.json("coverage")["questions"][0]["repair"][0].clone();
+    project.write("mapping.yaml", repair.as_str().expect("a repair"));
+    assert_has(&project.text("test"), &["1 passed, 0 failed"]);
 }
 
 #[test]
@@ -57,10 +60,11 @@ fn failed_task(project: &Project, exit_code: i32) -> serde_json::Value {
     resources.next().expect("a resource")["steps"]["failed_task"].clone()
 }
 
-fn with_wait(document: &str, version: u8, wait: &str) -> Project {
+fn with_wait(document: &str, safeguards: &str, wait: &str) -> Project {
     let project = Project::new(document);
     let wait = format!("{{url: '/tasks/{{id}}', field: state, result: target.id, {wait}}}");
-    let mapping = format!("{{version: {version}, defaults: {{wait: {{operation: {wait}}}}}}}");
+    let mapping =
+        format!("{{defaults: {{safeguards: {{{safeguards}}}, wait: {{operation: {wait}}}}}}}");
     project.write("mapping.yaml", &mapping);
     project
 }
@@ -81,18 +85,21 @@ fn the_mock_takes_no_to_do_item_for_a_task() {
 
 #[test]
 fn a_wait_that_takes_another_state_for_success_does_not_pass() {
-    let project = with_wait(DOCUMENT, 7, "done: [success], fail: [failure]");
+    let project = with_wait(DOCUMENT, "", "done: [success], fail: [failure]");
     assert_eq!(failed_task(&project, 0), "passed");
 
     for done in ["done: [success, failure]", "done: [success, pending]"] {
-        let verdict = failed_task(&with_wait(DOCUMENT, 7, done), 1).to_string();
+        let verdict = failed_task(&with_wait(DOCUMENT, "", done), 1).to_string();
         assert_has(&verdict, &["succeeds although its task fails"]);
     }
 }
 
 #[test]
-fn an_older_wait_without_its_failure_is_reported_and_passes() {
-    let verdict = failed_task(&with_wait(DOCUMENT, 6, "done: [success]"), 0);
+fn without_the_safeguard_a_wait_that_lacks_its_failure_is_reported_and_passes() {
+    let verdict = failed_task(
+        &with_wait(DOCUMENT, "known_outcomes: false", "done: [success]"),
+        0,
+    );
     assert_has(
         verdict["not_applicable"].as_str().expect("a reason"),
         &["polls until its timeout if `state` is `failure`"],
@@ -109,10 +116,6 @@ fn the_mock_gives_no_other_object_in_a_task_the_id() {
     project.write("mapping.yaml", "{version: 7, resources: {buoy: /buoys}}");
     let report = String::from_utf8(project.output("test", 1).stdout).expect("UTF-8");
     assert_has(&report, &["0 passed", "its wait has no `result`"]);
-
-    // Version 6 takes that id for the result, which the mock follows as an assumption.
-    project.write("mapping.yaml", "{version: 6, resources: {buoy: /buoys}}");
-    assert_has(&project.text("test"), &["1 passed, 0 failed"]);
 }
 
 #[tokio::test]

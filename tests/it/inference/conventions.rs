@@ -93,7 +93,7 @@ pub fn mapped(calls: &str, mapping: &str) -> Provider {
 }
 
 pub fn inferred(calls: &str) -> Provider {
-    mapped(calls, "version: 2")
+    mapped(calls, "{}")
 }
 
 fn names(provider: &Provider) -> Vec<&str> {
@@ -327,11 +327,10 @@ fn a_mark_of_deletion_is_inferred_unless_every_object_has_it() {
     };
     for field in ["deleted_at", "deleteTime", "is_deleted?"] {
         let expected = format!("/{}", field.trim_end_matches('?'));
-        assert_eq!(mark(field, "version: 2"), Some(expected));
+        assert_eq!(mark(field, "{}"), Some(expected));
     }
-    assert_eq!(mark("deleted_at!", "version: 2"), None);
-    assert_eq!(mark("deleted_by", "version: 2"), None);
-    assert_eq!(mark("deleted_at", "version: 1"), None);
+    assert_eq!(mark("deleted_at!", "{}"), None);
+    assert_eq!(mark("deleted_by", "{}"), None);
     assert_eq!(
         mark("deleted_at", "resources: {pot: {soft_delete: none}}"),
         None
@@ -387,7 +386,7 @@ fn names_use_the_terms_of_the_document() {
 }
 
 #[test]
-fn a_mapping_may_use_the_names_of_version_1() {
+fn a_mapping_may_use_the_plain_names_of_paths() {
     let provider = mapped(
         NAMED,
         "resources: {configmap: {protect: true}}

@@ -37,10 +37,9 @@ fn switches_commands_preferences_and_aliases_are_candidates() {
             panic!("{rule}: {:?}", provider.candidates);
         };
         assert_eq!(candidate.doubts[0].rule, rule);
-        let listed = format!("version: 2\nresources: {{{name}: {:?}}}", candidate.at);
+        let listed = format!("resources: {{{name}: {:?}}}", candidate.at);
         assert_eq!(mapped(&large(&calls), &listed).resources.len(), 9);
         assert_eq!(inferred(&calls).resources.len(), 1, "a small API keeps it");
-        assert_eq!(mapped(&large(&calls), "version: 1").resources.len(), 9);
     }
 }
 

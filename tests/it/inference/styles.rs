@@ -270,28 +270,12 @@ fn a_mapping_only_names_the_operations() {
 }
 
 #[test]
-fn version_2_gains_resources_and_keeps_its_types() {
-    let provider = mapped(RPC, "version: 2");
-    assert_eq!(summary(&provider), summary(&inferred(RPC)));
-    assert!(provider.data_sources.contains_key("x_get_widget_info"));
-    let own =
-        "version: 2\nresources: {part: {create: POST /CreateWidget, read: GET /GetWidgetInfo}}";
+fn an_entry_replaces_the_resource_whose_create_it_uses() {
+    let own = "resources: {part: {create: POST /CreateWidget, read: GET /GetWidgetInfo}}";
     assert_eq!(
         Vec::from_iter(mapped(RPC, own).resources.keys()),
         ["x_part"]
     );
-    assert!(mapped(RPC, "version: 1").resources.is_empty());
-}
-
-#[test]
-fn version_2_gains_an_update_only_if_its_schema_stays() {
-    let has_update = |call: &str| {
-        let provider = mapped(&format!("{REST}\n{call}"), "version: 2");
-        provider.resources["x_widget"].operations.update.is_some()
-    };
-    assert!(has_update("put /widgets id!,name,size -"));
-    assert!(!has_update("put /widgets id!,name,size,colour -"));
-    assert!(!has_update("put /widgets/{id} - - Update a widget"));
 }
 
 #[test]

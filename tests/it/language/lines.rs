@@ -202,24 +202,9 @@ fn a_harmful_line_is_reported_at_its_place_with_the_line_that_corrects_it() {
     let named = "create: POST /v1/add, delete: {call: POST /v1/drop}, read: {call: POST /v1/get";
     for (document, entry, place) in [
         (
-            named_document("size", "size,granted"),
-            "attributes: {size: {from: granted}}".to_owned(),
-            "/attributes/size/from",
-        ),
-        (
-            named_document("size", "size"),
-            "attributes: {size: {clear: omit}}".to_owned(),
-            "/attributes/size/clear",
-        ),
-        (
             named_document("size", "size"),
             "read: {unwrap: a.b, undocumented: true}".to_owned(),
             "/read/unwrap",
-        ),
-        (
-            named_document("size,kind", "size,kind"),
-            "create: {body: {size: '{size}'}}".to_owned(),
-            "/create/body",
         ),
         (document(rpc), format!("{named}}}"), "/read"),
         (

@@ -151,29 +151,23 @@ async fn a_further_read_may_be_a_post_without_a_schema() {
 fn a_constant_satisfies_a_required_parameter_of_the_list() {
     let document =
         document("crud /widgets name! Widget=id,name\nget /widgets?pattern! - *Widget=id,name");
-    for (version, has_argument) in [(3, true), (4, false)] {
-        let model = lowered(
-            &document,
-            &mapping(version, "list: {query: {pattern: '*'}}"),
-        )
+    let model = lowered(&document, &mapping(7, "list: {query: {pattern: '*'}}"))
         .0
         .unwrap();
-        let list = model.resources["acme_widget"]
-            .operations
-            .list
-            .as_ref()
-            .unwrap();
-        assert_eq!(
-            list.query["pattern"],
-            generator::model::Argument::Constant("*".to_owned())
-        );
-        assert_eq!(
-            model.data_sources["acme_widgets"]
-                .arguments
-                .contains_key("pattern"),
-            has_argument
-        );
-    }
+    let list = model.resources["acme_widget"]
+        .operations
+        .list
+        .as_ref()
+        .unwrap();
+    assert_eq!(
+        list.query["pattern"],
+        generator::model::Argument::Constant("*".to_owned())
+    );
+    assert!(
+        !model.data_sources["acme_widgets"]
+            .arguments
+            .contains_key("pattern")
+    );
 }
 
 #[test]

@@ -4,10 +4,10 @@
 //! | --- | --- | --- | --- |
 //! | 4 | `unwrap: a.b` or `wrap: a.b` beside `undocumented` | One property | `/a.b` |
 //! | 4 | `query: {fields: "{edges}"}` | This text, unless `edges` is an attribute | `\{edges}`, unless it is one |
-//! | 6 | `names: {username: a.b}` or `fields: {a.b: c}` in an `undocumented` login | One property | `/a.b` |
+//! | 6 | `names: {username: a.b}` or `fields: {a.b: c}` in a login | One property, unless the document has the path | `/a.b`, unless it has |
 //! | 7 | `token: a.b` in a login of one `POST` | One property | `/a.b` |
 
-use super::{AuthMapping, LoginMapping, Mapping, OperationMapping};
+use super::{LoginMapping, Mapping, OperationMapping};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::{Position, property_path};
 use tfsdk_conventions::placeholder;
@@ -27,10 +27,9 @@ pub(super) fn migrate(mapping: &mut Mapping, version: u8, sink: &mut Sink) {
         });
     }
     if version < 6 {
-        let entries = mapping.provider.auth.values_mut();
-        entries
-            .filter(|entry| entry.undocumented)
-            .for_each(keep_login_properties);
+        for entry in mapping.provider.auth.values_mut() {
+            entry.nests_only_documented = true;
+        }
     }
     if version < 7 {
         mapping
@@ -101,24 +100,11 @@ fn one_step_warning(path: &str, position: &Position) -> Diagnostic {
     let line = Suggestion::at(position.pointer.parent().segments())
         .set(&position.pointer.last(), property_path::pointer(path));
     let message =
-        format!("before `version: 4`, `{path}` beside `undocumented` is the name of one property");
+        format!("before version 4, `{path}` beside `undocumented` is the name of one property");
     let help = format!("for a path, write {line}; for one property, put a `/` before its name");
     Diagnostic::warning(Code::MappingValue, message)
         .at(position, "")
         .help(help)
-}
-
-fn keep_login_properties(entry: &mut AuthMapping) {
-    for name in entry.names.values_mut() {
-        make_one_step(name);
-    }
-    let fields = std::mem::take(&mut entry.fields).into_iter();
-    entry.fields = fields
-        .map(|(mut name, value)| {
-            make_one_step(&mut name);
-            (name, value)
-        })
-        .collect();
 }
 
 fn keep_token_property(login: &mut LoginMapping) {

@@ -370,6 +370,27 @@ rows:
         kiln: {attributes: {shelves.height: {sensitive: true}}}
         shelf: {element: {of: "GET /kilns/{id}", write: "PUT /kilns/{id}", at: shelves, key: label}}
 
+  # Rare names and operations
+  put-that-updates:
+    shows: [create.only_updates]
+    paths: {/kilns: null, "/kilns/{id}": null, "/kilns/{name}": {parameters: *name, get: *read, put: {summary: Update a kiln, requestBody: *body, responses: {"200": *found}}}}
+  two-paths-of-one-noun:
+    shows: [name.collision]
+    paths: {"/kilns/{id}/{name}": {parameters: [*own_id, {name: name, in: path, required: true, schema: *text}], get: *read, put: *write, delete: *bare}, /v2/kilns: {post: *create}, "/v2/kilns/{id}": *item}
+  term-of-the-schema:
+    shows: [name.term]
+    paths: {/racks: {post: {summary: Create a drying rack, tags: [drying racks], requestBody: *body, responses: {"201": *found}}}, "/racks/{id}": *item}
+  read-of-other-values:
+    shows: [read.unrelated]
+    properties: {id: null}
+    paths: {"/kilns/{id}": null, "/kilns/{name}": {parameters: *name, get: *read, put: *write, delete: *bare}}
+    mapping: {resources: {kiln: {attributes: {name: {read: never}, heat: {read: never}}}}}
+  upsert-at-the-collection:
+    shows: [update.upsert]
+    properties: {id: null}
+    paths: {/kilns: {post: {summary: Create or update a kiln}}, "/kilns/{id}": null, "/kilns/{name}": {parameters: *name, get: *read, delete: *bare}}
+    mapping: {defaults: {unwrap: data, undocumented: true}}
+
   # The lock
   kept-by-the-lock:
     shows: [lock.kept]

@@ -120,9 +120,8 @@ faults:
     patch: {paths: {"/kilns/{id}": {delete: {requestBody: {required: true, content: {application/json: {schema: *kiln}}}}}}}
 
   # Arguments
-  - id: argument.unsettable/hall
-    repair: 'rules: [{match: "kiln:hall", type: json}]'
-    properties: {hall: {type: object, properties: {id: *text, floor: {type: integer}}}}
+  # Inference avoids `argument.unsettable/hall`.
+  - properties: {hall: {type: object, properties: {id: *text, floor: {type: integer}}}}
     patch:
       paths:
         /kilns:
@@ -141,6 +140,7 @@ faults:
     properties: {serial: {type: string, description: A number that is assigned by the server.}}
     patch: {components: {schemas: {Kiln: {required: [name, serial]}}}}
   - id: argument.twice/studio
+    mapping: {parameters: [studio]}
     repair: 'resources: {kiln: {read: {query: {studio: "{studio_id}"}}}}'
     properties: {studio: {type: object, required: [id], properties: {id: *text, link: {type: string, readOnly: true}}}}
     patch:
@@ -149,12 +149,14 @@ faults:
 
   # Scopes
   - id: scope.unset/teamId
+    mapping: &unscoped {provider: {parameters: {teamId: {in: []}}}}
     repair: "parameters: [teamId]"
     patch:
       paths:
         /kilns: {post: &team {parameters: [{name: teamId, in: query, schema: *text}]}}
         /kilns/{id}: {get: *team, put: *team, delete: *team}
   - id: scope.unset/teamId
+    mapping: *unscoped
     properties: {teamId: {type: string, readOnly: true}}
     patch:
       paths:
@@ -166,14 +168,14 @@ faults:
         /kilns/{id}: {get: *pretty, put: *pretty, delete: *pretty}
 
   # States
-  - id: state.unawaited
-    repair: "resources: {kiln: {wait: {field: status.phase, done: [READY, PENDING_ACCEPT], fail: [FAILED]}}}"
-    properties:
+  # Inference avoids `state.unawaited`.
+  - properties:
       status:
         type: object
         readOnly: true
         properties: {phase: {type: string, x-extensible-enum: [PROVISIONING, READY, PENDING_ACCEPT, FAILED]}}
   - id: state.misread
+    mapping: {resources: {kiln: {wait: {field: state, done: [PROVISIONED, NOT_PROVISIONED]}}}}
     repair: "resources: {kiln: {wait: {field: state, done: [PROVISIONED], fail: [NOT_PROVISIONED]}}}"
     properties: {state: {type: string, readOnly: true, enum: [PROVISIONING, PROVISIONED, NOT_PROVISIONED]}}
   - id: state.gone
@@ -231,6 +233,7 @@ faults:
             responses: {"200": *found}
 
   - id: body.type/update
+    mapping: {resources: {kiln: {update: {body: full}}}}
     repair: "resources: {kiln: {update: {body: json_patch}}}"
     patch:
       paths:
@@ -242,13 +245,6 @@ faults:
                 application/json-patch+json: {schema: {type: array, items: {type: object, properties: {op: *text, path: *text}}}}
 
   # Secrets
-  - id: secret.shown/md5
-    repair: 'rules: [{match: "kiln:md5", sensitive: true}]'
-    properties: {md5: {type: string, description: The plaintext peering password shared by both routers.}}
-  - id: secret.shown/auth.value
-    repair: 'rules: [{match: "kiln:auth.value", sensitive: true}]'
-    properties:
-      auth: {type: object, properties: {key: *text, value: {type: string, description: The value. This secret is sent with each call.}}}
   - properties: {prompt: {type: string, description: The label above the password field.}}
   - properties: {cvv: *text}
     mapping: {resources: {kiln: {attributes: {cvv: {sensitive: false}}}}}
@@ -269,12 +265,10 @@ faults:
     patch: {paths: {/kilns: {post: {requestBody: {content: {application/json: {example: {name: a, spare: {name: b, spare: {name: c}}}}}}}}}}
 
   # Keys of the wrong kind
-  - id: key.missing/name
-    repair: "resources: {kiln: {id: entity_id}}"
-    properties: {id: null, entity_id: {type: string, readOnly: true}}
-  - id: key.missing/id
-    repair: "resources: {kiln: {id: /entity_id}}"
-    properties: {id: null, name: null, entity_id: {type: string, readOnly: true}}
+  # Inference avoids `key.missing/name`.
+  - properties: {id: null, entity_id: {type: string, readOnly: true}}
+  # Inference avoids `key.missing/id`.
+  - properties: {id: null, name: null, entity_id: {type: string, readOnly: true}}
     patch: {components: {schemas: {Kiln: {required: null}}}}
   - id: key.missing/id
     patch:
@@ -291,9 +285,8 @@ faults:
       paths: {/kilns: {post: {security: []}}, "/kilns/{id}": {delete: {security: []}}}
 
   # Reads
-  - id: read.differs/parent_id
-    repair: "resources: {kiln: {attributes: {parent_id: {from: /parent/id}}}}"
-    properties: {parent: *kiln}
+  # Inference avoids `read.differs/parent_id`.
+  - properties: {parent: *kiln}
     patch:
       paths:
         /kilns: {post: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text, parent_id: *text}}}}}}}
@@ -333,8 +326,8 @@ faults:
           delete: {summary: Remove all shelves, responses: {"204": {description: Gone}}}
 
   # Constraints
-  - id: argument.refused/name
-    properties: {name: {pattern: "/^[a-z]+$/"}}
+  # Inference avoids `argument.refused/name`.
+  - properties: {name: {pattern: "/^[a-z]+$/"}}
   - id: argument.refused/name
     repair: 'rules: [{match: "kiln:name", optional: true}]'
     properties: {name: {description: Required if the kiln is public.}}
@@ -378,30 +371,28 @@ faults:
   - id: state.unawaited/delete
     repair: "resources: {kiln: {wait: {after: [delete]}}}"
     patch: {paths: {"/kilns/{id}": {delete: {description: This operation is asynchronous.}}}}
-  - id: state.unawaited
-    repair: "resources: {kiln: {wait: {field: stage, done: [ready]}}}"
-    properties: {stage: {type: string, readOnly: true, enum: [creating, ready]}}
+  # Inference avoids `state.unawaited`.
+  - properties: {stage: {type: string, readOnly: true, enum: [creating, ready]}}
 
   # The effects of mapping lines
   - id: change.lost/heat
     repair: "resources: {kiln: {attributes: {heat: {replace: true}}}}"
-    mapping: {version: 7, resources: {kiln: {update: {body: [name]}, attributes: {heat: {replace: false}}}}}
-  - mapping: {version: 6, resources: {kiln: {update: {body: [name]}, attributes: {heat: {replace: false}}}}}
-  - mapping: {version: 7, resources: {kiln: {attributes: {heat: {replace: false}}}}}
+    mapping: {resources: {kiln: {update: {body: [name]}, attributes: {heat: {replace: false}}}}}
+  - mapping: {resources: {kiln: {attributes: {heat: {replace: false}}}}}
   - id: change.lost/heat
     repair: "resources: {kiln: {attributes: {heat: {version: heat_version}}}}"
-    mapping: {version: 7, resources: {kiln: {attributes: {heat: {write_only: true}}}}}
+    mapping: {resources: {kiln: {attributes: {heat: {write_only: true}}}}}
   - id: change.replaces/name
     repair: "resources: {kiln: {attributes: {name: {replace: false}}}}"
-    mapping: {version: 7, resources: {kiln: {id: name, update: {body: {new_name: "{name}", heat: "{heat}"}}}}}
+    mapping: {resources: {kiln: {id: name, update: {body: {new_name: "{name}", heat: "{heat}"}}}}}
     patch: {paths: {"/kilns/{id}": {put: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {new_name: *text, heat: {type: integer}}}}}}}}}}
   - id: value.unread/heat
     repair: "resources: {kiln: {attributes: {heat: {read: always}}}}"
-    mapping: {version: 7, resources: {kiln: {attributes: {heat: {read: never}}}}}
-  - mapping: {version: 7, resources: {kiln: {attributes: {name: {read: never}}}}}
+    mapping: {resources: {kiln: {attributes: {heat: {read: never}}}}}
+  - mapping: {resources: {kiln: {attributes: {name: {read: never}}}}}
   - id: value.reset/heat
     repair: "resources: {kiln: {update: {body: echo}}}"
-    mapping: {version: 7, resources: {kiln: {then: ["POST /kilns/{id}/warm"]}}}
+    mapping: {resources: {kiln: {then: ["POST /kilns/{id}/warm"]}}}
     patch:
       paths:
         /kilns/{id}/warm:
@@ -410,7 +401,7 @@ faults:
             requestBody: {content: {application/json: {schema: {type: object, properties: {heat: {type: integer}}}}}}
             responses: {"204": {description: Done}}
   - id: request.incomplete/fuel
-    mapping: {version: 7, resources: {kiln: {then: [{call: "POST /kilns/{id}/light", when: create, body: {quick: true}}]}}}
+    mapping: {resources: {kiln: {then: [{call: "POST /kilns/{id}/light", when: create, body: {quick: true}}]}}}
     patch:
       paths:
         /kilns/{id}/light:
@@ -419,63 +410,63 @@ faults:
             requestBody: {content: {application/json: {schema: {type: object, required: [fuel], properties: {fuel: *text, quick: {type: boolean}}}}}}
             responses: {"204": {description: Done}}
   - id: error.ignored/create
-    mapping: {version: 7, resources: {kiln: {create: {from: {jq: 'if .name == "" then error("refused") else . end'}}}}}
+    mapping: {resources: {kiln: {create: {from: {jq: 'if .name == "" then error("refused") else . end'}}}}}
   - id: change.lost/heat
     repair: "resources: {kiln: {attributes: {heat: {replace: true}}}}"
-    mapping: {version: 7, resources: {kiln: {update: {body: [name]}}}}
+    mapping: {resources: {kiln: {update: {body: [name]}}}}
   - id: change.lost/mood
     repair: "resources: {kiln: {attributes: {mood: {replace: true}}}}"
-    mapping: {version: 7, resources: {kiln: {attributes: {mood: {extra: true}}}}}
+    mapping: {resources: {kiln: {attributes: {mood: {extra: true}}}}}
   - id: change.lost/heat
     repair: "resources: {kiln: {attributes: {heat: {replace: true}}}}"
-    mapping: {version: 7, resources: {kiln: {attributes: {heat: {replace: false}}}}}
+    mapping: {resources: {kiln: {attributes: {heat: {replace: false}}}}}
     patch: &only_name {paths: {"/kilns/{id}": {put: {requestBody: {content: {application/json: {schema: {$ref: null, type: object, properties: {name: *text}}}}}}}}}
-  - mapping: {version: 7, resources: {kiln: {attributes: {heat: {replace: false, undocumented: true}}}}}
+  - mapping: {resources: {kiln: {attributes: {heat: {replace: false, undocumented: true}}}}}
     patch: *only_name
   - id: change.lost/heat
-    mapping: {version: 7, resources: {kiln: {create: {body: [name]}}}}
+    mapping: {resources: {kiln: {create: {body: [name]}}}}
     patch: *only_name
-  - mapping: {version: 7, resources: {kiln: {create: {body: [name]}}}}
+  - mapping: {resources: {kiln: {create: {body: [name]}}}}
   - id: change.replaces/heat
-    mapping: {version: 7, resources: {kiln: {attributes: {heat: {clear: send_null}}}}}
+    mapping: {resources: {kiln: {attributes: {heat: {clear: send_null}}}}}
     patch: *only_name
   - id: change.replaces/update
-    mapping: {version: 7, resources: {kiln: {update: {body: {name: "{name}"}}}}}
-  - mapping: {version: 7, resources: {kiln: {update: {body: {name: "{name}", ...: "{*}"}}}}}
+    mapping: {resources: {kiln: {update: {body: {name: "{name}"}}}}}
+  - mapping: {resources: {kiln: {update: {body: {name: "{name}", ...: "{*}"}}}}}
   - id: object.missed/gone
-    mapping: {version: 7, resources: {kiln: {gone: [404, 400]}}}
-  - mapping: {version: 7, resources: {kiln: {gone: [404, {status: 400, body: no such kiln}]}}}
+    mapping: {resources: {kiln: {gone: [404, 400]}}}
+  - mapping: {resources: {kiln: {gone: [404, {status: 400, body: no such kiln}]}}}
   - id: object.missed/find
-    mapping: {version: 7, resources: {kiln: {find: {list: GET /kilns, where: {heat: heat}}, on_conflict: error}}}
+    mapping: {resources: {kiln: {find: {list: GET /kilns, where: {heat: heat}}, on_conflict: error}}}
     patch: &listed {paths: {/kilns: {get: {responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}}}}
-  - mapping: {version: 7, resources: {kiln: {find: {list: GET /kilns, where: {name: name}}, on_conflict: error}}}
+  - mapping: {resources: {kiln: {find: {list: GET /kilns, where: {name: name}}, on_conflict: error}}}
     patch: *listed
   - id: object.missed/read
-    mapping: {version: 7, resources: {kiln: {read: {list: GET /kilns, where: {id: id}}}}}
+    mapping: {resources: {kiln: {read: {list: GET /kilns, where: {id: id}}}}}
     patch:
       security: [{token: []}]
       components: {securitySchemes: {token: {type: http, scheme: bearer}}}
       paths: {/kilns: {get: {security: [], responses: {"200": {description: Done, content: {application/json: {schema: {type: array, items: *kiln}}}}}}}}
   - id: request.skipped/wait
-    mapping: {version: 7, resources: {kiln: {wait: &ready {field: state, done: [active], fail: [failed]}}}}
+    mapping: {resources: {kiln: {wait: &ready {field: state, done: [active], fail: [failed]}}}}
     properties: &deleting {state: {type: string, readOnly: true, enum: [creating, active, failed, deleting]}}
-  - mapping: {version: 7, resources: {kiln: {wait: [*ready, {after: [delete]}]}}}
+  - mapping: {resources: {kiln: {wait: [*ready, {after: [delete]}]}}}
     properties: *deleting
   - id: request.skipped/wait
-    mapping: {version: 7, resources: {kiln: {wait: *ready}}}
+    mapping: {resources: {kiln: {wait: *ready}}}
     properties: &lasting {state: {type: string, readOnly: true, enum: [creating, active, failed]}}
     patch: {paths: {"/kilns/{id}": {delete: {responses: {"202": {description: Accepted}}}}}}
-  - mapping: {version: 7, resources: {kiln: {wait: *ready}}}
+  - mapping: {resources: {kiln: {wait: *ready}}}
     properties: *lasting
   - id: request.skipped/verdict
-    mapping: {version: 7, resources: {kiln: {then: [&approve {call: "POST /kilns/{id}/approve", sets: {verdict: approved}}]}}}
+    mapping: {resources: {kiln: {then: [&approve {call: "POST /kilns/{id}/approve", sets: {verdict: approved}}]}}}
     properties: &verdict {verdict: {type: string, readOnly: true}}
     patch: &approval
       paths:
         /kilns/{id}/approve:
           parameters: [{name: id, in: path, required: true, schema: *text}]
           post: {responses: {"204": {description: Done}}}
-  - mapping: {version: 7, resources: {kiln: {then: [*approve], attributes: {verdict: {default: approved}}}}}
+  - mapping: {resources: {kiln: {then: [*approve], attributes: {verdict: {default: approved}}}}}
     properties: *verdict
     patch: *approval
 

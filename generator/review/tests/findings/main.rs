@@ -1,5 +1,4 @@
-//! Findings: each fault of `faults.yaml` is found, and its lines work as they are printed. The drafts have mapping
-//! version 4, because version 5 repairs many of these faults by itself.
+//! Findings: each fault of `faults.yaml` is found, and its lines work as they are printed.
 
 mod questions;
 mod structure;
@@ -63,10 +62,7 @@ fn try_analyse(document: &Value, mapping: &Value) -> Result<Analysis, String> {
 
 fn analyse_into(document: &Value, mapping: &Value, sink: &mut Sink) -> Result<Analysis, String> {
     let sources = Sources::default();
-    let mapping = patched(
-        &json!({"version": 4, "provider": {"name": "acme"}}),
-        mapping,
-    );
+    let mapping = patched(&json!({ "provider": {"name": "acme"}}), mapping);
     let add = |name, tree: &Value| sources.add(Path::new(name), tree.to_string()).unwrap();
     let inputs = Inputs {
         document: add("openapi.json", document),
@@ -132,20 +128,18 @@ fn two_resources(properties: &str) -> Value {
 }
 
 #[test]
-fn a_shared_finding_is_one_entry_with_one_line_and_the_worst_come_first() {
-    let document = two_resources(
-        "{cvv: {type: string}, zone: {type: string, description: It cannot be changed.}}",
-    );
+fn a_shared_finding_is_one_entry_with_one_line() {
+    let document = two_resources("{zone: {type: string, description: It cannot be changed.}}");
     let found = entries(&document, &Value::Null);
-    assert_eq!(ids(&found), ["secret.shown/cvv", "update.refused/zone"]);
+    assert_eq!(ids(&found), ["update.refused/zone"]);
     assert_eq!(found[0].resources, ["acme_glaze", "acme_kiln"]);
     assert_eq!(
         found[0].repair,
-        [r#"rules: [{match: "{glaze,kiln}:cvv", sensitive: true}]"#]
+        [r#"rules: [{match: "{glaze,kiln}:zone", replace: true}]"#]
     );
     assert_eq!(
         ids(&entries(&document, &line(&found[0].repair[0]))),
-        ["update.refused/zone"]
+        [""; 0]
     );
 }
 
@@ -192,22 +186,21 @@ fn a_dismissal_needs_a_reason_and_one_without_a_finding_is_reported() {
 }
 
 #[test]
-fn a_finding_is_a_warning_for_strict_from_version_5_until_it_is_dismissed() {
+fn a_finding_is_a_warning_for_strict_until_it_is_dismissed() {
     let document = two_resources("{zone: {type: string, description: It cannot be changed.}}");
     let messages = |mapping| {
         let analysis = try_analyse(&document, &line(mapping)).unwrap();
         let all = warnings(&analysis.api, &analysis.mapping, &analysis.model);
         Vec::from_iter(all.into_iter().map(|one| one.message))
     };
-    assert_eq!(messages("version: 4"), [""; 0]);
     assert_eq!(
-        messages("version: 5"),
+        messages("{}"),
         [
             "acme_glaze, acme_kiln: `zone` is updated in place, but its description says that it cannot be changed [update.refused/zone]"
         ]
     );
     assert_eq!(
-        messages("{version: 5, declined: {'*': [{update.refused/zone: it can}]}}"),
+        messages("{declined: {'*': [{update.refused/zone: it can}]}}"),
         [""; 0]
     );
 }
@@ -225,10 +218,9 @@ fn a_certain_finding_holds_a_resource_back_until_the_mapping_lists_or_dismisses_
         );
         model.resources.contains_key("acme_kiln")
     };
-    assert!(is_generated("version: 4"));
-    assert!(!is_generated("version: 5"));
-    assert!(is_generated("{version: 5, resources: {kiln: /kilns}}"));
+    assert!(!is_generated("{}"));
+    assert!(is_generated("{resources: {kiln: /kilns}}"));
     assert!(is_generated(
-        "{version: 5, declined: {kiln: [{key.missing/id: it has a header}]}}"
+        "{declined: {kiln: [{key.missing/id: it has a header}]}}"
     ));
 }

@@ -169,7 +169,7 @@ fn a_question_shows_what_follows_from_each_answer() {
 }
 
 #[test]
-fn a_suspicion_fails_strict_only_from_version_6() {
+fn a_suspicion_fails_strict() {
     let documents = [
         with_write("/resize", SIZE),
         with_status("enum: [KINDLING, READY, FAILED]"),
@@ -177,40 +177,11 @@ fn a_suspicion_fails_strict_only_from_version_6() {
         with_samples(),
     ];
     for document in documents {
-        for (version, count) in [(5, 0), (6, 1)] {
-            let analysis = try_analyse(&document, &json!({"version": version})).unwrap();
-            assert_eq!(Findings::new(&analysis).entries().len(), 1);
-            let strict = warnings(&analysis.api, &analysis.mapping, &analysis.model);
-            assert_eq!(strict.len(), count, "{strict:?}");
-        }
+        let analysis = try_analyse(&document, &json!({})).unwrap();
+        assert_eq!(Findings::new(&analysis).entries().len(), 1);
+        let strict = warnings(&analysis.api, &analysis.mapping, &analysis.model);
+        assert_eq!(strict.len(), 1, "{strict:?}");
     }
-}
-
-#[test]
-fn free_values_keys_and_connection_urls_are_asked_about() {
-    let pairs = "{type: array, items: {type: object, properties: {name: {type: string}, value: {type: string}}}}";
-    for (properties, subject) in [
-        (format!("{{env_vars: {pairs}}}"), "env_vars.value"),
-        (
-            format!("{{spec: {{type: object, properties: {{envs: {pairs}, headers: {pairs}}}}}}}"),
-            "spec",
-        ),
-        (
-            "{headers: {type: object, additionalProperties: {type: string}}}".to_owned(),
-            "headers",
-        ),
-        ("{ingest_key: {type: string}}".to_owned(), "ingest_key"),
-        (
-            "{database_url: {type: string, readOnly: true}}".to_owned(),
-            "database_url",
-        ),
-    ] {
-        let repair = repair_of(&kilns(&properties), &format!("secret.shown/{subject}"));
-        assert!(repair.contains("sensitive: true"), "{repair}");
-    }
-    assert_silent(&kilns(&format!(
-        "{{tags: {pairs}, sort_key: {{type: string}}, logo_url: {{type: string}}}}"
-    )));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::{analyse_into, ids, line, patched, try_analyse};
 use gen_model::diagnostic::Sink;
 use gen_model::model::Resource;
-use gen_review::findings::{Entry, Findings, warnings};
+use gen_review::findings::{Entry, Findings};
 use serde_json::{Value, json};
 
 const REPAIR: &str = r#"defaults: {wait: {operation: {url: "/tasks/{id}", field: state, done: [success], fail: [failure], message: message, result: target.id}}}"#;
@@ -42,38 +42,28 @@ fn assert_polls(document: &Value, mapping: &str) {
 }
 
 #[test]
-fn version_6_polls_the_task_and_takes_the_id_from_it() {
-    assert_polls(&api("{}"), "version: 6");
+fn the_task_is_polled_and_has_the_id() {
+    assert_polls(&api("{}"), "{}");
 }
 
 #[test]
-fn an_earlier_version_asks_once_and_one_line_mends_all_resources() {
-    let (buoy, questions) = draft(&api("{}"), "version: 5");
-    assert_eq!(waits(&buoy), json!([]));
-    assert_eq!(ids(&questions), ["state.unawaited/task"]);
-    assert_eq!(questions[0].resources, ["acme_beacon", "acme_buoy"]);
-    assert_eq!(questions[0].repair, [REPAIR]);
-    assert_polls(&api("{}"), &format!("version: 5\n{REPAIR}"));
-
-    let released = "{version: 5, declined: {'*': [{key.missing/id: it is found by its values}]}}";
-    let analysis = try_analyse(&api("{}"), &line(released)).unwrap();
-    assert!(warnings(&analysis.api, &analysis.mapping, &analysis.model).is_empty());
-    assert_eq!(Findings::new(&analysis).unmatched_dismissals(), [""; 0]);
-}
-
-#[test]
-fn an_unclear_state_makes_the_task_a_question() {
+fn an_unclear_state_of_what_is_not_called_a_task_is_one_question_with_one_line() {
     let document = api(
         "{components: {schemas: {Task: {properties: {state: {enum: [pending, success, failure, parked]}}}}}}",
     );
-    let (buoy, questions) = draft(&document, "version: 6");
+    let document = line(&document.to_string().replace("/tasks/", "/errands/"));
+    let (buoy, questions) = draft(&document, "{}");
     assert_eq!(waits(&buoy), json!([]));
     assert!(
         questions[0]
             .message
             .contains("whether `parked` ends a task")
     );
-    assert_eq!(questions[0].repair, [REPAIR]);
+    assert_eq!(questions[0].resources, ["acme_beacon", "acme_buoy"]);
+    assert_eq!(
+        questions[0].repair,
+        [REPAIR.replace("/tasks/", "/errands/")]
+    );
 }
 
 #[test]
@@ -85,11 +75,11 @@ fn a_task_is_recognised_under_any_name_but_not_if_users_make_it() {
         .remove("/tasks/{id}");
     document["paths"]["/errands/{id}"] = poll.unwrap();
     assert_eq!(
-        waits(&draft(&document, "version: 6").0)[0]["sign"]["path"],
+        waits(&draft(&document, "{}").0)[0]["sign"]["path"],
         "/errands/{id}"
     );
     document["paths"]["/errands"] = json!({"post": document["paths"]["/buoys"]["post"]});
-    assert_eq!(waits(&draft(&document, "version: 6").0), json!([]));
+    assert_eq!(waits(&draft(&document, "{}").0), json!([]));
 }
 
 #[test]
@@ -104,7 +94,7 @@ fn a_task_below_a_parent_is_polled_there() {
         item["parameters"] = parameters.into();
         document["paths"][format!("/bays/{{bayId}}{path}")] = item;
     }
-    let analysis = try_analyse(&document, &line("version: 6")).unwrap();
+    let analysis = try_analyse(&document, &line("{}")).unwrap();
     assert_eq!(analysis.model.resources.len(), 2);
     for resource in analysis.model.resources.values() {
         assert_eq!(
@@ -118,7 +108,7 @@ fn a_task_below_a_parent_is_polled_there() {
 fn a_write_that_returns_the_object_starts_no_task() {
     let buoy = "{responses: {'200': {content: {application/json: {schema: {$ref: '#/components/schemas/Buoy'}}}}}}";
     let document = api(&format!("{{paths: {{/buoys: {{post: {buoy}}}}}}}"));
-    for mapping in ["version: 6".to_owned(), format!("version: 5\n{REPAIR}")] {
+    for mapping in ["{}".to_owned(), REPAIR.to_owned()] {
         let (buoy, _) = draft(&document, &mapping);
         assert_eq!(waits(&buoy)[0]["after"], json!(["update", "delete"]));
         assert_eq!(buoy.operations.create.told, None);
@@ -130,7 +120,7 @@ fn a_resources_own_wait_follows_the_task_unless_it_is_none() {
     let with = |wait: &str| {
         draft(
             &api("{}"),
-            &format!("{{version: 6, resources: {{buoy: {{wait: {wait}}}}}}}"),
+            &format!("{{resources: {{buoy: {{wait: {wait}}}}}}}"),
         )
         .0
     };
@@ -161,11 +151,11 @@ fn a_default_wait_that_cannot_work_is_reported() {
 }
 
 #[test]
-fn version_7_polls_a_task_with_an_unclear_state() {
+fn a_task_with_an_unclear_state_is_polled() {
     let document = api(
         "{components: {schemas: {Task: {properties: {state: {enum: [pending, success, failure, parked]}}}}}}",
     );
-    assert_polls(&document, "version: 7");
+    assert_polls(&document, "{}");
 }
 
 #[test]
@@ -181,7 +171,7 @@ fn the_result_is_named_after_the_object_and_is_no_assignee() {
         let patch = format!(
             "{{components: {{schemas: {{Task: {{properties: {{target: null, {properties}}}}}}}}}}}"
         );
-        let (buoy, _) = draft(&api(&patch), "{version: 7, resources: {buoy: /buoys}}");
+        let (buoy, _) = draft(&api(&patch), "{resources: {buoy: /buoys}}");
         assert_eq!(waits(&buoy)[0]["result"], result, "{properties}");
     }
 }
@@ -191,7 +181,7 @@ fn a_wait_without_a_result_is_a_question() {
     let document = api(
         "{paths: {/buoys: {get: null}}, components: {schemas: {Task: {properties: {target: null}}}}}",
     );
-    let (_, questions) = draft(&document, "{version: 7, resources: {buoy: /buoys}}");
+    let (_, questions) = draft(&document, "{resources: {buoy: /buoys}}");
     assert!(
         questions
             .iter()
@@ -202,24 +192,20 @@ fn a_wait_without_a_result_is_a_question() {
 #[test]
 fn an_object_that_users_edit_is_no_task() {
     let document = line(include_str!("chores.yaml"));
-    for version in ["version: 6", "version: 7"] {
-        let analysis = try_analyse(&document, &line(version)).unwrap();
-        assert_eq!(waits(&analysis.model.resources["acme_action"]), json!([]));
-        assert_eq!(ids(&Findings::new(&analysis).entries()), ["state.gone"]);
-    }
+    let analysis = try_analyse(&document, &Value::Null).unwrap();
+    assert_eq!(waits(&analysis.model.resources["acme_action"]), json!([]));
+    assert_eq!(ids(&Findings::new(&analysis).entries()), ["state.gone"]);
 }
 
 #[test]
 fn no_id_is_read_from_a_property_of_the_simulated_server() {
     let document = line(include_str!("linked_tasks.yaml"));
-    for (version, told) in [
-        ("version: 6", Value::Null),
-        ("version: 7", json!({"answer": "/outcome/resourceId"})),
-    ] {
-        let analysis = try_analyse(&document, &line(version)).unwrap();
-        let kiln = &analysis.model.resources["acme_studio_kiln"];
-        assert_eq!(json!(kiln.operations.create.told), told);
-    }
+    let analysis = try_analyse(&document, &Value::Null).unwrap();
+    let kiln = &analysis.model.resources["acme_studio_kiln"];
+    assert_eq!(
+        json!(kiln.operations.create.told),
+        json!({"answer": "/outcome/resourceId"})
+    );
 }
 
 #[test]
@@ -228,7 +214,7 @@ fn a_draft_asks_for_an_id_that_only_a_key_of_a_map_may_have() {
         &line(include_str!("linked_tasks.yaml")),
         &line("{components: {schemas: {Task: {properties: {outcome: null}}}}}"),
     );
-    let analysis = try_analyse(&document, &line("version: 7")).unwrap();
+    let analysis = try_analyse(&document, &line("{}")).unwrap();
     let kiln = &analysis.model.resources["acme_studio_kiln"];
     assert_eq!(kiln.operations.create.told, None);
     assert!(ids(&Findings::new(&analysis).entries()).contains(&"key.missing"));
@@ -239,11 +225,9 @@ fn the_id_of_a_nested_task_is_not_that_of_the_object() {
     let nested = "{responses: {'200': {content: {application/json: {schema:
         {$ref: null, properties: {task: {$ref: '#/components/schemas/Task'}}}}}}}}";
     let document = api(&format!("{{paths: {{/buoys: {{post: {nested}}}}}}}"));
-    for version in ["version: 6", "version: 7"] {
-        let mapping = format!("{version}\nresources: {{buoy: /buoys}}");
-        let told = json!(draft(&document, &mapping).0.operations.create.told);
-        assert_eq!(told, json!({"answer": "/task/target/id"}));
-    }
+    let mapping = "resources: {buoy: /buoys}";
+    let told = json!(draft(&document, mapping).0.operations.create.told);
+    assert_eq!(told, json!({"answer": "/task/target/id"}));
 }
 
 #[test]

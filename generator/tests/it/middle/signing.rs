@@ -29,7 +29,7 @@ components:
       type: oauth2
       flows: {clientCredentials: {tokenUrl: token, scopes: {}}, password: {tokenUrl: https://l.example/t, scopes: {}}}
     cert: {type: mutualTLS}
-    odd: {type: http, scheme: digest}
+    odd: {type: http, scheme: negotiate}
   schemas:
     Widget: {type: object, properties: {id: {type: string, readOnly: true}, name: {type: string}}}
 ";
@@ -37,7 +37,7 @@ components:
 /// The model, or all messages.
 fn made(security: &str, own: &str, auth: &str) -> Result<Provider, String> {
     let document = DOCUMENT.replace("SECURITY", security).replace("OWN", own);
-    let mapping = format!("version: 1\nprovider:\n  name: acme\n  auth: {auth}\n");
+    let mapping = format!("provider:\n  name: acme\n  auth: {auth}\n");
     run(&document, &mapping)
 }
 
@@ -128,7 +128,8 @@ fn entries_stand_for_their_schemes() {
         panic!("{:?}", provider.authentication);
     };
     assert_eq!(login.default_address, "/sessions");
-    assert_eq!(login.token.as_deref(), Some("/jwt"));
+    let extensions = serde_json::to_string(&provider.extensions).expect("JSON");
+    assert!(extensions.contains("\"/jwt\""), "{extensions}");
     let skipped = provider.skipped.iter();
     let mut skipped = skipped.filter(|skipped| skipped.subject == "POST /sessions");
     assert!(skipped.next().expect("told").deliberate);

@@ -33,7 +33,7 @@ async fn a_create_is_repeated_after_a_503_unless_the_list_shows_it() {
 }
 
 #[tokio::test]
-async fn before_version_6_a_look_alike_is_named_and_does_not_stop_the_create() {
+async fn without_its_safeguard_a_look_alike_is_named_and_does_not_stop_the_create() {
     // An upsert returns the listed object itself.
     for (listed, is_named) in [("0", true), ("1", false)] {
         let respond = move |server: &mut Server, request: &Request| match request.line.as_str() {
@@ -44,7 +44,12 @@ async fn before_version_6_a_look_alike_is_named_and_does_not_stop_the_create() {
             }
             _ => server.respond(request),
         };
-        let mut bench = bench(&document("patch", json!({}), json!({})), (5, ""), respond).await;
+        let mut bench = bench(
+            &document("patch", json!({}), json!({})),
+            (7, "safeguards: {duplicates: false}"),
+            respond,
+        )
+        .await;
         let warnings = bench.apply(&json!({"name": "a"})).await.unwrap();
         assert_eq!(bench.api.count("POST /widgets"), 2);
         if is_named {
@@ -188,8 +193,7 @@ async fn a_web_page_drops_no_association_in_silence() {
             _ => Response::empty(204),
         },
     );
-    let mapping =
-        "version: 5\ngenerate: {resources: listed}\nresources: {link: '/widgets/{id}/users'}";
+    let mapping = "defaults: {safeguards: {absence: false}}\ngenerate: {resources: listed}\nresources: {link: '/widgets/{id}/users'}";
     let mut core = attach_in(Path::new(""), &document, mapping, &api.url).await;
     core.import("acme_link.l", "1/ann").await.unwrap();
     let state = core.state("acme_link.l").cloned();

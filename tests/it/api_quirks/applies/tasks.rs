@@ -140,14 +140,13 @@ async fn an_unknown_outcome_names_the_line_that_settles_it() {
     assert_has(&error, "is unknown");
     let line = "safeguards: {known_outcomes: false}";
     assert_has(&error, line);
-    for mapping in [(7, line), (6, "")] {
-        let warning = with_task(mapping, linked, hidden)
-            .await
-            .apply(&named())
-            .await
-            .unwrap();
-        assert_has(&warning, "is unknown");
-    }
+    let mapping = (7, line);
+    let warning = with_task(mapping, linked, hidden)
+        .await
+        .apply(&named())
+        .await
+        .unwrap();
+    assert_has(&warning, "is unknown");
 }
 
 #[tokio::test]

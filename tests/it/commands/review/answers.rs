@@ -10,10 +10,10 @@ const ID: &str = "value.reset/heat";
 const REPAIR: &str = "update: {body: echo}";
 
 /// A follow-up request takes `heat` out of the full update.
-fn questioned(version: u8) -> Project {
+fn questioned() -> Project {
     let project = Project::new(OVENS);
     let entry = "resources:\n  oven:\n    then: ['POST /ovens/{id}/warm']\n";
-    project.write("mapping.yaml", &format!("version: {version}\n{entry}"));
+    project.write("mapping.yaml", &format!("version: 7\n{entry}"));
     project
 }
 
@@ -26,7 +26,7 @@ fn an_id_repairs_or_dismisses_its_question() {
             "- {value.reset/heat: harmless}",
         ),
     ] {
-        let project = questioned(7);
+        let project = questioned();
         assert_has(&project.text("review oven"), &[ID, "--repair ID"]);
         project.text(&format!("review {answer}"));
         assert_has(&project.read("mapping.yaml"), &[line]);
@@ -36,7 +36,7 @@ fn an_id_repairs_or_dismisses_its_question() {
 
 #[test]
 fn an_unknown_id_and_a_dismissal_without_a_reason_are_refused() {
-    let project = questioned(7);
+    let project = questioned();
     assert_has(
         &project.error("review --repair state.gone"),
         &["no open question", ID],
@@ -46,9 +46,8 @@ fn an_unknown_id_and_a_dismissal_without_a_reason_are_refused() {
 }
 
 #[test]
-fn a_question_about_a_line_fails_strict_only_from_version_7_on() {
-    assert_has(&questioned(6).text("review oven --strict"), &[ID]);
-    assert_has(&questioned(7).error("review oven --strict"), &[ID]);
+fn a_question_about_a_line_fails_strict() {
+    assert_has(&questioned().error("review oven --strict"), &[ID]);
 }
 
 /// Reviews in a pseudo-terminal, and types `keys`. Returns what the terminal has shown.
@@ -79,7 +78,7 @@ fn a_terminal_asks_each_question_and_writes_the_answer() {
         ("\n", None),
         ("q\n", None),
     ] {
-        let project = questioned(7);
+        let project = questioned();
         let before = project.read("mapping.yaml");
         assert_has(&at_terminal(&project, "", keys), &[ID, "[r]epair"]);
         match line {
@@ -87,5 +86,5 @@ fn a_terminal_asks_each_question_and_writes_the_answer() {
             None => assert_eq!(project.read("mapping.yaml"), before),
         }
     }
-    assert!(!at_terminal(&questioned(7), "--no-input", "").contains("[r]epair"));
+    assert!(!at_terminal(&questioned(), "--no-input", "").contains("[r]epair"));
 }

@@ -29,42 +29,6 @@ fn with_scheme(description: &str) -> Project {
 }
 
 #[test]
-fn key_material_is_asked_about_and_other_keys_are_not() {
-    let secrets = ["agent_jwt", "peer_key", "root_key", "unseal_key_hex"];
-    let others = [
-        "jwt_issuer",
-        "peer_cert",
-        "public_root_key",
-        "root_key_id",
-        "sort_key",
-    ];
-    let properties = secrets
-        .iter()
-        .chain(&others)
-        .map(|name| format!("        {name}: {{type: string}}\n"));
-    let document = edited(KILNS, "street:", "keytab:") + &String::from_iter(properties);
-    let kilns = project(&document, MAPPING);
-    for (name, wanted) in [("kiln", &secrets[..]), ("data.door", &["keytab"][..])] {
-        let asked = questions(&kilns, name, "secret.shown");
-        let subjects = asked
-            .iter()
-            .map(|question| text(&question["id"]).trim_start_matches("secret.shown/"));
-        assert_eq!(Vec::from_iter(subjects), wanted);
-        add_line(&kilns, &asked[0]["repair"][0]);
-        assert_eq!(
-            questions(&kilns, name, "secret.shown").len(),
-            wanted.len() - 1
-        );
-    }
-    // Only findings fail `--strict`.
-    assert!(
-        !kilns.json("coverage")["findings"]
-            .to_string()
-            .contains("root_key")
-    );
-}
-
-#[test]
 fn a_demanded_prefix_is_a_question_whose_repair_sends_it() {
     for (description, prefix) in [
         ("A key with required prefix \"Token\"", "Token "),

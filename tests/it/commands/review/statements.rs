@@ -46,7 +46,7 @@ resources:
 }
 
 #[test]
-fn a_star_in_the_unwrap_of_a_further_read_is_reported_and_fails_no_released_mapping() {
+fn a_star_in_the_unwrap_of_a_further_read_is_reported() {
     let goods = "  /aisles/{id}/goods:
     parameters: [{name: id, in: path, required: true, schema: {type: string}}]
     get:
@@ -55,9 +55,9 @@ fn a_star_in_the_unwrap_of_a_further_read_is_reported_and_fails_no_released_mapp
           description: All
           content: {application/json: {schema: {type: array, items: {properties: {item: {properties: {sku: {type: string}}}}}}}}
 ";
-    let report = |version: u8, unwrap: &str| {
+    let report = |unwrap: &str| {
         let mapping = format!(
-            "version: {version}\nresources: {{aisle: {{read: ['GET /aisles/{{id}}', \
+            "resources: {{aisle: {{read: ['GET /aisles/{{id}}', \
              {{call: 'GET /aisles/{{id}}/goods', into: goods, unwrap: '{unwrap}'}}]}}}}\n"
         );
         let output =
@@ -66,14 +66,10 @@ fn a_star_in_the_unwrap_of_a_further_read_is_reported_and_fails_no_released_mapp
     };
     let on_sheet = "`*` matches only a list of one element";
     assert_has(
-        &report(6, "*.item"),
+        &report("*.item"),
         &["warning[G201]: `unwrap` reads nothing", on_sheet],
     );
-    assert_has(
-        &report(5, "*.item"),
-        &["note[G201]: `unwrap` reads nothing", on_sheet],
-    );
-    let first = report(6, "0.item");
+    let first = report("0.item");
     assert!(
         !first.contains("reads nothing") && !first.contains(on_sheet),
         "{first}"

@@ -29,6 +29,8 @@ pub struct AuthMapping {
     /// The security scheme of the document.
     pub scheme: Option<Placed<String>>,
     pub flow: Option<Flow>,
+    /// Whether a dotted name in a login's body is a path only if the document has it. Only `syntax` sets it.
+    pub nests_only_documented: bool,
     pub environment: Variables,
     pub scopes: Option<Vec<String>>,
     /// The token endpoint.

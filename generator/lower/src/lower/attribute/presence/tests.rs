@@ -155,7 +155,11 @@ fn every_answer_has_a_reason() {
     let (model, _) = model();
     for (name, attribute) in model.resources["desk_lamp"].attributes.iter() {
         let mut rules = attribute.reasons.iter().map(|reason| reason.rule.as_str());
-        assert!(rules.any(|rule| rule.starts_with("presence.")), "{name}");
+        // An argument that its removal clears is optional for that reason.
+        assert!(
+            rules.any(|rule| rule.starts_with("presence.") || rule == "removal.clears"),
+            "{name}"
+        );
         let says = |start: &str| {
             let mut rules = attribute.reasons.iter();
             rules.any(|reason| reason.rule.starts_with(start))

@@ -47,7 +47,8 @@ impl Entry<'_> {
                 .is_some_and(|schema| json_pointer::schema_at(self.api, schema, pointer).is_some())
         };
         let nested = json_pointer::of(&Vec::from_iter(name.split('.')));
-        if !has(&json_pointer::of(&[name])) {
+        let is_path = has(&nested) || !self.stated.nests_only_documented;
+        if is_path && !has(&json_pointer::of(&[name])) {
             nested
         } else {
             name.to_owned()

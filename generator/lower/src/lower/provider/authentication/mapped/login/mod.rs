@@ -77,7 +77,7 @@ impl Entry<'_> {
     /// Decides the properties of a body that has no template.
     fn name_properties(&self, operation: Option<&Operation>, grant: &mut Grant) {
         let property = |name: &str| match grant.form {
-            true => name.trim_start_matches('/').to_owned(),
+            true => name.to_owned(),
             false => self.login_property(operation, name),
         };
         let [username, password] =
