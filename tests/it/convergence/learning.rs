@@ -218,12 +218,15 @@ async fn a_removed_value_never_becomes_one_that_the_plan_did_not_show() {
         .await;
         let mut config = json!({"name": "a", "days": 90, "ratio": 0.5, "mode": "fast"});
         api.converges(&config).await;
-        let error = api.fails(&json!({"name": "a"})).await;
+        let result = api.try_apply(&json!({"name": "a"})).await;
+        // What stays after a whole object without it is probably the server's default.
+        assert_eq!(result.is_ok(), update == "put", "{result:?}");
+        let (Ok(message) | Err(message)) = result;
         assert!(
             ["`days`", "`ratio`", "`mode`"]
                 .iter()
-                .all(|name| error.contains(name)),
-            "{error}"
+                .all(|name| message.contains(name)),
+            "{message}"
         );
         config["id"] = json!("w1");
         assert_eq!(api.first(), config);

@@ -14,7 +14,7 @@ use super::{Carried, Comparison};
 use crate::convergence::findings::Significance;
 use crate::declaration::Presence;
 use crate::value::equality::json_text;
-use crate::value::{Resemblance, elements, is_empty};
+use crate::value::{Resemblance, elements, is_empty, member};
 use tfsdk::Value;
 
 impl Comparison<'_> {
@@ -28,7 +28,8 @@ impl Comparison<'_> {
         if is_left_to_server || may_be_digest || is_change_of_others {
             return Significance::Unplanned;
         }
-        match has_only_additions(node, found) {
+        let [prior, config, document] = [node.prior, node.config, found].map(with_parsed_documents);
+        match has_only_additions(node, found) || has_only_added_keys(&prior, &config, &document) {
             true => Significance::Unplanned,
             false => Significance::Contradiction,
         }
@@ -62,6 +63,21 @@ fn has_only_additions(node: &Node<'_>, found: &Value) -> bool {
         && found.len() > configured.len()
         && configured.iter().all(is_found)
         && !elements(node.prior).iter().filter(is_removed).any(is_found)
+}
+
+/// The same for the keys of a document, at any depth.
+fn has_only_added_keys(prior: &Value, config: &Value, found: &Value) -> bool {
+    let (Value::Object(wanted), Value::Object(stored)) = (config.undynamic(), found.undynamic())
+    else {
+        return false;
+    };
+    let has_value = |(key, value): (&String, &Value)| {
+        let stored = member(found.undynamic(), key);
+        stored == value || has_only_added_keys(member(prior.undynamic(), key), value, stored)
+    };
+    let is_removed =
+        |key: &String| !wanted.contains_key(key) && !member(prior.undynamic(), key).is_null();
+    wanted != stored && wanted.iter().all(has_value) && !stored.keys().any(is_removed)
 }
 
 fn has_values_of(element: &Value, wanted: &Value) -> bool {

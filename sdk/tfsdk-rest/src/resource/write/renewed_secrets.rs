@@ -58,6 +58,9 @@ pub(super) fn restore_digested(
     before: &Value,
     state: &mut Value,
 ) {
+    // A follow-up is expected to rotate, and a short secret may have dollar signs.
+    let is_long =
+        |value: &Value| (value.as_str()).is_some_and(|text| text.len() >= mask::SHORTEST_DIGEST);
     for attribute in attributes {
         let (old, mut new) = (
             member(before, attribute.name),
@@ -68,7 +71,7 @@ pub(super) fn restore_digested(
         }
         if let Kind::Object(members) = attribute.kind {
             restore_digested(members, old, &mut new);
-        } else if is_hash_of(old, &new) || may_be_digest_of(old, &new) {
+        } else if (is_long(&new) && is_hash_of(old, &new)) || may_be_digest_of(old, &new) {
             new.clone_from(old);
         }
         put(state, attribute.name, new);

@@ -34,10 +34,12 @@ pub(crate) fn is_mask(text: &str) -> bool {
     is_word(text) || is_cut || pieces(text).len() > 1
 }
 
+/// The length of the shortest password hash, that of `crypt`.
+pub(crate) const SHORTEST_DIGEST: usize = 13;
+
 /// Whether `text` looks like a password hash that names its scheme, as `$2b$…`, `{SSHA}…` and `pbkdf2_sha256$…` do.
 pub(crate) fn is_hash(text: &str) -> bool {
     const SCHEMES: &str = "argon bcrypt crypt md pbkdf pkcs scram scrypt sha smd ssha";
-    const SHORTEST_DIGEST: usize = 13;
     let parts = match text.strip_prefix('{') {
         Some(rest) => rest.split_once('}'),
         None => text.split_once('$'),
