@@ -167,9 +167,7 @@ async fn a_200_that_the_document_reserves_for_an_existing_object_is_no_create() 
     let (theirs, safeguard) = (json!({"name": "a"}), "existing_on_200");
     let document = described("The widget already exists.");
     assert!(!takes_over(&document, "", theirs.clone(), safeguard).await);
-    for mapping in guessing(safeguard) {
-        assert!(takes_over(&document, &mapping, theirs.clone(), safeguard).await);
-    }
+    assert!(takes_over(&document, &without(safeguard), theirs.clone(), safeguard).await);
     assert!(takes_over(&described("OK"), "", theirs, safeguard).await);
 }
 
@@ -178,15 +176,13 @@ async fn an_old_object_is_not_taken_for_the_new_one() {
     let (document, safeguard) = (document("put", json!({})), "existing_objects");
     let theirs = json!({"name": "a", "created_at": "2020-01-02T03:04:05Z"});
     assert!(!takes_over(&document, "", theirs.clone(), safeguard).await);
-    for mapping in guessing(safeguard) {
-        assert!(takes_over(&document, &mapping, theirs.clone(), safeguard).await);
-    }
+    assert!(takes_over(&document, &without(safeguard), theirs, safeguard).await);
 }
 
 #[tokio::test]
 async fn two_resources_do_not_own_one_object() {
     let (config, second) = (json!({"name": "a"}), "acme_widget.second");
-    for (mapping, is_shared) in [("version: 7", false), ("version: 6", true)] {
+    for (mapping, is_shared) in [("", false), (without("existing_objects").as_str(), true)] {
         let mut api = api(&document("put", json!({})), mapping, get_or_create).await;
         let plan = api.core.plan(second, config.clone()).await.unwrap();
         api.apply(&config).await;
@@ -206,13 +202,13 @@ async fn only_a_new_secret_replaces_the_one_that_the_create_has_shown() {
     let issued =
         json!({"type": "object", "properties": {"id": text(), "name": text(), "token": text()}});
     document["paths"]["/widgets"]["post"]["responses"]["200"] = content(&issued);
-    let volatile = "{version: 5, resources: {widget: {attributes: {token: {volatile: true}}}}}";
+    let volatile = "resources: {widget: {attributes: {token: {volatile: true}}}}";
+    let keeping = without("renewed_secrets");
     for (mapping, returned, stored, outcome) in [
-        ("version: 5", DIGEST, TOKEN, Ok(false)),
-        ("version: 7", DIGEST, TOKEN, Ok(false)),
-        ("version: 7", SALTED, TOKEN, Ok(true)),
-        ("version: 5", NEW, TOKEN, Ok(true)),
-        ("version: 6", NEW, NEW, Err(true)),
+        ("", DIGEST, TOKEN, Ok(false)),
+        ("", SALTED, TOKEN, Ok(true)),
+        ("", NEW, NEW, Err(true)),
+        (keeping.as_str(), NEW, TOKEN, Ok(true)),
         (volatile, NEW, NEW, Ok(false)),
         (volatile, DIGEST, TOKEN, Ok(false)),
     ] {
