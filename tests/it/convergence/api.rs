@@ -158,6 +158,40 @@ impl Api {
         }
     }
 
+    /// The plan or the apply stops for the secret `name`, and the widget stays as it is.
+    pub async fn stops(&mut self, config: &Json, name: &str) -> String {
+        self.stops_at(WIDGET, config, name).await
+    }
+
+    /// The same for the resource at `address`.
+    pub async fn stops_at(&mut self, address: &str, config: &Json, name: &str) -> String {
+        let before = self.first();
+        let error = match self.core.plan(address, config.clone()).await {
+            Ok(plan) => {
+                let result = self.core.apply_plan(&plan, config.clone()).await;
+                result
+                    .expect_err(&format!("{config} for {before}"))
+                    .to_string()
+            }
+            Err(failure) => failure.to_string(),
+        };
+        assert!(
+            error.contains("was not sent, because it may erase a secret") && error.contains(name),
+            "{name}: {error}"
+        );
+        assert_eq!(self.first(), before);
+        error
+    }
+
+    /// The error of a plan that must fail.
+    pub async fn refused_plan(&mut self, config: &Json) -> String {
+        let result = self.core.plan(WIDGET, config.clone()).await;
+        result
+            .map(|plan| plan.action)
+            .expect_err(&config.to_string())
+            .to_string()
+    }
+
     pub async fn converges(&mut self, config: &Json) {
         assert_eq!(self.apply(config).await, "", "{config}");
         let plan = self.plan(config).await;

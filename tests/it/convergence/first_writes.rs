@@ -87,10 +87,11 @@ async fn the_first_write_of_a_singleton_has_its_version_and_names_what_it_erases
 }
 
 #[tokio::test]
-async fn the_first_write_of_a_singleton_names_the_unread_secret_of_an_object_that_it_replaces() {
+async fn the_first_write_of_a_singleton_stops_for_the_unread_secret_of_an_object_that_it_replaces()
+{
     let mail = json!({"type": "object", "properties": {"host": text(), "password": {"type": "string", "writeOnly": true}}});
     let body = content(&json!({"type": "object", "properties": {"name": text(), "mail": mail}}));
-    for (method, host, config, is_named) in [
+    for (method, host, config, stops) in [
         ("patch", "a", json!({"mail": {"host": "b"}}), true),
         ("put", "a", json!({"name": "b"}), true),
         ("patch", "a", json!({"name": "b"}), false),
@@ -116,12 +117,11 @@ async fn the_first_write_of_a_singleton_names_the_unread_secret_of_an_object_tha
             "POST /widgets",
             &json!({"name": "a", "mail": {"host": host}}),
         );
-        let warning = api.apply(&config).await;
-        assert_eq!(
-            warning.contains("`mail.password`"),
-            is_named,
-            "{method} {config}: {warning}"
-        );
+        if stops {
+            api.stops(&config, "`mail.password`").await;
+        } else {
+            assert_eq!(api.apply(&config).await, "", "{method} {config}");
+        }
     }
 }
 

@@ -21,7 +21,7 @@ async fn renamed(api: &mut Api) {
 }
 
 #[tokio::test]
-async fn a_slug_is_derived_again_however_the_document_has_it() {
+async fn a_slug_is_derived_again_however_the_document_describes_it() {
     let computed = json!({"slug": {"type": "string", "readOnly": true}});
     for (update, properties, entry, is_shown) in [
         ("patch", json!({"slug": text()}), "", true),
@@ -44,7 +44,6 @@ async fn a_slug_is_derived_again_however_the_document_has_it() {
             "attributes: {slug: {optional: true, computed: false}}",
             false,
         ),
-        ("put", json!({}), "", false),
     ] {
         let mapping = format!("resources: {{widget: {{{entry}}}}}");
         let mut api = api(

@@ -137,7 +137,7 @@ async fn a_changed_reference_gets_nothing_of_the_former_object() {
 }
 
 #[tokio::test]
-async fn a_refused_property_is_left_out_and_named() {
+async fn a_refused_property_is_left_out_only_if_the_server_names_it() {
     for mapping in at_each_level(TO_PAIRS, "from_entries") {
         for message in ["locked is read-only", "bad request"] {
             let document = document("put", json!({"it": map_of("string")}));
@@ -148,10 +148,18 @@ async fn a_refused_property_is_left_out_and_named() {
                 }
             })
             .await;
-            let values =
-                json!([{"a": "1"}, [{"name": "a", "value": "1", "locked": true}], {"a": "2"}]);
-            let warning = edit(&mut api, &values).await;
-            assert!(warning.contains("`it/a/locked`"), "{mapping}: {warning}");
+            api.apply(&json!({"name": "a", "it": {"a": "1"}})).await;
+            api.set("it", json!([{"name": "a", "value": "1", "locked": true}]));
+            let result = api.try_apply(&json!({"name": "b", "it": {"a": "2"}})).await;
+            if message == "bad request" {
+                assert!(
+                    result.is_err() && api.first()["it"][0]["locked"] == true,
+                    "{mapping}"
+                );
+            } else {
+                let warning = result.unwrap();
+                assert!(warning.contains("`it/a/locked`"), "{mapping}: {warning}");
+            }
         }
     }
 }
@@ -287,18 +295,20 @@ async fn hidden_elements_keep_their_neighbours_also_if_they_repeat() {
 }
 
 #[tokio::test]
-async fn the_unread_secret_of_a_hidden_element_is_named() {
+async fn the_unread_secret_of_a_hidden_element_stops_the_update() {
     for mapping in at_each_level(TO_PAIRS, "map(select(.secured | not)) | from_entries") {
         for value in [Json::Null, json!("shown")] {
             let document = document("put", json!({"it": map_of("string")}));
             let mut api = api(&document, &mapping, Store::respond).await;
             let stored = json!([{"name": "a", "value": "1"}, {"name": "b", "value": value, "secured": true}]);
-            let warning = edit(&mut api, &json!([{"a": "1"}, stored, {"a": "2"}])).await;
-            assert_eq!(
-                warning.contains("`it/*/value`"),
-                value.is_null(),
-                "{mapping}: {warning}"
-            );
+            api.apply(&json!({"name": "a", "it": {"a": "1"}})).await;
+            api.set("it", stored);
+            let config = json!({"name": "b", "it": {"a": "2"}});
+            if value.is_null() {
+                api.stops(&config, "`it").await;
+            } else {
+                assert_eq!(api.apply(&config).await, "", "{mapping}");
+            }
         }
     }
 }

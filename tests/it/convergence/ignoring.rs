@@ -31,14 +31,13 @@ async fn an_imported_password_survives_its_placeholder() {
 }
 
 #[tokio::test]
-async fn a_full_update_warns_that_it_cannot_keep_an_ignored_write_only_value() {
+async fn a_full_update_stops_since_it_cannot_keep_an_ignored_write_only_value() {
     let document = document("put", json!({"password": password()}));
     let mapping = mapping("{attributes: {password: {write_only: true}}}");
     let mut api = api(&document, &mapping, hiding).await;
     let config = |name| ignoring(json!({"name": name, "password": "first"}), "password");
     api.converges(&config("a")).await;
-    assert!(api.apply(&config("b")).await.contains("`password`"));
-    api.converges(&config("c")).await;
+    api.stops(&config("b"), "`password`").await;
 }
 
 #[tokio::test]

@@ -51,14 +51,14 @@ async fn an_update_reads_the_object_once() {
 }
 
 #[tokio::test]
-async fn members_that_the_server_rejects_are_dropped_and_named_if_they_are_lost() {
-    for (status, message, is_kept) in [
+async fn a_member_is_dropped_only_if_the_server_names_it() {
+    for (status, message, is_named) in [
         (400, "`revision` is read-only", true),
         (400, "malformed", false),
         (500, "oops", false),
     ] {
         let document = document("put", json!({}));
-        let mut api = api(&document, "version: 6", move |store, line, body| {
+        let mut api = api(&document, "", move |store, line, body| {
             if body.get("revision").is_some() {
                 return (status, json!({"message": message}));
             }
@@ -69,30 +69,26 @@ async fn members_that_the_server_rejects_are_dropped_and_named_if_they_are_lost(
         .await;
         api.converges(&json!({"name": "a"})).await;
         api.set("networks", json!(["n"]));
-        let warnings = api.apply(&json!({"name": "b"})).await;
-        assert_eq!(api.first().get("networks").is_some(), is_kept);
-        assert_eq!(warnings.contains("`networks`"), !is_kept, "{warnings}");
-        assert!(!warnings.contains("revision"), "{warnings}");
+        let result = api.try_apply(&json!({"name": "b"})).await;
+        assert_eq!(result.ok(), is_named.then(String::new), "{message}");
+        assert_eq!(api.first()["networks"], json!(["n"]));
     }
 }
 
 #[tokio::test]
-async fn masks_aliases_and_the_details_of_an_old_reference_are_not_sent_back() {
+async fn the_details_of_an_old_reference_are_not_sent_back() {
     let properties = json!({"roles": {"type": "array", "items": text()}, "shelf": object(json!({"id": text(), "note": text()}))});
     let mut api = api(&document("put", properties), "", Store::respond).await;
     api.converges(&json!({"name": "a", "roles": ["r"], "shelf": {"id": "top"}}))
         .await;
-    api.set("pin", json!("****"));
-    api.set("legacy_roles", json!(["r"]));
+
     api.set("shelf", json!({"id": "top", "url": "/top"}));
-    let warnings = api
-        .apply(&json!({"name": "a", "roles": ["s"], "shelf": {"id": "low"}}))
+    api.apply(&json!({"name": "a", "roles": ["s"], "shelf": {"id": "low"}}))
         .await;
     assert_eq!(
         api.first(),
         json!({"id": "w1", "name": "a", "roles": ["s"], "shelf": {"id": "low"}})
     );
-    assert!(warnings.contains("`pin`"), "{warnings}");
 }
 
 #[tokio::test]
@@ -232,7 +228,7 @@ async fn an_element_that_may_be_another_inherits_nothing() {
 }
 
 #[tokio::test]
-async fn a_secret_is_sent_back_unless_it_is_a_placeholder() {
+async fn a_secret_is_sent_back_and_a_placeholder_stops_the_update() {
     for (shown, is_sent) in [
         ("sk-...a1b2", false),
         ("xxxxxxxx", false),
@@ -250,49 +246,44 @@ async fn a_secret_is_sent_back_unless_it_is_a_placeholder() {
         ] {
             let mut api = api(&document("put", json!({})), "", Store::respond).await;
             api.converges(&json!({"name": "a"})).await;
-            api.set(name, value);
-            api.apply(&json!({"name": "b"})).await;
-            assert_eq!(api.first().get(name).is_some(), is_sent, "{name}: {shown}");
+            api.set(name, value.clone());
+            if is_sent {
+                api.apply(&json!({"name": "b"})).await;
+                assert_eq!(api.first()[name], value);
+            } else {
+                api.stops(&json!({"name": "b"}), "password`").await;
+            }
         }
     }
 }
 
 #[tokio::test]
-async fn an_alias_that_undoes_the_change_is_found_and_nothing_else_is_lost() {
-    for is_alias in [true, false] {
-        let properties = json!({"enabled": {"type": "boolean"}});
-        let mut api = api(
-            &document("put", properties),
-            "",
-            move |store, line, body| {
-                store.editing(line, body, |widget| {
-                    if let Some(disabled) = body["disabled"].as_bool() {
-                        widget["enabled"] = json!(!disabled);
-                    }
-                    match is_alias {
-                        true => widget["disabled"] = json!(widget["enabled"] != true),
-                        false => widget["enabled"] = json!(true),
-                    }
-                })
-            },
-        )
-        .await;
-        api.converges(&json!({"name": "a", "enabled": true})).await;
-        api.set("audited", json!(true));
-        let result = api.try_apply(&json!({"name": "a", "enabled": false})).await;
-        assert_eq!(result == Ok(String::new()), is_alias, "{result:?}");
-        assert_eq!(
-            [&api.first()["enabled"], &api.first()["audited"]],
-            [!is_alias, true]
-        );
-    }
+async fn an_alias_that_undoes_the_change_is_reported_and_nothing_is_lost() {
+    let document = document("put", json!({"enabled": {"type": "boolean"}}));
+    let mut api = api(&document, "", |store, line, body| {
+        store.editing(line, body, |widget| {
+            if let Some(disabled) = body["disabled"].as_bool() {
+                widget["enabled"] = json!(!disabled);
+            }
+            widget["disabled"] = json!(widget["enabled"] != true);
+        })
+    })
+    .await;
+    api.converges(&json!({"name": "a", "enabled": true})).await;
+    api.set("audited", json!(true));
+    let error = api
+        .try_apply(&json!({"name": "a", "enabled": false}))
+        .await
+        .unwrap_err();
+    assert!(error.contains("`enabled`"), "{error}");
+    assert_eq!(api.first()["audited"], true);
 }
 
 #[tokio::test]
 async fn a_rejected_member_that_the_server_derives_is_no_loss() {
     for (mapping, status, message) in [
         ("", 400, "unknown property state"),
-        ("version: 6", 409, "already draft"),
+        ("", 409, "state is read-only"),
     ] {
         let mut api = api(
             &document("put", json!({})),
@@ -315,47 +306,29 @@ async fn a_rejected_member_that_the_server_derives_is_no_loss() {
 }
 
 #[tokio::test]
-async fn the_neighbours_of_a_mask_are_sent_back() {
+async fn the_error_names_each_undocumented_mask() {
     let mut api = api(&document("put", json!({})), "", Store::respond).await;
     api.converges(&json!({"name": "a"})).await;
     let server = json!({"host": "h", "password": "********"});
     api.set("smtp", server.clone());
     api.set("relays", json!([server]));
     api.set("password", json!(""));
-    let warning = api.apply(&json!({"name": "b"})).await;
-    assert_eq!(
-        api.first(),
-        json!({"id": "w1", "name": "b", "smtp": {"host": "h"}, "relays": [{"host": "h"}]})
-    );
-    for path in ["`smtp/password`", "`relays/0/password`"] {
-        assert!(warning.contains(path), "{warning}");
-    }
+    api.stops(&json!({"name": "b"}), "`relays.password`, `smtp.password`.")
+        .await;
 }
 
 #[tokio::test]
-async fn an_equal_value_is_left_out_only_if_it_undoes_the_change() {
-    for (is_alias, billing) in [(false, "ann"), (true, "bob")] {
-        let mut api = api(
-            &document("put", json!({"contact": text()})),
-            "",
-            move |store, line, body| {
-                store.editing(line, body, |widget| {
-                    if is_alias {
-                        widget["contact"] = body.get("billing").unwrap_or(&body["contact"]).clone();
-                        widget["billing"] = widget["contact"].clone();
-                    }
-                })
-            },
-        )
-        .await;
-        api.converges(&json!({"name": "a", "contact": "ann"})).await;
-        api.set("billing", json!("ann"));
-        assert_eq!(api.apply(&json!({"name": "a", "contact": "bob"})).await, "");
-        assert_eq!(
-            [&api.first()["contact"], &api.first()["billing"]],
-            ["bob", billing]
-        );
-    }
+async fn a_value_that_equals_the_old_one_of_an_argument_is_sent_back() {
+    let mut api = api(
+        &document("put", json!({"contact": text()})),
+        "",
+        Store::respond,
+    )
+    .await;
+    api.converges(&json!({"name": "a", "contact": "ann"})).await;
+    api.set("billing_contact", json!("ann"));
+    api.converges(&json!({"name": "a", "contact": "bob"})).await;
+    assert_eq!(api.first()["billing_contact"], "ann");
 }
 
 #[tokio::test]
@@ -413,7 +386,7 @@ async fn hidden_elements_do_not_come_from_an_older_read() {
 }
 
 #[tokio::test]
-async fn a_body_from_a_read_that_stays_older_than_the_state_is_reported() {
+async fn no_body_is_built_from_a_read_that_stays_older_than_the_state() {
     let properties = json!({"tags": {"type": "array", "items": text()}, "revision": {"type": "integer", "readOnly": true}});
     for (method, entry, is_built_from_read) in [
         ("put", "{}", true),
@@ -428,12 +401,15 @@ async fn a_body_from_a_read_that_stays_older_than_the_state_is_reported() {
         .await;
         api.converges(&json!({"name": "a", "tags": ["a"]})).await;
         let config = json!({"name": "a", "tags": ["b"]});
-        let warning = race(&mut api, &config, |api| api.set("revision", json!(1))).await;
+        let plan = api.plan(&config).await;
+        api.set("revision", json!(1));
+        let result = api.core.apply_plan(&plan, config).await;
+        let error = result.err().map_or(String::new(), |why| why.to_string());
         assert_eq!(
-            warning.contains("older revision"),
+            error.contains("older revision"),
             is_built_from_read,
-            "{method} {entry}: {warning}"
+            "{method} {entry}: {error}"
         );
-        assert_eq!(api.first()["tags"], json!(["b"]));
+        assert_eq!(api.first()["tags"] == json!(["a"]), is_built_from_read);
     }
 }

@@ -66,7 +66,10 @@ async fn a_change_between_plan_and_apply_is_drift_and_is_not_overwritten() {
             .extend(planned.as_object().unwrap().clone());
         let plan = api.plan(&config).await;
         api.set(name, theirs.clone());
-        api.core.apply_plan(&plan, config.clone()).await.unwrap();
+        // Nothing says that this `PATCH` merges the values inside a property.
+        let result = api.core.apply_plan(&plan, config.clone()).await;
+        let stops = matches!(name, "labels" | "options");
+        assert_eq!(result.is_err(), stops, "{name}: {result:?}");
         assert_eq!(api.first()[name], theirs);
         assert_eq!(api.plan(&config).await.action, Action::Update, "{name}");
     }
@@ -113,7 +116,6 @@ async fn a_stale_response_teaches_nothing() {
         .await;
     let config = json!({"name": "b", "admins": ["ann"]});
     let plan = api.plan(&config).await;
-    api.set("admins", json!(["ann", "bob"]));
     api.core.apply_plan(&plan, config.clone()).await.unwrap();
     api.set("admins", json!(["ann", "bob"]));
     assert_eq!(api.plan(&config).await.action, Action::Update);
@@ -304,11 +306,11 @@ async fn a_merge_patch_is_preferred_and_removes_by_null() {
 }
 
 #[tokio::test]
-async fn a_partial_update_is_repeated_once_with_the_whole_object() {
+async fn a_partial_update_is_repeated_once_with_what_the_server_names() {
     let properties = json!({"path": text(), "note": text()});
     for (message, attempts) in [
         ("path must be set", 2),
-        ("a field is missing", 2),
+        ("a field is missing", 1),
         ("name is taken", 1),
     ] {
         let mut api = api(

@@ -160,7 +160,7 @@ async fn a_removed_false_member_of_a_document_is_removed() {
 }
 
 #[tokio::test]
-async fn a_plan_warns_before_elements_of_others_are_sent_without_their_secrets() {
+async fn a_plan_fails_before_elements_of_others_are_sent_without_their_secrets() {
     let login = json!({"type": "object", "properties": {"user": text(), "token": password()}});
     let members = json!({"role": text(), "password": text(), "login": login});
     let entry = json!({"type": "object", "properties": members});
@@ -170,17 +170,17 @@ async fn a_plan_warns_before_elements_of_others_are_sent_without_their_secrets()
     let mapping = mapping("{attributes: {entries: {own: listed}}}");
     let config = |role| json!({"name": "a", "entries": {"mine": {"role": role}}});
     for (document, theirs, named) in [
-        (&plain, json!({"role": "x"}), "`entries/*/password`"),
-        (&plain, json!({"password": ""}), "`entries/*/password`"),
+        (&plain, json!({"role": "x"}), "`entries.password`"),
+        (&plain, json!({"password": ""}), "`entries.password`"),
         (
             &plain,
             json!({"password": "********"}),
-            "`entries/theirs/password`",
+            "`entries.password`",
         ),
         (
             &plain,
             json!({"password": "shown", "login": {"user": "bob"}}),
-            "`entries/*/login/token`",
+            "`entries.login.token`",
         ),
         (&plain, json!({"password": "shown"}), ""),
         (&plain, Json::Null, ""),
@@ -195,14 +195,17 @@ async fn a_plan_warns_before_elements_of_others_are_sent_without_their_secrets()
             );
         }
         assert_eq!(plan_warning(&mut api, &config("guest")).await, "");
-        let warning = plan_warning(&mut api, &config("admin")).await;
-        assert!(warning.contains(named), "{theirs}: {warning}");
-        assert_eq!(warning.is_empty(), named.is_empty(), "{theirs}: {warning}");
+        if named.is_empty() {
+            api.converges(&config("admin")).await;
+        } else {
+            let error = api.refused_plan(&config("admin")).await;
+            assert!(error.contains(named), "{theirs}: {error}");
+        }
     }
 }
 
 #[tokio::test]
-async fn a_reset_warns_of_the_secrets_of_others() {
+async fn a_reset_stops_for_the_secrets_of_others() {
     let entry = json!({"type": "object", "properties": {"role": text(), "password": password()}});
     let entries = json!({"type": "object", "additionalProperties": entry});
     let document = document("patch", json!({"entries": entries}));
@@ -215,7 +218,8 @@ async fn a_reset_warns_of_the_secrets_of_others() {
         "entries",
         json!({"mine": {"role": "x"}, "theirs": {"role": "y"}}),
     );
-    api.core.destroy(WIDGET).await.unwrap();
-    let warnings = text_of(api.core.delete_warnings());
-    assert!(warnings.contains("`entries/*/password`"), "{warnings}");
+    let before = api.first();
+    let error = api.core.destroy(WIDGET).await.unwrap_err().to_string();
+    assert!(error.contains("secret: `entries.password`"), "{error}");
+    assert_eq!(api.first(), before);
 }

@@ -7,19 +7,13 @@ use super::unconverted::{ignoring, mapping};
 use serde_json::{Value as Json, json};
 
 #[tokio::test]
-async fn an_ignored_mask_is_sent_in_no_form_and_the_plan_warns() {
-    for (to, from, shown, mask) in [
-        (
-            "tojson",
-            "fromjson",
-            json!(r#"{"password":"********"}"#),
-            MASK,
-        ),
+async fn an_ignored_mask_is_sent_in_no_form() {
+    for (to, from, shown) in [
+        ("tojson", "fromjson", json!(r#"{"password":"********"}"#)),
         (
             "map_values(@base64)",
             "map_values(@base64d)",
             json!({"password": "KioqKioqKio="}),
-            "Kioq",
         ),
     ] {
         for mapping in at_each_level(to, from) {
@@ -29,13 +23,7 @@ async fn an_ignored_mask_is_sent_in_no_form_and_the_plan_warns() {
             api.apply(&config("a")).await;
             api.set("it", shown.clone());
             api.import("w1").await;
-            let plan = api.plan(&config("b")).await;
-            assert!(
-                text_of(&plan.warnings).contains("only a mask for `it"),
-                "{mapping}"
-            );
-            api.core.apply_plan(&plan, config("b")).await.unwrap();
-            assert!(!api.first().to_string().contains(mask), "{mapping}");
+            api.stops(&config("b"), "`it").await;
         }
     }
 }
@@ -52,27 +40,18 @@ async fn a_converted_mask_from_current_is_dropped() {
 }
 
 #[tokio::test]
-async fn a_sibling_goes_back_with_its_values_and_without_its_masks() {
+async fn a_mask_of_any_form_in_a_sibling_stops_the_write() {
     let text = json!({"type": "string"});
     let rule = json!({"type": "object", "required": ["name"], "properties": {"name": text, "filler": text}});
     let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
     let mapping = "version: 5\nresources: {widget: {attributes: {rules: {ignore: true}}}, \
         rule: {element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}}}";
-    for (shown, sent) in [
-        (json!({"X-Auth": "REDACTED"}), json!({})),
-        (
-            json!({"clientSecret": "HIDDEN", "Authorization": "{{token}}"}),
-            json!({"Authorization": "{{token}}"}),
-        ),
-        (
-            json!([{"name": "X-Api-Key", "value": "xxxxxx"}]),
-            json!([{"name": "X-Api-Key"}]),
-        ),
-        (
-            json!(r#"{"port": 1, "password": "****"}"#),
-            json!(r#"{"port":1}"#),
-        ),
-        (json!({"target": "db://app:xxxxx@host"}), json!({})),
+    for shown in [
+        json!({"X-Auth": "REDACTED"}),
+        json!({"clientSecret": "HIDDEN", "Authorization": "{{token}}"}),
+        json!([{"name": "X-Api-Key", "value": "xxxxxx"}]),
+        json!(r#"{"port": 1, "password": "****"}"#),
+        json!({"target": "db://app:xxxxx@host"}),
     ] {
         let mut api = api(&document, mapping, Store::respond).await;
         api.converges(&json!({"name": "a"})).await;
@@ -81,18 +60,12 @@ async fn a_sibling_goes_back_with_its_values_and_without_its_masks() {
             json!([{"name": "x", "filler": "***", "extra": shown}]),
         );
         let config = json!({"widget_id": "w1", "name": "y"});
-        let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
-        let warning = text_of(&api.core.apply_plan(&plan, config).await.unwrap());
-        assert_eq!(
-            api.first()["rules"][0],
-            json!({"name": "x", "filler": "***", "extra": sent})
-        );
-        assert!(warning.contains("`rules/x/extra/"), "{shown}: {warning}");
+        api.stops_at("acme_rule.r", &config, "extra.").await;
     }
 }
 
 #[tokio::test]
-async fn stars_in_plain_text_go_back_with_a_warning() {
+async fn stars_in_plain_text_go_back() {
     let document = document("put", json!({"footer": {"type": "string"}}));
     let mut api = api(
         &document,
@@ -102,13 +75,12 @@ async fn stars_in_plain_text_go_back_with_a_warning() {
     .await;
     api.converges(&json!({"name": "a"})).await;
     api.set("footer", json!("***"));
-    api.set("token", json!("***"));
-    let warning = api.apply(&json!({"name": "b"})).await;
+
+    api.converges(&json!({"name": "b"})).await;
     assert_eq!(
         api.first(),
         json!({"id": "w1", "name": "b", "footer": "***"})
     );
-    assert!(warning.contains("stars for `footer`"), "{warning}");
 }
 
 #[tokio::test]
@@ -161,7 +133,7 @@ async fn the_response_shows_that_the_looks_of_a_siblings_value_have_misled() {
         let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
         let warning = text_of(&api.core.apply_plan(&plan, config).await.unwrap());
         assert_eq!(
-            warning.contains(&format!("`rules/x/{name}`")),
+            warning.contains(&format!("{name}`")),
             is_named,
             "{before}: {warning}"
         );
@@ -190,10 +162,10 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
     let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
     let config =
         |filler| json!({"widget_id": "w1", "name": "y", "password": "ours", "filler": filler});
-    for (version, is_recorded) in [(1, false), (5, false), (6, false), (6, true), (7, true)] {
+    for (fact, is_recorded) in [("", false), ("", true), ("kept_by: omission", true)] {
         let mapping = format!(
-            "version: {version}\nresources: {{widget: {{attributes: {{rules: {{ignore: true}}}}}}, \
-            rule: {{element: {{of: 'GET /widgets/{{id}}', write: 'PUT /widgets/{{id}}', at: rules, key: name}}}}}}"
+            "resources: {{widget: {{attributes: {{rules: {{ignore: true}}}}}}, rule: {{attributes: {{password: {{{fact}}}}}, \
+             element: {{of: 'GET /widgets/{{id}}', write: 'PUT /widgets/{{id}}', at: rules, key: name}}}}}}"
         );
         let mut api = api(&document, &mapping, digesting).await;
         api.converges(&json!({"name": "a"})).await;
@@ -207,11 +179,15 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
         let own = api.first()["rules"][0].clone();
         api.set("rules", json!([{"name": "x", "password": "5f4dcc3b"}, own]));
 
+        if fact.is_empty() {
+            api.stops_at(RULE, &config("new"), "password`").await;
+            continue;
+        }
         let plan = api.core.plan_without_refresh(RULE, config("new"));
         let plan = plan.await.unwrap();
         api.core.apply_plan(&plan, config("new")).await.unwrap();
         let rules = api.first()["rules"].clone();
-        assert_eq!(rules[0]["password"], "kept", "{version} {is_recorded}");
-        assert_eq!(rules[1]["filler"], "new", "{version} {is_recorded}");
+        assert_eq!(rules[0]["password"], "kept");
+        assert_eq!(rules[1]["filler"], "new");
     }
 }

@@ -105,7 +105,7 @@ async fn the_parents_update_has_the_secrets_and_the_state_keeps_a_first_token() 
 }
 
 #[tokio::test]
-async fn a_secret_that_cannot_be_sent_back_is_named() {
+async fn a_secret_that_cannot_be_sent_back_stops_the_write() {
     for (name, size) in [("b", 1), ("a", 2), ("b", 2)] {
         for is_imported in [false, true] {
             let mut api = serving("", respond).await;
@@ -118,13 +118,8 @@ async fn a_secret_that_cannot_be_sent_back_is_named() {
             let config = widget(name, &json!([{"name": "x", "size": size}]));
             if is_imported {
                 api.import("w1").await;
-                assert!(text_of(&api.plan(&config).await.warnings).contains("`parts.password`"));
             }
-            let warning = api.apply(&config).await;
-            assert!(
-                warning.contains("password"),
-                "{name} {is_imported}: {warning}"
-            );
+            api.stops(&config, "password`").await;
         }
     }
 }
@@ -256,7 +251,7 @@ async fn a_planned_removal_comes_first_if_its_element_has_a_unique_value() {
 }
 
 #[tokio::test]
-async fn a_patch_that_resets_what_it_omits_names_the_secret() {
+async fn a_patch_that_resets_what_it_omits_fails_for_the_secret() {
     let (document, mapping) = (parts_document("application/json"), members("PATCH", ""));
     let mut api = api(&document, &mapping, |store, line, body| {
         respond(store, &line.replace("PATCH", "PUT"), body)
@@ -264,6 +259,6 @@ async fn a_patch_that_resets_what_it_omits_names_the_secret() {
     .await;
     let parts = |size: u64| json!([{"name": "x", "size": size, "ttl": 5, "password": "first"}]);
     api.converges(&widget("a", &parts(1))).await;
-    let error = api.fails(&widget("a", &parts(2))).await;
-    assert!(error.contains("whether `parts.password`"), "{error}");
+    let error = api.try_apply(&widget("a", &parts(2))).await.unwrap_err();
+    assert!(error.contains("also erased `parts.password`"), "{error}");
 }

@@ -48,6 +48,7 @@ pub(crate) mod sequences;
 pub(crate) mod shared_lists;
 mod siblings;
 mod side_effects;
+mod stops;
 mod structures;
 mod unconfirmed;
 mod unconverted;

@@ -36,8 +36,14 @@ async fn a_mask_is_never_sent() {
         .await;
         w.on_server()["password"] = json!(mask);
         w.core.import(WIDGET, "1").await.unwrap();
-        w.converges(json!({"note": "a"})).await;
-        assert_eq!(w.last_write(), json!({"note": "a"}));
+        let error = w
+            .core
+            .apply(WIDGET, json!({"note": "a"}))
+            .await
+            .err()
+            .unwrap();
+        assert!(error.to_string().contains("secret: `password`"), "{error}");
+        assert_eq!(w.on_server()["password"], mask);
     }
 }
 

@@ -40,7 +40,10 @@ async fn rename(api: &mut Api, mut config: Json) {
 async fn a_value_that_the_server_refuses_as_it_returns_it_is_converted() {
     let keys = "attributes: {expires: {to: {jq: '.[:10]'}, from: {jq: '.[:10]'}}, \
                 days: {to: {jq: 'map(.[:10])'}, from: {jq: 'map(.[:10])'}}}";
-    for message in ["expires and days must be dates", "bad request"] {
+    for message in [
+        "expires and days must be dates",
+        "invalid dates in days and expires",
+    ] {
         let respond = move |store: &mut Store, line: &str, body: &Json| {
             if body.to_string().contains("T00") {
                 return (400, json!({"message": message}));

@@ -7,7 +7,7 @@ use super::writes::{as_merge_patch, hiding, mapping, password, written};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
-const RESENT: &str = "The plan did not change";
+const UNSURE: &str = "no read shows whether it has also erased";
 
 /// Responses lack `seed` too.
 fn withholding(store: &mut Store, line: &str, body: &Json) -> Response {
@@ -33,7 +33,7 @@ fn demanding(store: &mut Store, line: &str, body: &Json) -> Response {
 }
 
 #[tokio::test]
-async fn a_request_that_repeats_an_unchanged_secret_names_it() {
+async fn a_second_request_has_no_unchanged_secret() {
     let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
     let plain = document(
         "patch",
@@ -43,37 +43,56 @@ async fn a_request_that_repeats_an_unchanged_secret_names_it() {
     let config = |name| json!({"name": name, "note": "n", "password": "outer secret", "seed": "x", "login": login});
     let merged = as_merge_patch(plain.clone());
     let servers = [blanking, demanding, demanding];
-    for (document, server) in [&plain, &plain, &merged].into_iter().zip(servers) {
+    for ((document, server), resets) in [&plain, &plain, &merged]
+        .into_iter()
+        .zip(servers)
+        .zip([true, false, false])
+    {
         let mut api = api(document, "", server).await;
         api.converges(&config("a")).await;
-        for name in ["b", "c"] {
-            let warning = api.apply(&config(name)).await;
-            for secret in ["`password`", "`login.password`", "`seed`"] {
-                assert!(warning.contains(&format!("{RESENT} {secret}")), "{warning}");
-            }
-            assert_eq!(api.first()["note"], "n");
+        api.set("password", json!("rotated"));
+        match api.try_apply(&config("b")).await {
+            Ok(warning) => assert!(warning.is_empty() && !resets, "{warning}"),
+            Err(error) => assert!(error.contains(UNSURE) && resets, "{error}"),
         }
+        assert_eq!(
+            [&api.first()["note"], &api.first()["password"]],
+            ["n", "rotated"]
+        );
     }
 }
 
 #[tokio::test]
-async fn a_repeated_write_only_secret_and_a_reset_warn_too() {
+async fn neither_has_it_a_write_only_secret_nor_that_of_a_reset() {
     let document = document("patch", json!({"note": text(), "password": password()}));
     let config = |name| json!({"name": name, "note": "n", "password": "open sesame"});
     let versioned = mapping("{attributes: {password: {write_only: true, version: round}}}");
     let mut blanked = api(&document, &versioned, blanking).await;
     blanked.converges(&config("a")).await;
-    assert!(blanked.apply(&config("b")).await.contains(RESENT));
+    blanked.set("password", json!("rotated"));
+    assert!(
+        blanked
+            .try_apply(&config("b"))
+            .await
+            .unwrap_err()
+            .contains(UNSURE)
+    );
+    assert_eq!(blanked.first()["password"], "rotated");
 
     let resetting = mapping("{on_destroy: {reset: {name: unused}}}");
     let mut api = api(&document, &resetting, demanding).await;
     api.converges(&config("a")).await;
+    api.set("password", json!("rotated"));
     api.core.destroy(WIDGET).await.unwrap();
-    assert!(text_of(api.core.delete_warnings()).contains(RESENT));
+    assert_eq!(text_of(api.core.delete_warnings()), "");
+    assert_eq!(
+        [&api.first()["name"], &api.first()["password"]],
+        ["unused", "rotated"]
+    );
 }
 
 #[tokio::test]
-async fn a_secret_that_changes_or_that_reads_show_needs_no_warning() {
+async fn a_second_request_has_a_secret_only_if_it_changes() {
     let secret = json!({"type": "string", "format": "password"});
     let properties = json!({"note": text(), "password": password(), "token": secret});
     let mut api = api(&document("patch", properties), "", demanding).await;
@@ -81,7 +100,10 @@ async fn a_secret_that_changes_or_that_reads_show_needs_no_warning() {
         let config = json!({"name": "a", "note": "n", "password": password, "token": "shown"});
         api.converges(&config).await;
     }
-    assert_eq!(written(&api).last().unwrap()["token"], "shown");
+    assert_eq!(
+        written(&api).last().unwrap(),
+        &json!({"note": "n", "password": "next secret"})
+    );
 }
 
 #[tokio::test]

@@ -10,15 +10,6 @@ fn without(safeguard: &str) -> String {
     format!("resources: {{widget: {{safeguards: {{{safeguard}: false}}}}}}")
 }
 
-/// The mappings under which the provider still guesses.
-fn guessing(safeguard: &str) -> [String; 2] {
-    ["version: 6".to_owned(), without(safeguard)]
-}
-
-fn assert_suggests(error: &str, safeguard: &str) {
-    assert!(error.contains(&without(safeguard)), "{error}");
-}
-
 /// Has a widget with the undocumented `closes`, and refuses to set `opens` to 23 beside it.
 async fn desk(mapping: &str, status: u16, message: &'static str) -> Api {
     let respond = move |store: &mut Store, line: &str, body: &Json| {
@@ -45,13 +36,20 @@ async fn a_rejected_update_is_not_repeated_without_the_values_of_others() {
         let mut api = desk("", status, message).await;
         let error = api.try_apply(&config).await.unwrap_err();
         assert!(error.contains(message), "{error}");
-        assert_suggests(&error, "unmanaged_values");
+        assert!(
+            error.contains("{body: changed}") && !error.contains("safeguards"),
+            "{error}"
+        );
         assert_eq!(api.first()["closes"], 22);
 
-        for mapping in guessing("unmanaged_values") {
-            let mut api = desk(&mapping, status, message).await;
-            assert!(api.apply(&config).await.contains("`closes`"), "{mapping}");
-        }
+        // The key only spares the evidence for a property that the server names.
+        let mut api = desk(&without("unmanaged_values"), status, message).await;
+        let result = api.try_apply(&config).await;
+        assert_eq!(
+            result.is_ok_and(|warning| warning.contains("`closes`")),
+            message.contains("closes"),
+            "{message}"
+        );
     }
 }
 
@@ -63,7 +61,7 @@ async fn an_error_about_an_argument_suggests_no_omission() {
 }
 
 #[tokio::test]
-async fn an_unexplained_rejection_costs_only_the_servers_own_properties() {
+async fn an_unexplained_rejection_is_not_repeated() {
     let respond = |store: &mut Store, line: &str, body: &Json| match body.get("created_at") {
         Some(_) => (400, json!({"message": "malformed"})),
         None => store.editing(line, body, |widget| widget["created_at"] = json!("today")),
@@ -71,7 +69,16 @@ async fn an_unexplained_rejection_costs_only_the_servers_own_properties() {
     let mut api = api(&document("put", json!({})), "", respond).await;
     api.converges(&json!({"name": "a"})).await;
     api.set("theme", json!("dark"));
-    api.converges(&json!({"name": "b"})).await;
+    api.lines();
+    let error = api.try_apply(&json!({"name": "b"})).await.unwrap_err();
+    assert!(error.contains("`created_at`"), "{error}");
+    assert_eq!(
+        api.lines()
+            .iter()
+            .filter(|line| line.starts_with("PUT"))
+            .count(),
+        1
+    );
     assert_eq!(api.first()["theme"], "dark");
 }
 
@@ -110,7 +117,7 @@ async fn a_shared_object_keeps_an_unconfigured_flag_that_someone_has_set() {
 }
 
 #[tokio::test]
-async fn the_plan_warns_of_a_masked_json_value_of_another_owner() {
+async fn the_plan_fails_for_a_masked_json_value_of_another_owner() {
     let option = json!({"type": "object", "required": ["name"], "properties": {"name": text(), "value": {}}});
     let document = document(
         "put",
@@ -125,8 +132,8 @@ async fn the_plan_warns_of_a_masked_json_value_of_another_owner() {
         json!([{"name": "route", "value": "north"}, {"name": "pin", "value": "********"}]);
     api.set("options", options);
     config["name"] = json!("b");
-    let warning = text_of(&api.plan(&config).await.warnings);
-    assert!(warning.contains("`options/pin/value`"), "{warning}");
+    let error = api.refused_plan(&config).await;
+    assert!(error.contains("secret: `options.value`"), "{error}");
 }
 
 /// Returns the widget that has the name already, if there is one.

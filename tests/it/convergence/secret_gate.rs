@@ -39,19 +39,18 @@ async fn updating(method: &str, source: &str) -> Api {
 }
 
 #[tokio::test]
-async fn a_mask_from_current_is_dropped_and_a_loss_is_named() {
-    for (method, stored) in [("patch", json!("theirs")), ("put", Json::Null)] {
+async fn a_mask_from_current_is_dropped_unless_that_erases_the_secret() {
+    for method in ["patch", "put"] {
         for source in ["$current + .", "{changes: ($current + .)}"] {
             let mut api = updating(method, source).await;
             api.converges(&json!({"name": "a"})).await;
             api.set("password", json!("theirs"));
-            let warning = api.apply(&json!({"name": "b"})).await;
-            assert_eq!(api.first()["password"], stored, "{method} {source}");
-            assert_eq!(
-                warning.contains("`password`"),
-                stored.is_null(),
-                "{warning}"
-            );
+            if method == "put" {
+                api.stops(&json!({"name": "b"}), "`password`").await;
+            } else {
+                assert_eq!(api.apply(&json!({"name": "b"})).await, "", "{source}");
+            }
+            assert_eq!(api.first()["password"], "theirs", "{method} {source}");
         }
     }
 }
@@ -74,10 +73,8 @@ async fn the_mask_of_an_ignored_secret_is_not_sent() {
             .await;
         api.import("w1").await;
         let config = ignoring(json!({"name": "b", "password": "placeholder"}), "password");
-        let plan = api.plan(&config).await;
-        assert!(plan.warnings[0].summary.contains("`password`"));
-        api.core.apply_plan(&plan, config).await.unwrap();
-        assert_eq!(api.first()["password"], Json::Null, "{keys}");
+        let error = api.refused_plan(&config).await;
+        assert!(error.contains("secret: `password`"), "{keys}: {error}");
     }
 }
 
@@ -86,13 +83,16 @@ async fn a_secret_that_an_expression_adds_or_drops_is_named() {
     for (method, source, password, wanted) in [
         ("patch", "{changes: .}", "first", "has rotated"),
         ("patch", ".proof = $plan.password", "first", "has rotated"),
-        ("put", "{name}", "first", "left that value out"),
+        ("put", "{name}", "first", "leaves the secret out"),
         ("patch", "{name}", "second", "was not sent"),
     ] {
         let mut api = updating(method, source).await;
         api.converges(&json!({"name": "a", "password": "first"}))
             .await;
-        let warning = api.apply(&json!({"name": "b", "password": password})).await;
+        let (Ok(warning) | Err(warning)) = api
+            .try_apply(&json!({"name": "b", "password": password}))
+            .await;
+        assert_eq!(api.first()["password"], "first");
         assert!(
             warning.contains("`password`") && warning.contains(wanted),
             "{source}: {warning}"
@@ -188,32 +188,19 @@ async fn settings_keep_a_secret_until_it_is_configured_and_removed() {
 }
 
 #[tokio::test]
-async fn a_new_element_names_what_a_sibling_has_lost() {
+async fn a_new_element_stops_for_the_secret_of_a_sibling() {
     let text = json!({"type": "string"});
     let rule = json!({"type": "object", "required": ["name"],
         "properties": {"name": text, "filler": text, "password": text}});
     let document = document("put", json!({"rules": {"type": "array", "items": rule}}));
     let mapping = "version: 5\nresources: {widget: {attributes: {rules: {ignore: true}}}, \
         rule: {element: {of: 'GET /widgets/{id}', write: 'PUT /widgets/{id}', at: rules, key: name}}}";
-    let mut api = api(&document, mapping, |store, line, body| {
-        let mut body = body.clone();
-        if line.starts_with("PUT") {
-            body["rules"][0]["filler"] = json!("-");
-        }
-        masking(store, line, &body)
-    })
-    .await;
+    let mut api = api(&document, mapping, masking).await;
     api.converges(&json!({"name": "a"})).await;
     api.set(
         "rules",
         json!([{"name": "x", "filler": MASK, "password": "theirs"}]),
     );
     let config = json!({"widget_id": "w1", "name": "y"});
-    let plan = api.core.plan("acme_rule.r", config.clone()).await.unwrap();
-    let warnings = api.core.apply_plan(&plan, config).await.unwrap();
-    let summary = &warnings[0].summary;
-    assert!(
-        summary.contains("`rules/x/filler`, `rules/x/password`"),
-        "{summary}"
-    );
+    api.stops_at("acme_rule.r", &config, "password`").await;
 }

@@ -34,23 +34,21 @@ async fn a_replaced_object_has_its_secret_only_if_that_is_proven_unchanged() {
     let login = json!({"type": "object", "properties": {"user": text(), "password": password()}});
     let document = document("patch", json!({"login": login}));
     let mapping = mapping("{attributes: {login.password: {write_only: true, version: round}}}");
-    for (round, kept) in [(Json::Null, json!("open sesame")), (json!(1), Json::Null)] {
+    for round in [Json::Null, json!(1)] {
         let mut api = api(&document, &mapping, hiding).await;
         let config = |user| json!({"name": "a", "login": {"user": user, "password": "open sesame", "round": round}});
         api.converges(&config("ann")).await;
-        let warning = plan_warning(&mut api, &config("bob")).await;
-        assert_eq!(
-            warning.contains("`login.round`"),
-            kept.is_null(),
-            "{warning}"
-        );
-        api.apply(&config("bob")).await;
-        assert_eq!(api.first()["login"]["password"], kept);
+        if round.is_null() {
+            api.converges(&config("bob")).await;
+        } else {
+            api.stops(&config("bob"), "`login.round`").await;
+        }
+        assert_eq!(api.first()["login"]["password"], "open sesame");
     }
 }
 
 #[tokio::test]
-async fn only_the_first_full_update_after_an_import_warns_of_an_unread_secret() {
+async fn a_full_update_after_an_import_stops_until_the_unread_secret_is_configured() {
     let mut api = api(
         &document("put", json!({"password": password()})),
         "",
@@ -60,13 +58,10 @@ async fn only_the_first_full_update_after_an_import_warns_of_an_unread_secret() 
     api.converges(&json!({"name": "a"})).await;
     assert_eq!(plan_warning(&mut api, &json!({"name": "b"})).await, "");
     api.import("w1").await;
-    assert!(
-        plan_warning(&mut api, &json!({"name": "b"}))
-            .await
-            .contains("`password`")
-    );
-    api.apply(&json!({"name": "b"})).await;
-    assert_eq!(plan_warning(&mut api, &json!({"name": "c"})).await, "");
+    let error = api.refused_plan(&json!({"name": "b"})).await;
+    assert!(error.contains("Configure `password`"), "{error}");
+    api.apply(&json!({"name": "b", "password": ""})).await;
+    api.converges(&json!({"name": "c"})).await;
 }
 
 #[tokio::test]
@@ -114,8 +109,8 @@ async fn a_secret_that_a_follow_up_renews_reaches_the_state() {
 }
 
 #[tokio::test]
-async fn an_update_that_cannot_replace_the_object_does_not_warn_of_an_unread_secret() {
-    for (summary, warns) in [("Change a widget", false), ("Replaces a widget", true)] {
+async fn an_update_that_cannot_replace_the_object_does_not_stop_for_an_unread_secret() {
+    for (summary, stops) in [("Change a widget", false), ("Replaces a widget", true)] {
         let mut document = document("put", json!({"password": password()}));
         let update = &mut document["paths"]["/widgets/{id}"]["put"];
         update["summary"] = json!(summary);
@@ -123,24 +118,26 @@ async fn an_update_that_cannot_replace_the_object_does_not_warn_of_an_unread_sec
         let mut api = api(&document, "", hiding).await;
         api.converges(&json!({"name": "a"})).await;
         api.import("w1").await;
-        let warning = plan_warning(&mut api, &json!({"name": "b"})).await;
-        assert_eq!(warning.contains("`password`"), warns, "{summary}");
+        if stops {
+            api.stops(&json!({"name": "b"}), "`password`").await;
+        } else {
+            api.converges(&json!({"name": "b"})).await;
+        }
     }
 }
 
 #[tokio::test]
-async fn a_full_update_warns_once_of_a_write_only_value_that_is_no_longer_configured() {
+async fn a_full_update_stops_for_a_write_only_value_that_is_no_longer_configured() {
     let document = document("put", json!({"password": password()}));
     let mapping = mapping("{attributes: {password: {write_only: true, version: round}}}");
     let mut api = api(&document, &mapping, hiding).await;
-    for secret in ["first secret", "next secret"] {
-        api.converges(&json!({"name": "a", "password": secret}))
-            .await;
-        let warning = plan_warning(&mut api, &json!({"name": "b"})).await;
-        assert!(warning.contains("`password`"), "{warning}");
-        api.apply(&json!({"name": "b"})).await;
-        assert_eq!(plan_warning(&mut api, &json!({"name": "c"})).await, "");
-    }
+    api.converges(&json!({"name": "a", "password": "open sesame", "round": 1}))
+        .await;
+    api.stops(&json!({"name": "b", "round": 1}), "Change `round`")
+        .await;
+    api.converges(&json!({"name": "b", "round": 2})).await;
+    api.converges(&json!({"name": "c", "round": 2})).await;
+    assert_eq!(api.first()["password"], Json::Null);
 }
 
 #[tokio::test]
@@ -215,14 +212,14 @@ async fn a_secret_is_sent_again_when_it_is_restored_after_a_server_error() {
 }
 
 #[tokio::test]
-async fn an_update_warns_of_a_masked_secret_in_an_imported_document() {
+async fn an_update_stops_for_a_masked_secret_in_an_imported_document() {
     let document = document("put", json!({"login": {"type": "object"}}));
     let mut api = api(&document, "", Store::respond).await;
     let stored = json!({"id": "w1", "name": "a", "login": {"user": "ann", "password": "****"}});
     api.store().widgets.insert("w1".to_owned(), stored);
     api.import("w1").await;
     let config = json!({"name": "a", "login": r#"{"user":"ann"}"#});
-    assert!(plan_warning(&mut api, &config).await.contains("`login`"));
+    assert!(api.refused_plan(&config).await.contains("secret: `login`"));
 }
 
 #[tokio::test]
@@ -291,11 +288,8 @@ async fn removing_a_secret_does_not_hide_the_loss_of_anothers() {
         .await;
     let masked = ["ann", "bob"].map(|name| json!({"name": name, "password": "********"}));
     api.set("users", json!(masked));
-    let warning = api.apply(&config(json!({"name": "ann"}))).await;
-    assert!(
-        warning.contains("back `users/bob/password`, which"),
-        "{warning}"
-    );
+    api.stops(&config(json!({"name": "ann"})), "`users.password`")
+        .await;
 }
 
 #[tokio::test]

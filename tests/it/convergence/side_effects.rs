@@ -4,6 +4,7 @@ use super::WIDGET;
 use super::api::{Api, Response, Store, api, content, document, text_of};
 use super::mismatches::text;
 use super::unplanned::race;
+use super::unplanned::yields;
 use super::writes::{mapping, with_part};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
@@ -87,7 +88,7 @@ async fn a_counter_a_time_and_a_slug_of_a_singleton_are_no_loss() {
 }
 
 #[tokio::test]
-async fn a_full_body_for_a_singleton_that_was_not_read_warns() {
+async fn a_singleton_that_was_not_read_gets_no_full_body() {
     let mut api = settings(
         "put",
         json!({"name": "a", "days": 365}),
@@ -100,11 +101,9 @@ async fn a_full_body_for_a_singleton_that_was_not_read_warns() {
         },
     )
     .await;
-    let warning = api.apply(&json!({"name": "b"})).await;
-    assert!(
-        warning.contains("The read before the write failed"),
-        "{warning}"
-    );
+    let error = api.try_apply(&json!({"name": "b"})).await.unwrap_err();
+    assert!(error.contains("try later"), "{error}");
+    assert_eq!(api.first()["name"], "a");
 }
 
 #[tokio::test]
@@ -220,7 +219,7 @@ async fn a_reset_of_the_elements_of_others_is_named() {
 }
 
 #[tokio::test]
-async fn an_element_or_key_that_others_have_added_or_edited_too_is_named() {
+async fn an_element_or_key_that_others_have_added_or_edited_too_stops_the_update() {
     let labels = json!({"type": "object", "additionalProperties": text()});
     let first = json!({"name": "first", "action": "log"});
     let both = |action| json!([first, {"name": "second", "action": action}]);
@@ -241,11 +240,10 @@ async fn an_element_or_key_that_others_have_added_or_edited_too_is_named() {
         )
         .await;
         api.converges(&json!({"name": "a", "it": old})).await;
-        let warning = race(&mut api, &json!({"name": "a", "it": new}), |api| {
+        yields(&mut api, &json!({"name": "a", "it": new}), "it", |api| {
             api.set("it", theirs)
         })
         .await;
-        assert!(warning.contains("For `it`"), "{new}: {warning}");
     }
 }
 
@@ -280,23 +278,17 @@ async fn apply_rule(api: &mut Api, action: &str) -> String {
 
 #[tokio::test]
 async fn the_patch_of_a_parent_lacks_only_the_rejected_properties() {
-    for (version, message, note) in [
-        (7, "count is read-only", "keep"),
-        (6, "too many properties", "none"),
-    ] {
-        let server = resetting(json!({"note": "none"}));
-        let mut api = elements_under(version, move |store, line, body| {
-            match (body.get("id"), body.get("count")) {
-                (Some(_), _) => (400, json!({"message": "id is read-only"})),
-                (_, Some(_)) => (400, json!({"message": message})),
-                _ => server(store, line, body),
-            }
-        })
-        .await;
-        let warning = apply_rule(&mut api, "allow").await;
-        assert_eq!(api.first()["note"], note);
-        assert_eq!(warning.contains("For `note`"), note != "keep", "{warning}");
-    }
+    let server = resetting(json!({"note": "none"}));
+    let mut api = elements(
+        move |store, line, body| match (body.get("id"), body.get("count")) {
+            (Some(_), _) => (400, json!({"message": "id is read-only"})),
+            (_, Some(_)) => (400, json!({"message": "count is read-only"})),
+            _ => server(store, line, body),
+        },
+    )
+    .await;
+    assert_eq!(apply_rule(&mut api, "allow").await, "");
+    assert_eq!(api.first()["note"], "keep");
 }
 
 #[tokio::test]
@@ -318,7 +310,7 @@ async fn the_patch_of_a_parent_is_not_cut_down_without_evidence() {
         .await
         .unwrap_err()
         .to_string();
-    assert!(error.contains("{unmanaged_values: false}"), "{error}");
+    assert!(error.contains("too many properties"), "{error}");
     assert_eq!(api.first()["note"], "keep");
 }
 

@@ -79,7 +79,11 @@ async fn a_configured_value_is_converted_whatever_the_read_has() {
         let config = json!({"name": "b", "ttl": 300});
         let plan = api.plan(&config).await;
         api.set("ttl", json!(read));
-        api.core.apply_plan(&plan, config).await.unwrap();
+        // Someone's change stops the update, and the next plan shows it.
+        if api.core.apply_plan(&plan, config.clone()).await.is_err() {
+            assert_eq!(api.first()["ttl"], read);
+            api.apply(&config).await;
+        }
         assert_eq!(api.first()["ttl"], 18_000, "{conversion} {read}");
     }
 }

@@ -65,23 +65,21 @@ async fn a_reference_of_the_mapping_keeps_its_values_in_an_earlier_version() {
 }
 
 #[tokio::test]
-async fn a_refused_value_of_a_reference_is_dropped_with_a_warning() {
+async fn a_refused_value_of_a_reference_is_not_dropped_without_evidence() {
     let refusing = |store: &mut Store, line: &str, body: &Json| {
         if body.to_string().contains("rank") {
-            return (400, json!({"message": "rank is not allowed"}));
+            return (400, json!({"message": "rank is too high"}));
         }
         replacing(store, line, body)
     };
     let mut api = api(&with_sailors(), "version: 5", refusing).await;
     promote(&mut api).await;
-    let warning = api
-        .apply(&json!({"name": "b", "sailor_ids": ["s1", "s2"]}))
+    let before = api.first();
+    let result = api
+        .try_apply(&json!({"name": "b", "sailor_ids": ["s1", "s2"]}))
         .await;
-    assert!(
-        warning.contains("could not send back `sailors`"),
-        "{warning}"
-    );
-    assert_eq!(api.first()["name"], "b");
+    assert!(result.unwrap_err().contains("rank is too high"));
+    assert_eq!(api.first(), before);
 }
 
 #[tokio::test]
@@ -92,15 +90,8 @@ async fn a_mask_in_a_reference_is_not_sent_back() {
         "sailors",
         json!([{"id": "s1", "rank": "cook", "pin": "********"}]),
     );
-    let warning = api.apply(&json!({"name": "b", "sailor_ids": ["s1"]})).await;
-    assert!(
-        warning.contains("could not send back `sailors`"),
-        "{warning}"
-    );
-    assert_eq!(
-        api.first()["sailors"],
-        json!([{"id": "s1", "rank": "cook"}])
-    );
+    api.stops(&json!({"name": "b", "sailor_ids": ["s1"]}), "`sailor")
+        .await;
 }
 
 fn described(description: &str) -> Json {

@@ -13,6 +13,28 @@ pub(super) async fn race(api: &mut Api, config: &Json, meanwhile: impl FnOnce(&A
     text_of(&api.core.apply_plan(&plan, config.clone()).await.unwrap())
 }
 
+/// The apply stops, because it would undo the change of `name` that someone has made `meanwhile`.
+pub(super) async fn yields(
+    api: &mut Api,
+    config: &Json,
+    name: &str,
+    meanwhile: impl FnOnce(&Api),
+) -> String {
+    let plan = api.plan(config).await;
+    meanwhile(api);
+    let theirs = api.first();
+    let result = api.core.apply_plan(&plan, config.clone()).await;
+    let error = result
+        .expect_err(&format!("{config} for {theirs}"))
+        .to_string();
+    assert!(
+        error.contains(&format!("Changed outside Terraform: `{name}`")),
+        "{error}"
+    );
+    assert_eq!(api.first(), theirs);
+    error
+}
+
 fn rules() -> Json {
     let properties = json!({"name": text(), "note": text(), "action": text()});
     json!({"type": "array", "items": {"type": "object", "required": ["name"], "properties": properties}})
@@ -23,7 +45,7 @@ fn rule(note: &str, action: &str) -> Json {
 }
 
 #[tokio::test]
-async fn an_overwritten_part_of_a_changed_value_is_named_once() {
+async fn their_part_of_a_changed_value_stops_the_update() {
     let labels = json!({"type": "object", "additionalProperties": text()});
     let tags = json!({"type": "array", "items": text()});
     let properties =
@@ -44,18 +66,16 @@ async fn an_overwritten_part_of_a_changed_value_is_named_once() {
             let mut api = api(&document(method, properties.clone()), "", Store::respond).await;
             api.converges(&config("old")).await;
             let property = address.split('.').next().unwrap();
-            let warning = race(&mut api, &config("new"), |api| api.set(property, theirs)).await;
-            assert!(
-                warning.starts_with(&format!("For `{address}`")),
-                "{method} {address}: {warning}"
-            );
-            assert_eq!(warning.matches("For `").count(), 1, "{warning}");
+            yields(&mut api, &config("new"), address, |api| {
+                api.set(property, theirs)
+            })
+            .await;
         }
     }
 }
 
 #[tokio::test]
-async fn the_warning_shows_no_values() {
+async fn the_stop_names_their_changes_without_values() {
     let properties = json!({"note": text(), "pin": {"type": "string", "format": "password"}});
     let mut api = api(&document("put", properties), "", Store::respond).await;
     let config = |name| json!({"name": name, "note": "ours", "pin": "first word"});
@@ -64,14 +84,10 @@ async fn the_warning_shows_no_values() {
         api.set("note", json!("theirs"));
         api.set("pin", json!("second word"));
     };
-    let warning = race(&mut api, &config("b"), meanwhile).await;
+    let error = yields(&mut api, &config("b"), "note`, `pin", meanwhile).await;
     assert!(
-        warning.contains("`note`") && !warning.contains("theirs"),
-        "{warning}"
-    );
-    assert!(
-        warning.contains("`pin`") && !warning.contains("word"),
-        "{warning}"
+        !error.contains("theirs") && !error.contains("word"),
+        "{error}"
     );
 }
 
@@ -147,15 +163,22 @@ async fn an_element_is_compared_too() {
     api.converges(&json!({"name": "a"})).await;
     let config = |note| json!({"widget_id": "w1", "name": "r", "note": note, "action": "allow"});
     api.core.apply(RULE, config("old")).await.unwrap();
-    for (old, new, theirs) in [("old", "new", "deny"), ("new", "newer", "ALLOW")] {
-        let plan = api.core.plan(RULE, config(new)).await.unwrap();
-        api.set("rules", json!([rule(old, theirs)]));
-        let warning = text_of(&api.core.apply_plan(&plan, config(new)).await.unwrap());
-        assert!(
-            warning.contains("`action`, the API returned another value"),
-            "{warning}"
-        );
-    }
+    let plan = api.core.plan(RULE, config("new")).await.unwrap();
+    api.set("rules", json!([rule("old", "deny")]));
+    let error = api
+        .core
+        .apply_plan(&plan, config("new"))
+        .await
+        .unwrap_err()
+        .to_string();
+    assert!(
+        error.contains("Changed outside Terraform: `action`"),
+        "{error}"
+    );
+    // The conversion hides this change from every plan.
+    api.set("rules", json!([rule("old", "ALLOW")]));
+    let warning = text_of(&api.core.apply_plan(&plan, config("new")).await.unwrap());
+    assert!(warning.contains("`action`"), "{warning}");
 }
 
 #[tokio::test]
@@ -188,33 +211,7 @@ async fn a_value_that_the_server_derives_stays_the_servers() {
 }
 
 #[tokio::test]
-async fn an_update_that_fails_after_its_write_names_what_it_may_have_overwritten() {
-    let mut api = api(
-        &document("put", json!({"note": text()})),
-        "",
-        |store, line, body| {
-            let response = store.respond(line, body);
-            match (line.starts_with("PUT"), response.1["name"] == "b") {
-                (true, _) => (204, Json::Null),
-                (false, true) => (400, json!({"message": "not now"})),
-                (false, false) => response,
-            }
-        },
-    )
-    .await;
-    let config = |name| json!({"name": name, "note": "ours"});
-    api.converges(&config("a")).await;
-    let plan = api.plan(&config("b")).await;
-    api.set("note", json!("theirs"));
-    let failure = api.core.apply_plan(&plan, config("b")).await.unwrap_err();
-    assert!(
-        format!("{failure:?}").contains("may have overwritten `note`"),
-        "{failure:?}"
-    );
-}
-
-#[tokio::test]
-async fn their_part_of_a_removed_value_or_an_edited_document_is_named() {
+async fn their_part_of_a_removed_value_or_an_edited_document_stops_the_update() {
     let labels = json!({"type": "object", "additionalProperties": text()});
     let (ours, extended) = (json!({"name": "r"}), json!({"name": "r", "note": "theirs"}));
     for (schema, old, theirs, new) in [
@@ -239,11 +236,10 @@ async fn their_part_of_a_removed_value_or_an_edited_document_is_named() {
         )
         .await;
         api.converges(&json!({"name": "a", "it": old})).await;
-        let warning = race(&mut api, &json!({"name": "a", "it": new}), |api| {
+        yields(&mut api, &json!({"name": "a", "it": new}), "it", |api| {
             api.set("it", theirs)
         })
         .await;
-        assert!(warning.contains("For `it`"), "{schema}: {warning}");
     }
 }
 
@@ -281,11 +277,10 @@ async fn a_repeated_value_of_a_further_read_is_compared() {
     .await;
     let config = |name| json!({"name": name, "note": "ours"});
     api.converges(&config("a")).await;
-    let warning = race(&mut api, &config("b"), |api| {
+    yields(&mut api, &config("b"), "note", |api| {
         api.set("note", json!("theirs"))
     })
     .await;
-    assert!(warning.contains("For `note`"), "{warning}");
 }
 
 #[tokio::test]

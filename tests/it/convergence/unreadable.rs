@@ -85,12 +85,10 @@ async fn a_configured_variant_takes_the_place_of_an_unknown_one() {
 }
 
 #[tokio::test]
-async fn no_part_of_a_variant_with_a_mask_is_sent_back() {
+async fn an_unknown_variant_with_a_mask_stops_the_update() {
     let mut api = created("put", &union(), &json!({"name": "a"})).await;
     api.set("it", json!({"kind": "managed", "password": "****"}));
-    let warnings = api.apply(&json!({"name": "b"})).await;
-    assert_eq!(api.first().get("it"), None);
-    assert!(warnings.contains("could not send back `it`"), "{warnings}");
+    api.stops(&json!({"name": "b"}), "`it").await;
 }
 
 #[tokio::test]

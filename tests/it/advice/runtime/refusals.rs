@@ -179,8 +179,6 @@ async fn new_id_lookalike_of_an_object_that_was_deleted_meanwhile() {
     assert!(problem.contains("terraform state rm"), "{problem}");
 }
 
-const GUARDED: &str = "safeguards: {unmanaged_values: true}";
-
 /// Gives each widget a `score`, and rejects a request that has one with `message`.
 fn scoring(message: &'static str) -> impl Server {
     move |store: &mut Store, line: &str, body: &Json| match body.get("score") {
@@ -190,26 +188,48 @@ fn scoring(message: &'static str) -> impl Server {
 }
 
 #[tokio::test]
-async fn stopped_by_a_safeguard_where_the_server_keeps_what_is_omitted() {
+async fn needs_body_where_the_server_keeps_what_is_omitted() {
     let (document, configs) = (
         with("put", of_type("string")),
         with_it([json!("x"), json!("y")]),
     );
-    let server = scoring("malformed");
     cures_applies(
-        (&document, GUARDED),
-        server,
+        (&document, ""),
+        scoring("malformed"),
         &configs,
-        "unmanaged_values: false",
+        "body: changed",
     )
     .await;
 }
 
 #[tokio::test]
-async fn stopped_by_lookalike_is_about_an_argument() {
+async fn needs_body_lookalike_is_about_an_argument() {
     let (document, configs) = (
         with("put", of_type("string")),
         with_it([json!("x"), json!("y")]),
     );
-    no_line_for((&document, GUARDED), scoring("`it` is too short"), &configs).await;
+    no_line_for((&document, ""), scoring("`it` is too short"), &configs).await;
+}
+
+/// Shows a mask for `it`, which someone else has set, and keeps it if a request omits it.
+fn masking(store: &mut Store, line: &str, body: &Json) -> Response {
+    store.editing(line, body, |widget| widget["it"] = json!("********"))
+}
+
+#[tokio::test]
+async fn kept_by_omission_lets_the_update_pass() {
+    let document = with("put", json!({"type": "string", "format": "password"}));
+    let configs = [json!({"name": "a"}), json!({"name": "b"})];
+    cures_applies((&document, ""), masking, &configs, "kept_by: omission").await;
+}
+
+#[tokio::test]
+async fn kept_by_lookalike_is_another_failure_of_the_update() {
+    let document = with("put", json!({"type": "string", "format": "password"}));
+    let configs = with_it([json!("open sesame"), json!("short")]);
+    let server = |store: &mut Store, line: &str, body: &Json| match body["it"] == "short" {
+        true => (400, json!({"message": "`it` is too short"})),
+        false => masking(store, line, body),
+    };
+    no_line_for((&document, ""), server, &configs).await;
 }

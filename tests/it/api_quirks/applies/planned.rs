@@ -13,7 +13,6 @@ async fn a_stated_patch_keeps_the_change_of_another_writer() {
             "{note: '{note}', mode: '{mode}'}",
             json!({"note": "two"}),
         ),
-        (5, "[note, mode]", json!({"note": "two", "mode": "on"})),
     ] {
         let entry = format!(
             "skip: [update], then: [{{when: update, call: 'PATCH /widgets/{{id}}', body: {body}}}]"
@@ -32,12 +31,12 @@ async fn a_stated_patch_keeps_the_change_of_another_writer() {
 }
 
 #[tokio::test]
-async fn a_server_that_demands_every_listed_property_gets_them() {
+async fn a_server_that_demands_a_listed_property_gets_it() {
     let properties = json!({"note": "string", "mode": "string"});
     let document = document("patch", properties.clone(), properties);
     let respond = |server: &mut Server, request: &Request| {
         if request.method() == "PATCH" && request.json()["mode"].is_null() {
-            return Response::new(400, json!({"message": "incomplete"}));
+            return Response::new(400, json!({"message": "mode is required"}));
         }
         server.respond(request)
     };
@@ -100,7 +99,7 @@ async fn a_server_that_replaces_a_shared_object_keeps_the_value_of_another_write
 }
 
 #[tokio::test]
-async fn the_plan_warns_of_an_unsent_secret_in_a_shared_object() {
+async fn the_plan_stops_for_an_unsent_secret_in_a_shared_object() {
     let written = json!({"smtp": {"host": "string", "password": "string"}});
     let document = document("patch", written, json!({"smtp": {"host": "string"}}));
     let entry = "attributes: {host: {from: /smtp/host, to: /smtp/host}, \
@@ -110,8 +109,13 @@ async fn the_plan_warns_of_an_unsent_secret_in_a_shared_object() {
         |name, host| json!({"name": name, "host": host, "password": "pw", "password_version": 1});
     bench.converges(&config("a", "one")).await;
     assert_eq!(text_of(&bench.plan(&config("b", "one")).await.warnings), "");
-    let warnings = text_of(&bench.plan(&config("a", "two")).await.warnings);
-    assert_has(&warnings, "replaces the object that has `password`");
+    let error = bench
+        .core
+        .plan(WIDGET, config("a", "two"))
+        .await
+        .err()
+        .unwrap();
+    assert_has(&error.to_string(), "may erase a secret: `password`");
 }
 
 #[tokio::test]
@@ -258,13 +262,25 @@ async fn a_json_patch_removes_a_part_that_reads_omit() {
 #[tokio::test]
 async fn a_write_only_secret_waits_for_its_version() {
     let document = document("put", json!({"password": "string"}), json!({}));
-    let entry = "attributes: {password: {write_only: true, version: password_version}}";
     let config = |name, password, version| json!({"name": name, "password": password, "password_version": version});
-    for (version, after_rename) in [(6, "first"), (5, "second")] {
-        let mut bench = bench(&document, (version, entry), Server::respond).await;
+    for fact in ["", ", kept_by: omission"] {
+        let entry = format!(
+            "attributes: {{password: {{write_only: true, version: password_version{fact}}}}}"
+        );
+        let mut bench = bench(&document, (6, &entry), Server::respond).await;
         bench.converges(&config("a", "first", 1)).await;
-        bench.converges(&config("b", "second", 1)).await;
-        assert_eq!(bench.widget()["password"], after_rename);
+        if fact.is_empty() {
+            let error = bench
+                .core
+                .plan(WIDGET, config("b", "second", 1))
+                .await
+                .err()
+                .unwrap();
+            assert_has(&error.to_string(), "Change `password_version`");
+        } else {
+            bench.converges(&config("b", "second", 1)).await;
+        }
+        assert_eq!(bench.widget()["password"], "first");
         bench.converges(&config("b", "third", 2)).await;
         assert_eq!(bench.widget()["password"], "third");
     }

@@ -39,6 +39,8 @@ pub(crate) struct PreRead {
     kept: Vec<Kept>,
     /// The unmanaged properties that the server has refused to take back.
     withheld: Vec<Kept>,
+    /// Those of an element that the plan may have replaced with another, which must not inherit them.
+    pub doubtful: Vec<Kept>,
     /// The shared sets that a write sends back.
     orders: Vec<Order>,
     pub sent_back: SentBack,

@@ -139,6 +139,9 @@ pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
     // This forgets the properties kept from an earlier read, except those that the server has demanded.
     pre_read.renew();
     for property in kept::of(attributes, content, &without_read_only(resource, json)) {
+        if property.is_doubtful && !property.is_masked() {
+            pre_read.doubtful.push(property.clone());
+        }
         // A property that an earlier attempt has withheld stays withheld.
         if !pre_read.is_withheld(&property) && property.can_be_sent(attributes, content) {
             pre_read.keep([property]);

@@ -8,6 +8,7 @@
 //! | An element of others that an addition has taken over | `{"name": "a", "size": 1}` | `{"name": "a", "size": 2}` |
 
 use super::AfterWrites;
+use super::reset::is_erased;
 use super::unplanned::warn_without_values;
 use crate::client::observe::Adaptation;
 use crate::convergence::losses::{Evidence, Losses};
@@ -64,8 +65,17 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     let Some(baseline) = exchange.pre_read().baseline() else {
         return BTreeSet::new();
     };
+    let mut doubtful = exchange.pre_read().doubtful.clone();
+    doubtful.retain(|one| {
+        is_erased(
+            &one.value,
+            after.pointer(&one.pointer).unwrap_or(&Json::Null),
+            true,
+        )
+    });
+    let doubtful = doubtful.iter().map(|one| one.pointer[1..].to_owned());
     let Some(evidence) = evidence_of_resets(resource.declaration, exchange, decision) else {
-        return BTreeSet::new();
+        return doubtful.collect();
     };
     let as_json = |object| untyped::json(object).unwrap_or_default();
     let planned = plan_or_prior(attributes, decision.content().plan, &baseline.value);
@@ -76,6 +86,12 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
     let before = unmanaged::without_read_only(resource, &baseline.captured.json);
     let root_path = "";
     losses.compare_undeclared(root_path, attributes, &before, after, evidence);
+    // One path may say `rules/*/note`, and the other `rules/0/note`.
+    let last_step = |path: &String| path.rsplit('/').next().map(str::to_owned);
+    let named = Vec::from_iter(losses.paths.iter().map(last_step));
+    losses
+        .paths
+        .extend(doubtful.filter(|path| !named.contains(&last_step(path))));
     losses.paths
 }
 

@@ -110,7 +110,7 @@ pub(crate) fn check_not_reset(
     let line = Observation::Attribute(first.clone(), Trait::KeptBy("omission"));
     let condition = "the API keeps this secret when a request omits it";
     let failure = failure.suggest_if(condition, declaration.type_name, &line);
-    Err(failure.also_for_maintainer("Otherwise give the update `body: full`."))
+    Err(failure.also_for_maintainer("Otherwise set the update's `body` to `full`."))
 }
 
 /// Whether a repair leaves out `attribute`, so that it does not undo the rotation of a secret in it. That holds if the

@@ -226,7 +226,7 @@ pub(crate) fn require_none(write: Write<'_>, losses: BTreeSet<Loss>) -> Result<(
     if loss.address.is_empty() {
         return Err(failure.for_maintainer(
             "if the API keeps this secret, add an attribute for it with `undocumented`, and say how by `kept_by`. If \
-             it keeps all that a request omits, give that request `body: changed`.",
+             it keeps all that a request omits, set that request's `body` to `changed`.",
         ));
     }
     let (condition, fact) = match loss.cause {

@@ -12,7 +12,7 @@ use crate::declaration::{Attribute, Kind};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
 use crate::value::{embedded, member, pointer};
-use crate::wire::request::kept::has_mask;
+use crate::wire::request::kept::{Kept, Reason, has_mask};
 use crate::wire::request::{View, encoded};
 use tfsdk::value::json::Json;
 use tfsdk_conventions::{fold, is_listed};
@@ -67,6 +67,13 @@ impl Search<'_> {
                             .map(|own| member(member(own, map.name), name));
                         map.is_kept_by_omission() || wanted.is_null() && !prior.is_null()
                     });
+                    // The object of a former reference is another one, which the request does not replace.
+                    let decision = self.write.decision;
+                    let is_accounted_for = is_accounted_for
+                        || chain.is_empty()
+                            && read.get("id").is_some()
+                            && Kept::new(pointer::of(name), read.clone(), Reason::Unset)
+                                .expands_changed(decision.attributes, decision.content());
                     let place = Place {
                         chain,
                         properties: &path,
