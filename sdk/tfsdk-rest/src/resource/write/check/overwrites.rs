@@ -55,7 +55,7 @@ pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
     let undone = unplanned::find(declaration.attributes, &replaced, content, sides);
     match undone.is_empty() {
         true => Ok(()),
-        false => Err(changed_outside(write, undone.keys())),
+        false => Err(changed_outside(write, undone)),
     }
 }
 
