@@ -24,6 +24,8 @@ pub mod lexicon {
     };
 }
 
+pub use crate::lower::lint::unused_operations::IGNORED;
+
 pub mod tasks {
     pub use crate::infer::long_running::tasks::{Task, find};
 }
@@ -53,7 +55,7 @@ pub fn lower_amended(
     mapping.rules.extend(added.rules);
     mapping.parameters.extend(added.parameters);
     let only = Some(lower::Part {
-        names,
+        names: Some(names),
         proposed: &analysis.proposed,
     });
     let ((model, _), warned) = lower_warned(only, &analysis.api, &mapping, &analysis.inputs, sink);

@@ -163,7 +163,7 @@ pub fn analyse(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<report::Analysis, Stopped>) {
-    analyse_with(sources, inputs, sink, |_| {})
+    analyse_with(sources, inputs, None, sink, |_| {})
 }
 
 /// Like [`analyse`], and accepts a provider without any types.
@@ -172,7 +172,17 @@ pub fn analyse_draft(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<report::Analysis, Stopped>) {
-    analyse_with(sources, inputs, sink, |sink| {
+    analyse_about(sources, inputs, None, sink)
+}
+
+/// Like [`analyse_draft`], for a command that names its `subjects`. It does not look for keys without effect in others.
+pub fn analyse_about(
+    sources: Sources,
+    inputs: &Inputs,
+    subjects: Option<&[String]>,
+    sink: &mut Sink,
+) -> (Sources, Result<report::Analysis, Stopped>) {
+    analyse_with(sources, inputs, subjects, sink, |sink| {
         sink.regrade(diagnostic::Code::NothingToGenerate, None);
     })
 }
@@ -180,14 +190,21 @@ pub fn analyse_draft(
 fn analyse_with(
     sources: Sources,
     inputs: &Inputs,
+    subjects: Option<&[String]>,
     sink: &mut Sink,
     review: impl FnOnce(&mut Sink),
 ) -> (Sources, Result<report::Analysis, Stopped>) {
-    let (api, mapping) = match load(sources, inputs, sink) {
+    let (api, mut mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
-    let (lowered, warned) = lower_warned(None, &api, &mapping, inputs, sink);
+    mapping.subjects = subjects.map(<[_]>::to_vec);
+    let proposed = std::rc::Rc::<lower::Proposed>::default();
+    let whole = Some(lower::Part {
+        names: None,
+        proposed: &proposed,
+    });
+    let (lowered, warned) = lower_warned(whole, &api, &mapping, inputs, sink);
     review(sink);
     let model = complete(lowered, &mapping, inputs, sink);
     let sources = api.sources.clone();
@@ -195,6 +212,7 @@ fn analyse_with(
         let mut analysis = report::Analysis::new(api, mapping, model);
         analysis.inputs = inputs.clone();
         analysis.warned = warned;
+        analysis.proposed = proposed;
         analysis
     });
     (sources, analysis)
@@ -207,8 +225,8 @@ pub fn analyse_again(
     inputs: &Inputs,
     before: &report::Analysis,
     type_name: &str,
+    sink: &mut Sink,
 ) -> Option<report::Analysis> {
-    let sink = &mut Sink::default();
     let (api, mapping) = load(sources, inputs, sink).ok()?;
     // An entry may add an operation, and proposals refer to operations by index.
     let has_same_operations = api.operations.len() == before.api.operations.len();
@@ -218,7 +236,7 @@ pub fn analyse_again(
     };
     let names = [before.short(type_name)].into();
     let only = Some(lower::Part {
-        names: &names,
+        names: Some(&names),
         proposed: &proposed,
     });
     let (part, known) = lower_locked(only, &api, &mapping, inputs, sink);
@@ -237,6 +255,7 @@ pub fn analyse_again(
     let model = complete(lowered, &mapping, inputs, sink).ok()?;
     let mut analysis = report::Analysis::new(api, mapping, model);
     analysis.proposed = proposed;
+    analysis.inputs = inputs.clone();
     Some(analysis)
 }
 

@@ -1,6 +1,7 @@
 //! One run of `gen review`: finds what the user has named, and builds each sheet with its state and its questions.
 
 mod acceptance;
+mod edit;
 mod lock;
 mod risks;
 mod unmanaged;
@@ -77,9 +78,19 @@ impl<'a> Review<'a> {
     }
 
     fn managed(&self, name: &str) -> Option<Managed<'a>> {
-        let all = || Managed::all(&self.analysis.model);
-        let by_type_name = all().find(|managed| managed.type_name == name);
-        by_type_name.or_else(|| all().find(|managed| managed.name() == name))
+        let model = &self.analysis.model;
+        let by_type_name = model.resources.get_key_value(name);
+        let by_name = || {
+            model
+                .resources
+                .get_key_value(&format!("{}_{name}", model.name))
+        };
+        let (type_name, resource) = by_type_name.or_else(by_name)?;
+        Some(Managed {
+            model,
+            type_name,
+            resource,
+        })
     }
 
     pub fn resources(&self) -> Vec<Subject> {
@@ -241,7 +252,16 @@ impl<'a> Review<'a> {
     }
 
     fn resource_sheet(&self, managed: Managed<'_>, asked: &Asked, detail: Detail) -> Sheet {
-        let mut rows = self.rows(managed, detail);
+        self.sheet_of_rows(managed, self.rows(managed, detail), asked, detail)
+    }
+
+    fn sheet_of_rows(
+        &self,
+        managed: Managed<'_>,
+        mut rows: Vec<Row>,
+        asked: &Asked,
+        detail: Detail,
+    ) -> Sheet {
         let (state, changes) = self.compare(&Subject::Resource(managed.type_name.to_owned()));
         let remarks = asked.remarks.get(managed.type_name).into_iter().flatten();
         insert_notes(&mut rows, remarks);
@@ -306,20 +326,31 @@ impl<'a> Review<'a> {
         let model = &self.analysis.model;
         let mut rows = self.provider_rows();
         let (state, changes) = self.compare(&Subject::Provider);
-        rows.extend(
-            model
-                .candidates
-                .iter()
-                .map(|(name, candidate)| candidate_row(name, candidate)),
-        );
+        let is_open = |name: &str| {
+            asked
+                .questions
+                .contains_key(&format!("{}_{name}", model.name))
+        };
+        let candidates = model
+            .candidates
+            .iter()
+            .filter(|(name, _)| detail == Detail::Full || is_open(name));
+        rows.extend(candidates.map(|(name, candidate)| candidate_row(name, candidate)));
+        rows.extend(self.document.uncreated_rows());
         rows.extend(self.document.unused_rows(detail));
+        rows.extend(self.document.xml_row());
         let others = Unmanaged::all(model)
             .map(|unmanaged| self.unmanaged_sheet(unmanaged, asked, Detail::Brief));
         let others = Vec::from_iter(others);
         rows.extend(other_rows(&others, detail));
 
-        let resources = Managed::all(model)
-            .map(|managed| (managed, self.resource_sheet(managed, asked, Detail::Brief)));
+        let resources = Managed::all(model).map(|managed| {
+            let rows = self.document.ranking_rows(managed);
+            (
+                managed,
+                self.sheet_of_rows(managed, rows, asked, Detail::Brief),
+            )
+        });
         let mut resources = Vec::from_iter(resources);
         resources.sort_by_cached_key(|(managed, sheet)| {
             (
@@ -346,7 +377,7 @@ impl<'a> Review<'a> {
                 &format!("accepted, but no longer generated: {removed}"),
             ));
         }
-        rows.push(Row::new(Label::Resource, "", &format!("in all: {tally}")));
+        rows.push(Row::new(Label::Resource, "", &format!("total: {tally}")));
 
         let mut questions = crate::findings::of_provider(self.analysis);
         questions.extend(findings.entries());
@@ -364,15 +395,15 @@ impl<'a> Review<'a> {
             argument: String::new(),
             ..Sheet::new(SheetKind::Provider, &model.name, rows, detail)
         };
-        let changed = resources
-            .into_iter()
-            .map(|(_, sheet)| sheet)
-            .chain(others)
-            .filter(|sheet| {
-                sheet.state == Some(State::Changed)
-                    && !subjects.contains(&Subject::Resource(sheet.name.clone()))
-            });
-        [sheet].into_iter().chain(changed).collect()
+        let is_shown = |sheet: &Sheet| {
+            sheet.state == Some(State::Changed)
+                && !subjects.contains(&Subject::Resource(sheet.name.clone()))
+        };
+        let changed = resources.iter().filter(|(_, sheet)| is_shown(sheet));
+        let changed =
+            changed.map(|(managed, _)| self.resource_sheet(*managed, asked, Detail::Brief));
+        let others = others.into_iter().filter(is_shown);
+        [sheet].into_iter().chain(changed).chain(others).collect()
     }
 }
 

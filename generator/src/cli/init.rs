@@ -412,6 +412,7 @@ fn print_result(
         named,
         questions: &questions,
         is_reviewed: false,
+        settled: &overview::Settled::default(),
         status: format!(
             "`gen guide` shows how to correct the mapping; editors complete it from {SCHEMA_FILE}\n"
         ),

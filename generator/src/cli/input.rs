@@ -229,15 +229,29 @@ pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
     analyse_by(input, crate::analyse)
 }
 
-type Analyse = fn(Sources, &Inputs, &mut Sink) -> (Sources, Result<Analysis, Stopped>);
+type Analysed = (Sources, Result<Analysis, Stopped>);
 
-pub fn analyse_by(input: &InputArguments, analyse: Analyse) -> Option<(Analysis, Sink)> {
+/// Like [`analyse`], for a command about the named types, or else about all.
+pub fn analyse_about(input: &InputArguments, names: &[String]) -> Option<(Analysis, Sink)> {
+    let subjects = (!names.is_empty() && !input.strict).then_some(names);
+    analyse_by(input, |sources, inputs, sink| {
+        gen_lower::analyse_about(sources, inputs, subjects, sink)
+    })
+}
+
+pub fn analyse_by(
+    input: &InputArguments,
+    analyse: impl FnOnce(Sources, &Inputs, &mut Sink) -> Analysed,
+) -> Option<(Analysis, Sink)> {
     let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
     attempt(input, sources, &inputs, analyse).report_with_lock_notes(input)
 }
 
 /// Like [`analyse_by`], without printing its diagnostics. `None` for an input that cannot be read a second time.
-pub fn analyse_silently(input: &InputArguments, analyse: Analyse) -> Option<Analysis> {
+pub fn analyse_silently(
+    input: &InputArguments,
+    analyse: impl FnOnce(Sources, &Inputs, &mut Sink) -> Analysed,
+) -> Option<Analysis> {
     let mut paths = input
         .spec
         .iter()
@@ -274,7 +288,12 @@ impl Outcome {
     }
 }
 
-fn attempt(input: &InputArguments, sources: Sources, inputs: &Inputs, analyse: Analyse) -> Outcome {
+fn attempt(
+    input: &InputArguments,
+    sources: Sources,
+    inputs: &Inputs,
+    analyse: impl FnOnce(Sources, &Inputs, &mut Sink) -> Analysed,
+) -> Outcome {
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
     let (sources, analysis) = analyse(sources, inputs, &mut sink);

@@ -3,7 +3,7 @@
 use super::arguments::{Format, ProviderArguments};
 use super::crate_lock::CrateLock;
 use super::input::{self, Named, Understood};
-use super::overview::{self, Overview, Warnings};
+use super::overview::{self, Overview, Settled, Warnings};
 use super::progress::Progress;
 use super::proofs::Stale;
 use super::regenerate::{self, Changelog};
@@ -54,7 +54,7 @@ fn generate_once(
 ) -> u8 {
     let lock = crate_lock.lock.clone();
     let (mut document, mut described) = (None, Descriptions::default());
-    let (mut findings, mut questions) = (0, Vec::new());
+    let (mut findings, mut questions, mut settled) = (0, Vec::new(), Settled::default());
     let mut reviews = Reviews::open(
         &arguments.input,
         arguments.out.as_deref().unwrap_or(Path::new("")),
@@ -77,6 +77,7 @@ fn generate_once(
                     findings = gen_review::findings::tally(api, mapping, model).findings;
                 }
                 reviews.compare(api, model);
+                settled = Settled::new(mapping, reviews.accepted(model));
                 described = Descriptions::for_tests(mapping, model, &questions);
             },
         ),
@@ -145,6 +146,7 @@ fn generate_once(
             changes: &changes,
             findings,
             questions: &questions,
+            settled: &settled,
             named: named.as_ref(),
             stale: &stale,
             reviews: reviews.count(&arguments.input, &model, &folder),
@@ -205,6 +207,7 @@ struct News<'a> {
     /// How many findings the audit has, for JSON.
     findings: usize,
     questions: &'a [Entry],
+    settled: &'a Settled,
     /// What the provider's name was derived from.
     named: Option<&'a Named>,
     stale: &'a Stale,
@@ -293,7 +296,7 @@ fn output_crate(
         }
     }
     let has_next = is_first_run && format != Format::Json && !arguments.watch;
-    let next = || next_command(arguments, model, folder, &stubs, reviews.is_reviewed());
+    let next = || next_command(arguments, model, folder, &stubs, reviews);
     Ok((DONE, has_next.then(next)))
 }
 
@@ -336,6 +339,7 @@ fn print_written(
         model,
         named: news.named,
         questions: news.questions,
+        settled: news.settled,
         is_reviewed: news.reviews.is_reviewed(),
         status,
         options: overview::options(&arguments.input),
@@ -344,7 +348,7 @@ fn print_written(
     report::out(&overview.text());
 }
 
-/// `21 files written, 0 removed, 0 unchanged, and 876 written to the SDK's copy in sdk/`
+/// `21 files written, 0 removed, 0 unchanged; 876 files of the SDK written to sdk/`
 fn file_counts(written: &Written) -> String {
     let is_of_sdk = |path: &&String| Path::new(path).starts_with(Sdk::VENDORED);
     let of_sdk = written.changed.iter().filter(is_of_sdk).count();
@@ -355,7 +359,11 @@ fn file_counts(written: &Written) -> String {
         written.unchanged
     );
     if of_sdk > 0 {
-        text += &format!("; the SDK's copy in {}/ got {of_sdk}", Sdk::VENDORED);
+        text += &format!(
+            "; {} of the SDK written to {}/",
+            report::count(of_sdk, "file"),
+            Sdk::VENDORED
+        );
     }
     text
 }
@@ -366,7 +374,7 @@ fn next_command(
     model: &Provider,
     folder: &Path,
     stubs: &[String],
-    is_reviewed: bool,
+    reviews: Counts,
 ) -> String {
     if !stubs.is_empty() {
         let paths = stubs
@@ -378,9 +386,9 @@ fn next_command(
         return format!("cd {} && cargo test", report::shell_word(folder));
     }
     let options = overview::options(&arguments.input);
-    if model.resources.is_empty() {
+    if model.resources.is_empty() || reviews.is_reviewed() && reviews.is_proven() {
         format!("gen install{options}")
-    } else if is_reviewed {
+    } else if reviews.is_reviewed() {
         "gen guide live".to_owned()
     } else {
         format!("gen review{options}")

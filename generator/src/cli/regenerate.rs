@@ -105,10 +105,15 @@ pub fn changes(
 
 /// `3 changes, 1 breaking`
 pub fn tally(changes: &[Change]) -> String {
-    let breaking = changes.iter().filter(|change| change.breaking).count();
+    // As they are printed: one line for a change that a resource shares with its data sources.
+    let entries = evolve::entries(changes);
+    let breaking = entries
+        .iter()
+        .filter(|entry| entry.first().breaking)
+        .count();
     format!(
         "{}, {breaking} breaking",
-        report::count(changes.len(), "change")
+        report::count(entries.len(), "change")
     )
 }
 

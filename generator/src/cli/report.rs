@@ -73,7 +73,8 @@ pub fn mapping_warnings(sink: &Sink, sources: &Sources, input: &InputArguments) 
                 | Code::RuleUnmatched
                 | Code::OverlayUnmatched
         );
-        if is_about_line && one.severity == Severity::Warning {
+        let is_warning_about_line = is_about_line && one.severity == Severity::Warning;
+        if is_warning_about_line || one.code == Code::ResourceIncomplete {
             warnings.push(one.clone());
         }
     }

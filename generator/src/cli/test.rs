@@ -134,7 +134,8 @@ pub fn run(arguments: &Arguments) -> u8 {
     }
     let analysed = match arguments.live.fix {
         true => input::analyse_by(input, gen_lower::analyse_draft),
-        false => input::analyse(input),
+        false if arguments.resources.is_empty() => input::analyse(input),
+        false => input::analyse_about(input, &arguments.resources),
     };
     let Some((analysis, sink)) = analysed else {
         return WRONG;

@@ -50,7 +50,7 @@ const KINDS: [Kind; 13] = [
 ];
 
 /// The commands that are measured on many resources, each with an optional map that another resource could manage.
-const COMMANDS: [&str; 3] = [PROVIDER, "coverage", "test"];
+const COMMANDS: [&str; 4] = [PROVIDER, "coverage", "review", "test"];
 const PROVIDER: &str = "provider --print --sdk 0.1";
 const MOST_FOR_COMMANDS: f64 = 12.0;
 
@@ -181,7 +181,7 @@ fn labelled(number: usize) -> Json {
     schema
 }
 
-fn resources(count: usize, schema: fn(usize) -> Json) -> Json {
+pub fn resources(count: usize, schema: fn(usize) -> Json) -> Json {
     let mut paths = Map::new();
     let mut schemas = Map::new();
     for number in 0..count {
@@ -227,12 +227,12 @@ fn plain(_: usize) -> Json {
 }
 
 /// Every other one is read-only.
-fn described(number: usize) -> Json {
+pub fn described(number: usize) -> Json {
     let description = format!("Setting {number} of the thing.");
     json!({"type": "string", "description": description, "readOnly": number.is_multiple_of(2)})
 }
 
-fn wide(count: usize, suffix: &str, of: fn(usize) -> Json) -> Json {
+pub fn wide(count: usize, suffix: &str, of: fn(usize) -> Json) -> Json {
     let own = (0..count).map(|number| (format!("p{number}{suffix}"), of(number)));
     let mut schema = json!({"type": "object", "properties": Map::from_iter(own)});
     schema["properties"]["id"] = json!({"type": "string", "readOnly": true});

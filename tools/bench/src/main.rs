@@ -6,6 +6,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | How does generation do on real and on growing documents? | `corpus`, `growth` |
+//! | How long does each command take? | `commands` |
 //! | How long does the live test take? | `live` |
 //! | What does a provider cost under Terraform? | `workspace`, `share`, `takeover` |
 //! | Which server responds to it? | `api` |
@@ -14,6 +15,7 @@
 mod api;
 mod baseline;
 mod build;
+mod commands;
 mod corpus;
 mod growth;
 mod live;
@@ -26,7 +28,7 @@ use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-const PARTS: &str = "generation, growth, lifecycle, build, corpus, takeover, live";
+const PARTS: &str = "generation, growth, commands, lifecycle, build, corpus, takeover, live";
 
 fn main() -> Result<ExitCode> {
     match share::stand_in() {
@@ -56,6 +58,7 @@ fn run(part: &str, root: &Path) -> Result<()> {
             baseline::build(root, Path::new(&other))
         }
         "growth" => growth::measure(root),
+        "commands" => commands::measure(root),
         "corpus" => corpus::measure(root),
         "takeover" => takeover::measure(root),
         "live" => live::measure(root),

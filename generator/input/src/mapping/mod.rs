@@ -83,6 +83,8 @@ pub struct Mapping {
     /// In file order; those of included files first.
     pub rules: Vec<Rule>,
     pub lint: Lint,
+    /// The types that the command is about, as its user names them. Only their keys are checked for an effect.
+    pub subjects: Option<Vec<String>>,
     pub custom: CustomMapping,
     /// Exclusions: a resource's name, `METHOD /path`, `/path`, or `/path/**`.
     pub ignore: Vec<Placed<String>>,

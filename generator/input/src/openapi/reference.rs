@@ -53,6 +53,7 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
     let segments: Vec<String> = target.pointer.segments().collect();
     match segments.as_slice() {
         [] => file.tree.get("paths").map(|_| "the whole document"),
+        [first, ..] if is_named_schema(&file.tree, first) => None,
         [components, part, _] if components == "components" => {
             let mut others = NON_SCHEMAS.iter();
             others.find(|(key, _)| key == part).map(|(_, words)| *words)
@@ -66,6 +67,24 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
         }
         _ => None,
     }
+}
+
+/// Whether a file of schemas has one of this name, such as `definitions` or `info`.
+fn is_named_schema(file: &Tree, name: &str) -> bool {
+    let is_document = file.get("openapi").or(file.get("swagger")).is_some();
+    // In a section, each member is an object, and `properties` would be a schema.
+    let is_keyword = |(key, value): &(std::sync::Arc<str>, Tree)| match &**key {
+        "type" | "$ref" | "allOf" | "oneOf" | "anyOf" | "enum" => value.members().is_empty(),
+        "properties" => value
+            .members()
+            .iter()
+            .all(|(_, one)| one.as_str().is_none()),
+        _ => false,
+    };
+    !is_document
+        && file
+            .get(name)
+            .is_some_and(|one| one.members().iter().any(is_keyword))
 }
 
 /// Follows all references from `position`.

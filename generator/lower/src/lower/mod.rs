@@ -203,7 +203,7 @@ fn run_passes(
     assembly::add_types(context, &locked, &mut provider, only, sink);
     let locked_model = previous.map(|previous| previous.model);
     provider::safeguards::decide((api, &calls), mapping, &mut provider);
-    if only.is_some() {
+    if only.is_some_and(|part| part.names.is_some()) {
         return (provider, objects.known.take(), locked.inferred.take());
     }
     access.add_scopes(api, &mut provider);

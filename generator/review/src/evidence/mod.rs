@@ -8,7 +8,7 @@
 //! | What do examples have beyond their schemas? | `examples` |
 //! | What does it say of constants, and which values may the server rewrite? | `notes` |
 //! | What do the mapping's expressions make of the examples? | `expression`, `difference` |
-//! | Which operations are unused, near a resource or elsewhere? | `nearby`, `raw` |
+//! | Which operations are unused, near a resource or elsewhere? | `nearby`, `surroundings`, `raw`, `uncreated` |
 //! | What does it say of security schemes and common parameters? | `provider` |
 //! | What does it say of the types that are no resources? | `data_sources`, `unmanaged` |
 
@@ -25,6 +25,8 @@ mod operation;
 mod provider;
 mod raw;
 mod sent;
+mod surroundings;
+mod uncreated;
 mod unmanaged;
 
 pub use bodies::may_be_state;
@@ -52,7 +54,7 @@ pub struct Document<'a> {
     uses: Vec<Use<'a>>,
     /// How many operations have each parameter.
     parameter_counts: HashMap<&'a str, usize>,
-    surroundings: OnceCell<nearby::Surroundings>,
+    surroundings: OnceCell<surroundings::Surroundings>,
 }
 
 #[derive(Clone, Default)]
@@ -60,6 +62,8 @@ struct Use<'a> {
     /// The resources that send it, by type name.
     resources: Vec<&'a str>,
     status: Status,
+    /// Whether the mapping's `ignore` names it, so that a brief sheet does not.
+    is_under_ignore: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -74,16 +78,20 @@ impl<'a> Document<'a> {
     pub fn new(api: &'a Api, model: &'a Provider) -> Self {
         let index = Index::new(api);
         let skipped = model.skipped.iter();
-        let skipped = HashMap::<_, _>::from_iter(
-            skipped.map(|skipped| (&skipped.subject, skipped.deliberate)),
-        );
-        let mut uses = Vec::from_iter(api.operations.iter().map(|operation| Use {
-            resources: Vec::new(),
-            status: match skipped.get(&operation.call()) {
-                None => Status::Used,
-                Some(true) => Status::Ignored,
-                Some(false) => Status::Unused,
-            },
+        let skipped =
+            HashMap::<_, _>::from_iter(skipped.map(|skipped| (&skipped.subject, skipped)));
+        let mut uses = Vec::from_iter(api.operations.iter().map(|operation| {
+            let skipped = skipped.get(&operation.call());
+            Use {
+                resources: Vec::new(),
+                status: match skipped {
+                    None => Status::Used,
+                    Some(one) if one.deliberate => Status::Ignored,
+                    Some(_) => Status::Unused,
+                },
+                is_under_ignore: skipped
+                    .is_some_and(|one| one.reason == gen_lower::for_review::IGNORED),
+            }
         }));
         let mut parameter_counts = HashMap::new();
         for parameter in api
@@ -187,6 +195,18 @@ impl<'a> Document<'a> {
         rows.extend(data_sources::rows(self, managed));
         rows.extend(nearby::rows(self, managed, &bodies));
         rows.extend(attributes);
+        rows
+    }
+
+    /// Only the rows by which the provider's sheet ranks a resource. Those of its attributes would take far longer.
+    pub fn ranking_rows(&self, managed: Managed<'_>) -> Vec<Row> {
+        let bodies = Bodies::of(self, managed);
+        let mut rows = nearby::rows(self, managed, &bodies);
+        rows.extend(
+            bodies
+                .states(self.api)
+                .filter(|_| managed.resource.operations.read.is_some()),
+        );
         rows
     }
 

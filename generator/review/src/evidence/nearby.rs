@@ -1,16 +1,16 @@
 //! Finds the operations near a resource that it does not use, and the other resources that write there.
 
 use super::bodies::Bodies;
+use super::surroundings::{Neighbour, Surroundings, named_schemas, nouns};
 use super::{Document, Status, operation};
 use crate::decisions::Managed;
 use crate::fit::body::Body;
 use crate::prose;
 use crate::row::{Label, Row, Tracking, Weight};
 use crate::spelling::{self, first_words, words};
-use gen_input::openapi::{Location, Method, Operation};
+use gen_input::openapi::{Method, Operation};
 use gen_lower::infer;
 use gen_model::model::{self, Presence};
-use gen_model::naming::{self, Verb};
 use gen_model::source::Position;
 use std::collections::BTreeSet;
 use tfsdk_conventions::fold;
@@ -20,85 +20,6 @@ const LIMIT: usize = 250;
 /// The most writes that a brief sheet describes. It names the others.
 const MOST_DESCRIBED: usize = 10;
 const MOST_INPUTS: usize = 10;
-
-/// What is compared of each operation, computed once for all resources.
-pub struct Surroundings(Vec<Neighbour>);
-
-struct Neighbour {
-    /// The path with blank parameters.
-    key: String,
-    /// The words of its last two fixed segments and of a parameter that ends it, without verbs.
-    nouns: Vec<Vec<String>>,
-    /// The words of its whole path.
-    words: Vec<String>,
-    /// For a write: its query parameters and top-level properties, and the schemas of its bodies.
-    inputs: Vec<String>,
-    schemas: Vec<Position>,
-}
-
-impl Surroundings {
-    fn new(document: &Document<'_>) -> Self {
-        let api = document.api;
-        let all = api.operations.iter().map(|operation| {
-            let mut neighbour = Neighbour {
-                key: infer::key(&operation.path),
-                nouns: nouns(&operation.path),
-                words: prose::words(&operation.path),
-                inputs: Vec::new(),
-                schemas: Vec::new(),
-            };
-            if operation.method != Method::Get {
-                let (request, response) = (
-                    Body::request(api, Some(operation), ""),
-                    Body::response(api, Some(operation), ""),
-                );
-                neighbour.inputs = inputs(document, operation, &request);
-                neighbour.schemas = named_schemas([&request, &response]);
-            }
-            neighbour
-        });
-        Self(all.collect())
-    }
-}
-
-fn nouns(path: &str) -> Vec<Vec<String>> {
-    let segments = Vec::from_iter(
-        path.split(['/', ':', '#'])
-            .filter(|segment| !segment.is_empty()),
-    );
-    let fixed = segments
-        .iter()
-        .rev()
-        .filter(|segment| !segment.starts_with('{'))
-        .take(2);
-    let last_parameter = segments.last().filter(|segment| segment.starts_with('{'));
-    let nouns = fixed.chain(last_parameter).map(|segment| {
-        let mut words = prose::words(segment.rsplit('=').next().unwrap_or(segment));
-        words.retain(|word| Verb::certain(word).is_none() && word != "id");
-        words
-    });
-    nouns.filter(|words| !words.is_empty()).collect()
-}
-
-fn inputs(document: &Document<'_>, operation: &Operation, request: &Body) -> Vec<String> {
-    let api = document.api;
-    let mut names = request.names(api);
-    names.retain(|name| {
-        let property = request.at(api, &super::bodies::pointer(name));
-        property.schemas.iter().any(|schema| !schema.read_only)
-    });
-    let in_query = operation
-        .parameters_in(Location::Query)
-        .map(|parameter| parameter.name.clone());
-    names.extend(in_query);
-    names
-}
-
-fn named_schemas<'a>(bodies: impl IntoIterator<Item = &'a Body>) -> Vec<Position> {
-    let schemas = bodies.into_iter().flat_map(|body| &body.schemas);
-    let named = schemas.filter(|schema| schema.name().is_some() && schema.properties().len() > 1);
-    named.map(|schema| schema.position.clone()).collect()
-}
 
 /// Why an operation is near, the strongest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -205,13 +126,7 @@ impl Home {
 
     fn nearness(&self, neighbour: &Neighbour) -> Option<Nearness> {
         let depth = self.depth(&neighbour.key);
-        let id = self.noun.concat() + "id";
-        let takes_id = || {
-            neighbour
-                .inputs
-                .iter()
-                .any(|input| fold(&naming::singular(input)) == id)
-        };
+        let takes_id = || neighbour.stems.contains(&(self.noun.concat() + "id"));
         if depth.is_some_and(|depth| depth <= 1) {
             Some(Nearness::Beside)
         } else if self.is_named_by(neighbour) {
@@ -262,13 +177,23 @@ impl Neighbour {
 }
 
 pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) -> Vec<Row> {
-    let Surroundings(neighbours) = document
+    let surroundings = document
         .surroundings
         .get_or_init(|| Surroundings::new(document));
-    let home = Home::of(document, managed, bodies);
+    let (home, neighbours) = (
+        Home::of(document, managed, bodies),
+        &surroundings.neighbours,
+    );
     let own = BTreeSet::from_iter(managed.requests().filter_map(|call| document.number(call)));
+    let mut around = surroundings.around(&home.keys, &home.noun, &home.schemas);
+    around.extend(&own);
+    let around = Vec::from_iter(
+        around
+            .into_iter()
+            .map(|number| (number, &neighbours[number])),
+    );
     let mut near = Vec::new();
-    for (number, neighbour) in neighbours.iter().enumerate() {
+    for (number, neighbour) in around.iter().copied() {
         let is_free = document.uses[number].resources.is_empty() && !own.contains(&number);
         if is_free && let Some(nearness) = home.nearness(neighbour) {
             near.push((nearness, !home.concerns_argument(neighbour), number));
@@ -283,7 +208,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         )
     });
 
-    let mut rows = shared(document, managed, &home, neighbours);
+    let mut rows = shared(document, managed, &home, &around);
     rows.extend(possible_tasks(document, managed, neighbours));
     let mut described = 0;
     for (nearness, _, number) in near {
@@ -299,7 +224,7 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         {
             continue;
         }
-        if let Some(reader) = data_source_of(document, number).filter(|_| !lacks_read) {
+        if let Some(reader) = surroundings.readers.get(&number).filter(|_| !lacks_read) {
             rows.extend(reader_row(managed, reader, operation));
             continue;
         }
@@ -310,7 +235,9 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
             _ if lacks_read => row.tracking = Tracking::Evidence,
             _ => {}
         }
-        if is_read && !lacks_read || described == MOST_DESCRIBED {
+        if document.uses[number].is_under_ignore {
+            row.weight = Weight::Minor;
+        } else if is_read && !lacks_read || described == MOST_DESCRIBED {
             row.weight = Weight::Name;
             row.quotes.iter_mut().for_each(|quote| quote.limit = 0);
         } else {
@@ -319,17 +246,6 @@ pub fn rows(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) 
         rows.push(row);
     }
     rows
-}
-
-/// The type name of the first data source that calls the operation.
-fn data_source_of<'a>(document: &Document<'a>, number: usize) -> Option<&'a str> {
-    let call = &document.api.operations[number];
-    let mut sources = document.model.data_sources.iter();
-    let (type_name, _) = sources.find(|(_, source)| {
-        source.read.method.as_str() == call.method.as_str()
-            && document.index.all(&source.read).contains(&number)
-    })?;
-    Some(type_name)
 }
 
 /// `None` for one of the resource's own data sources, which has a row already.
@@ -347,18 +263,19 @@ fn reader_row(managed: Managed<'_>, type_name: &str, operation: &Operation) -> O
 /// A `PUT` or a `PATCH` may be an update whatever its document says. Another write must take a replacing argument, which
 /// `POST /clients/{id}/rotate-secret` does not.
 pub fn may_update(document: &Document<'_>, managed: Managed<'_>, bodies: &Bodies<'_>) -> bool {
-    let Surroundings(neighbours) = document
+    let surroundings = document
         .surroundings
         .get_or_init(|| Surroundings::new(document));
     let home = Home::of(document, managed, bodies);
-    let all = document
-        .api
-        .operations
-        .iter()
-        .zip(neighbours)
-        .zip(&document.uses);
-    let mut unused = all.filter(|(_, usage)| usage.status == Status::Unused);
-    unused.any(|((operation, neighbour), _)| {
+    let around = surroundings
+        .around(&home.keys, &home.noun, &home.schemas)
+        .into_iter();
+    let mut unused = around.filter(|number| document.uses[*number].status == Status::Unused);
+    unused.any(|number| {
+        let (operation, neighbour) = (
+            &document.api.operations[number],
+            &surroundings.neighbours[number],
+        );
         let may_edit = match operation.method {
             Method::Put | Method::Patch => true,
             Method::Post => {
@@ -398,6 +315,9 @@ fn possible_tasks(
             let names = bodies.iter().flat_map(|body| body.names(api));
             nouns.extend(names.map(|name| prose::words(&name).concat()));
         }
+    }
+    if nouns.is_empty() {
+        return Vec::new();
     }
     let is_task = |neighbour: &Neighbour| {
         let noun = neighbour
@@ -446,11 +366,11 @@ fn shared(
     document: &Document<'_>,
     managed: Managed<'_>,
     home: &Home,
-    neighbours: &[Neighbour],
+    around: &[(usize, &Neighbour)],
 ) -> Vec<Row> {
     const MOST_TITLED: usize = 6;
     let mut rows = Vec::new();
-    for (number, neighbour) in neighbours.iter().enumerate() {
+    for (number, neighbour) in around.iter().copied() {
         let (operation, users) = (
             &document.api.operations[number],
             &document.uses[number].resources,

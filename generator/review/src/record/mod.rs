@@ -111,6 +111,11 @@ impl Accepted {
 }
 
 impl Record {
+    /// Whether it has the sheet of the resource, which may have changed since.
+    pub fn has_accepted(&self, name: &str) -> bool {
+        self.of_resource(name).is_some()
+    }
+
     /// # Errors
     /// Malformed text, another format, or a sheet that has lost its rows or has one twice.
     pub fn parse(text: &str) -> Result<Self, String> {

@@ -21,7 +21,7 @@ pub struct Verdict {
     /// Accepted, but no longer generated.
     pub removed: Vec<String>,
     pub not_covered: NotCovered,
-    changes: BTreeMap<String, Vec<Change>>,
+    pub(super) changes: BTreeMap<String, Vec<Change>>,
 }
 
 /// What may change without failing the check.

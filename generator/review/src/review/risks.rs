@@ -6,6 +6,7 @@ use crate::row::Label;
 use crate::sheet::Sheet;
 use crate::spelling::count;
 use gen_model::model::{Kind, Method, OnDestroy};
+use tfsdk_conventions::fold;
 
 /// A rank that only orders the list, and the reasons for it.
 pub fn risks(document: &Document<'_>, managed: Managed<'_>, sheet: &Sheet) -> (usize, Vec<String>) {
@@ -22,7 +23,10 @@ pub fn risks(document: &Document<'_>, managed: Managed<'_>, sheet: &Sheet) -> (u
         .any(|(name, attribute)| attribute.replaces && !resource.import.contains(name));
     // A flag that users set, such as `active`, is no progress of the server.
     let has_status = resource.attributes.iter().any(|(name, attribute)| {
-        may_be_state(name) && !(attribute.presence.is_argument() && attribute.kind == Kind::Boolean)
+        let is_flag = attribute.presence.is_argument() && attribute.kind == Kind::Boolean;
+        let mut markers = resource.soft_delete.iter();
+        let marks_deletion = markers.any(|one| fold(&one.field) == fold(name));
+        may_be_state(name) && !is_flag && !marks_deletion
     });
     let risks = [
         (

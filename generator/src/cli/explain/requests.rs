@@ -3,7 +3,7 @@
 use crate::declared;
 use crate::diagnostic::harmless;
 use crate::mock_steps::pointer;
-use crate::model::{Provider, Switch};
+use crate::model::{self, Fact, Provider, Switch};
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
@@ -72,6 +72,9 @@ impl Walkthrough {
                 .map(|lowered| lowered.switches())
                 .unwrap_or_default();
             all.add_resource(resource, &declared::extensions(model), &switches);
+            lowered
+                .into_iter()
+                .for_each(|lowered| all.excuse_sample(lowered));
         }
         for source in provider
             .data_sources
@@ -133,8 +136,27 @@ impl Walkthrough {
                 &declared::extensions(model),
                 &resource.switches(),
             );
+            all.excuse_sample(resource);
         }
         all
+    }
+
+    /// The sample has a string for a dynamic attribute, which says nothing of an expression that expects another type.
+    fn excuse_sample(&mut self, resource: &model::Resource) {
+        let is_converted =
+            |one: &model::Attribute| one.kind == model::Kind::Dynamic && one.is(Fact::Expression);
+        let mut attributes = resource.attributes.values();
+        if !attributes.any(|one| is_converted(one) || one.kind.contains(is_converted)) {
+            return;
+        }
+        for step in self.requests.iter_mut().chain(&mut self.removal) {
+            if let Some(error) = step.error.take() {
+                let note = format!(
+                    "the body is not shown: the sample has a string for each dynamic attribute ({error})"
+                );
+                step.notes.insert(0, note);
+            }
+        }
     }
 
     /// All requests, with those of the removal after the last that updates.

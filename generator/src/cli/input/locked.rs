@@ -3,7 +3,7 @@
 //! A command line that names its inputs must not fail because of a lock that it does not name. Where it would, the
 //! provider without the lock decides.
 
-use super::{Analyse, Outcome, analyse_by, attempt, in_project, open};
+use super::{Analysed, Outcome, analyse_by, attempt, in_project, open};
 use crate::Inputs;
 use crate::cli::arguments::InputArguments;
 use crate::cli::project::{self, Locks};
@@ -11,6 +11,7 @@ use crate::cli::report;
 use crate::diagnostic::Sink;
 use crate::files::Problem;
 use crate::report::Analysis;
+use crate::source::Sources;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
@@ -35,7 +36,7 @@ impl Described {
 /// provider has the types and attributes that the command line names.
 pub fn analyse_locked(
     input: &InputArguments,
-    analyse: Analyse,
+    analyse: impl Fn(Sources, &Inputs, &mut Sink) -> Analysed + Copy,
     has_subjects: &dyn Fn(&Analysis) -> bool,
 ) -> Option<Described> {
     if input.lock.is_some() || input.no_lock || project::follows_lock(input) {

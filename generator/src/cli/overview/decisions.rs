@@ -3,14 +3,35 @@
 use super::{Overview, first_of, short, types};
 use crate::cli::report;
 use crate::diagnostic::brief;
+use crate::mapping::Mapping;
 use crate::model::{Fact, OnDestroy, Resource};
 use crate::naming;
 use crate::report::one_line;
 use gen_review::findings::Entry;
+use std::collections::BTreeSet;
 
 /// The most questions of the review that are printed without `--verbose`.
 const MOST_QUESTIONS: usize = 5;
 const MOST_NAMES: usize = 3;
+
+/// What the author has decided already.
+#[derive(Default)]
+pub struct Settled {
+    /// The names of the resources whose sheets are accepted.
+    accepted: BTreeSet<String>,
+    mapping: Mapping,
+}
+
+impl Settled {
+    pub fn new(mapping: &Mapping, accepted: BTreeSet<String>) -> Self {
+        let mapping = mapping.clone();
+        Self { accepted, mapping }
+    }
+
+    fn has(&self, name: &str, question: &str) -> bool {
+        self.accepted.contains(name) || self.mapping.dismissals(name).any(|id| id == question)
+    }
+}
 
 struct Decision {
     text: String,
@@ -125,7 +146,9 @@ fn limits(overview: &Overview<'_>) -> Vec<Decision> {
         let asked = overview.questions.iter().filter(|one| one.id == question);
         let asked = Vec::from_iter(asked.flat_map(|one| &one.resources));
         let resources = overview.model.resources.iter();
-        let limited = resources.filter(|(name, one)| applies(one) && !asked.contains(name));
+        let is_settled = |name: &str| overview.settled.has(short(overview.model, name), question);
+        let limited = resources
+            .filter(|(name, one)| applies(one) && !asked.contains(name) && !is_settled(name));
         let names = Vec::from_iter(limited.map(|(name, _)| name.as_str()));
         Some(Decision {
             help: review(overview, Some(names.first()?)),
@@ -171,7 +194,8 @@ fn is_always_replaced(resource: &Resource) -> bool {
 }
 
 fn candidates(overview: &Overview<'_>) -> Option<Decision> {
-    let names = Vec::from_iter(overview.model.candidates.keys().map(String::as_str));
+    let mut names = Vec::from_iter(overview.model.candidates.keys().map(String::as_str));
+    names.retain(|name| !overview.settled.has(name, "candidate"));
     let first = names.first()?;
     Some(Decision {
         text: format!(

@@ -6,6 +6,7 @@ mod types;
 mod unused;
 mod warnings;
 
+pub use decisions::Settled;
 pub use unused::Unused;
 pub use warnings::Warnings;
 
@@ -24,6 +25,7 @@ pub struct Overview<'a> {
     pub named: Option<&'a Named>,
     /// Those of the review.
     pub questions: &'a [Entry],
+    pub settled: &'a Settled,
     /// Whether a reviewer has accepted what each resource does.
     pub is_reviewed: bool,
     /// The command's own lines, such as the count of its files.
@@ -119,7 +121,7 @@ pub fn short<'a>(model: &Provider, type_name: &'a str) -> &'a str {
 }
 
 /// `a, b and 3 more`
-fn first_of(names: &[&str], most: usize) -> String {
+pub fn first_of(names: &[&str], most: usize) -> String {
     match names.split_at_checked(most) {
         Some((shown, more)) if !more.is_empty() => {
             format!("{} and {} more", shown.join(", "), more.len())

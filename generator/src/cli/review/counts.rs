@@ -2,7 +2,7 @@
 
 use super::record_file;
 use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::{project, proofs, report};
+use crate::cli::{overview, project, proofs, report};
 use crate::model::Provider;
 use crate::openapi::Api;
 use gen_review::{Record, Tally};
@@ -43,6 +43,20 @@ impl Reviews {
         }
     }
 
+    /// The names of the resources whose sheets have been accepted.
+    pub fn accepted(&self, model: &Provider) -> BTreeSet<String> {
+        let names = model
+            .resources
+            .keys()
+            .map(|name| overview::short(model, name));
+        let is_accepted = |name: &&str| {
+            self.record
+                .as_ref()
+                .is_some_and(|record| record.has_accepted(name))
+        };
+        names.filter(is_accepted).map(str::to_owned).collect()
+    }
+
     /// `folder` is the model's crate.
     pub fn count(self, input: &InputArguments, model: &Provider, folder: &Path) -> Counts {
         let proven = proofs::proven(input, model, folder);
@@ -58,6 +72,10 @@ impl Counts {
     /// Whether there are resources, and all of them are accepted.
     pub fn is_reviewed(self) -> bool {
         self.tally.resources > 0 && self.tally.is_complete()
+    }
+
+    pub fn is_proven(self) -> bool {
+        self.tally.proven == self.tally.resources
     }
 
     pub fn text(self, format: Format) -> String {

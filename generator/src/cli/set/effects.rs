@@ -1,15 +1,20 @@
 //! What a change of the mapping does to the provider, in the words of the review's sheets.
 
 use super::requests;
+use crate::cli::overview::first_of;
+use crate::cli::report;
 use crate::model::Provider;
 use crate::report::{Analysis, one_line};
 use gen_review::findings::{Entry, Findings};
-use gen_review::{Output, Record, Review, Subject, Verdict};
+use gen_review::{Output, Verdict};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
-/// The most sheets whose changes are printed.
-const MOST_SHEETS: usize = 10;
+/// How much is printed without `--verbose`.
+const MOST_SHEETS: usize = 3;
+const MOST_CHANGES: usize = 6;
+const MOST_QUESTIONS: usize = 3;
+const MOST_NAMES: usize = 10;
 
 /// The default is for a mapping that has or had errors, and so has no provider to compare.
 #[derive(Default)]
@@ -24,47 +29,61 @@ pub struct Effects {
 }
 
 impl Effects {
-    pub fn between(before: &Analysis, after: &Analysis) -> Self {
-        let (empty, proven) = (Record::default(), BTreeSet::new());
-        let earlier = Review::new(before, &empty, &proven);
-        let all = [
-            earlier.resources(),
-            earlier.other_types(),
-            vec![Subject::Provider],
-        ];
-        let record = earlier.accepting(&all.concat());
+    /// `whole` has all of `after`, which may have only the changed resource lowered.
+    pub fn between(before: &Analysis, after: &Analysis, whole: &Analysis) -> Self {
         let [old, new] = [before, after].map(|analysis| type_names(&analysis.model));
         Self {
-            verdict: Some(Review::new(after, &record, &proven).verdict(None)),
+            verdict: Some(Verdict::of_edit(before, after)),
             added: new.difference(&old).cloned().collect(),
             removed: old.difference(&new).cloned().collect(),
             requests: requests::between(&before.model, &after.model),
-            questions: new_questions(before, after),
+            questions: new_questions(before, after, whole),
         }
     }
 
-    pub fn text(&self) -> String {
-        let Some(verdict) = &self.verdict else {
+    pub fn text(self, is_verbose: bool) -> String {
+        let Some(mut verdict) = self.verdict else {
             return String::new();
         };
-        let mut sections = Vec::new();
-        for (label, names) in [("new", &self.added), ("no longer generated", &self.removed)] {
-            if !names.is_empty() {
-                sections.push(one_line(&format!("{label}: {}", names.join(", "))) + "\n");
-            }
-        }
+        let most = |brief: usize| if is_verbose { usize::MAX } else { brief };
+        let list = |label: &str, names: &[String]| {
+            let names = Vec::from_iter(names.iter().map(String::as_str));
+            let text = format!("{label}: {}", first_of(&names, most(MOST_NAMES)));
+            (!names.is_empty()).then(|| one_line(&text) + "\n")
+        };
+        let mut hidden = if is_verbose {
+            0
+        } else {
+            verdict.shorten(MOST_CHANGES)
+        };
+        let mut sections = Vec::from_iter(list("new", &self.added));
+        sections.extend(list("no longer generated", &self.removed));
         if !verdict.changed.is_empty() {
-            sections.push(verdict.differences(MOST_SHEETS, Output::Terminal));
+            sections.push(verdict.differences(most(MOST_SHEETS), Output::Terminal));
         }
-        if let Some(more @ [_, ..]) = verdict.changed.get(MOST_SHEETS..) {
-            sections.push(one_line(&format!("also changed: {}", more.join(", "))) + "\n");
-        }
+        verdict.changed.sort();
+        sections.extend(list(
+            "also changed",
+            verdict.changed.get(most(MOST_SHEETS)..).unwrap_or_default(),
+        ));
         if sections.is_empty() {
             sections.push("No sheet of the review changes.\n".to_owned());
         }
-        sections.extend(self.requests.iter().map(requests::Changed::text));
-        let questions = self.questions.iter();
+        // A rule changes the requests of its resources alike.
+        sections.extend(
+            self.requests
+                .iter()
+                .take(most(1))
+                .map(|one| one.text(is_verbose)),
+        );
+        hidden += self.requests.len().saturating_sub(most(1));
+        let questions = self.questions.iter().take(most(MOST_QUESTIONS));
         sections.extend(questions.map(|one| format!("new question: {}\n", one.text().join("\n"))));
+        hidden += self.questions.len().saturating_sub(most(MOST_QUESTIONS));
+        if hidden > 0 {
+            let count = report::count(hidden, "more change");
+            sections.push(format!("{count}; `--verbose` prints all\n"));
+        }
         String::from_iter(sections.iter().map(|section| format!("\n{section}")))
     }
 
@@ -93,11 +112,11 @@ fn type_names(model: &Provider) -> BTreeSet<String> {
     names
 }
 
-fn new_questions(before: &Analysis, after: &Analysis) -> Vec<Entry> {
+fn new_questions(before: &Analysis, after: &Analysis, whole: &Analysis) -> Vec<Entry> {
     let is_changed =
         |name: &str| before.model.resources.get(name) != after.model.resources.get(name);
-    let [old, new] =
-        [before, after].map(|analysis| Findings::of_some(analysis, &is_changed).by_resource());
+    let new = Findings::of_some(whole, &is_changed).by_resource();
+    let old = Findings::of_some(before, &|name| new.contains_key(name)).by_resource();
     let all = new.into_iter().flat_map(|(name, mut questions)| {
         let known = old.get(&name).map_or(&[][..], Vec::as_slice);
         questions.retain(|one| !one.is_candidate && known.iter().all(|known| known.id != one.id));

@@ -1,4 +1,6 @@
 //! Writes lines into the mapping, unless they cause an error.
+//!
+//! The new mapping is always checked whole. For lines about one resource, only that is lowered to show what they change.
 
 use super::effects::Effects;
 use super::merged::{Lines, Merged};
@@ -6,7 +8,7 @@ use crate::Inputs;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::progress::Progress;
 use crate::cli::{DONE, WRONG, input, project, report, whole_file};
-use crate::diagnostic::{Diagnostic, Severity, Sink};
+use crate::diagnostic::{Diagnostic, Severity, Sink, Target};
 use crate::files::Problem;
 use crate::report::Analysis;
 use crate::source::{Sources, stream_name};
@@ -17,8 +19,8 @@ pub struct MappingEditor<'a> {
     path: PathBuf,
     /// The files of the command line, parsed once.
     parsed: (Sources, Inputs),
-    /// That of the mapping as it was last read or written.
-    current: Run,
+    /// The provider of the mapping as it was last written.
+    written: Option<Analysis>,
 }
 
 /// The result of the pipeline for one text of the mapping.
@@ -29,40 +31,34 @@ struct Run {
     analysis: Option<Analysis>,
 }
 
-impl Run {
-    fn new(input: &InputArguments, sources: Sources, mut inputs: Inputs) -> Self {
-        let _progress = Progress::start("inferring resources");
-        inputs.lock = input::in_project(project::lock_without_state(input), input);
-        let mut sink = Sink::default();
-        let (sources, analysis) = gen_lower::analyse_draft(sources, &inputs, &mut sink);
-        Self {
-            sources,
-            sink,
-            analysis: analysis.ok(),
-        }
+fn filtered(sink: &Sink, is_kept: impl Fn(&Diagnostic) -> bool) -> Sink {
+    let mut kept = Sink::default();
+    for one in sink.diagnostics().iter().filter(|one| is_kept(one)) {
+        kept.push(one.clone());
     }
+    kept
+}
 
-    /// Its diagnostics that `other` lacks.
-    fn beyond(&self, other: &Self) -> Sink {
-        let is_new = |one: &&Diagnostic| {
-            let mut known = other.sink.diagnostics().iter();
-            !known.any(|known| (known.code, &known.message) == (one.code, &one.message))
-        };
-        let mut sink = Sink::default();
-        for one in self.sink.diagnostics().iter().filter(is_new) {
-            sink.push(one.clone());
-        }
-        sink
-    }
+/// The diagnostics that `other` lacks.
+fn beyond(sink: &Sink, other: &Sink) -> Sink {
+    filtered(sink, |one| {
+        let mut known = other.diagnostics().iter();
+        !known.any(|known| (known.code, &known.message) == (one.code, &one.message))
+    })
+}
 
-    fn errors(&self) -> Sink {
-        let mut sink = Sink::default();
-        let all = self.sink.diagnostics().iter();
-        for error in all.filter(|one| one.severity == Severity::Error) {
-            sink.push(error.clone());
-        }
-        sink
-    }
+fn errors(sink: &Sink) -> Sink {
+    filtered(sink, |one| one.severity == Severity::Error)
+}
+
+/// Whether the diagnostic names the resource, or points at a place that the lines have changed.
+fn concerns(diagnostic: &Diagnostic, name: &str, merged: &Merged) -> bool {
+    let mut subjects = diagnostic.subjects.iter();
+    subjects.any(|subject| subject.split('.').next() == Some(name))
+        || diagnostic.labels.iter().any(|label| match &label.target {
+            Target::Node(position, _) => merged.touches(&position.pointer),
+            _ => false,
+        })
 }
 
 impl<'a> MappingEditor<'a> {
@@ -77,68 +73,129 @@ impl<'a> MappingEditor<'a> {
         }
         let parsed = input::open(input, project::mapping(input), &mut Vec::new());
         Ok(parsed.map(|parsed| Self {
-            current: Run::new(input, parsed.0.clone(), parsed.1.clone()),
             input,
             path,
             parsed,
+            written: None,
         }))
     }
 
-    /// The provider of the mapping as it is now, unless that has errors.
+    /// The provider after the last edit, unless that has errors.
     pub fn analysis(&self) -> Option<&Analysis> {
-        self.current.analysis.as_ref()
+        self.written.as_ref()
     }
 
     /// Merges the lines, prints what they change, and returns the exit code.
     pub fn set(&mut self, lines: &Lines, writes: bool) -> Result<u8, Problem> {
-        let _turn = whole_file::take_turn(&self.path);
+        let turn = whole_file::take_turn(&self.path);
         let merged = Merged::new(&self.path, lines)?;
         if merged.is_unchanged() {
-            self.print(&merged, &Effects::default(), writes);
+            self.print(&merged, Effects::default(), writes);
             return Ok(DONE);
         }
-        let after = self.run(&merged.text)?;
-        self.refuse_errors(&after)?;
+        let after = self.run(&merged.text, &merged)?;
+        if after.analysis.is_none() {
+            self.refuse_errors(&self.run(&merged.original, &merged)?, &after)?;
+        }
         if writes {
             merged.write()?;
         }
-        let both = self.analysis().zip(after.analysis.as_ref());
-        let effects = both.map(|(before, after)| Effects::between(before, after));
-        self.print(&merged, &effects.unwrap_or_default(), writes);
-        let (messages, code) = match after.analysis {
-            Some(_) => (after.beyond(&self.current), DONE),
-            None => (after.errors(), WRONG),
+        drop(turn);
+        let (effects, messages, code) = match &after.analysis {
+            Some(analysis) => {
+                let (effects, messages) = self.compare(&merged, analysis, &after.sink)?;
+                (effects, messages, DONE)
+            }
+            None => (Effects::default(), errors(&after.sink), WRONG),
         };
+        self.print(&merged, effects, writes);
         report::diagnostics(&messages, &after.sources, self.input);
-        if writes {
-            self.current = after;
-        }
+        self.written = after.analysis.filter(|_| writes);
         Ok(code)
     }
 
-    fn run(&self, text: &str) -> Result<Run, Problem> {
+    /// What the lines change, and the diagnostics of `sink` that they have caused.
+    fn compare(
+        &self,
+        merged: &Merged,
+        after: &Analysis,
+        sink: &Sink,
+    ) -> Result<(Effects, Sink), Problem> {
+        if let Some(compared) = self.compare_resource(merged, after, sink) {
+            return Ok(compared);
+        }
+        let before = self.run(&merged.original, merged)?;
+        let effects = before
+            .analysis
+            .map(|before| Effects::between(&before, after, after));
+        Ok((effects.unwrap_or_default(), beyond(sink, &before.sink)))
+    }
+
+    /// The same from two lowerings of one resource. `None` if the lines may change more.
+    fn compare_resource(
+        &self,
+        merged: &Merged,
+        whole: &Analysis,
+        sink: &Sink,
+    ) -> Option<(Effects, Sink)> {
+        let name = merged.only_resource()?;
+        let type_name = format!("{}_{name}", whole.model.name);
+        whole.model.resources.get(&type_name)?;
+        let lower = |text: &str, sink: &mut Sink| {
+            let (sources, inputs) = self.inputs(text).ok()?;
+            gen_lower::analyse_again(sources, &inputs, whole, &type_name, sink)
+        };
+        let mut known = Sink::default();
+        let before = lower(&merged.original, &mut known)?;
+        // The earlier mapping may have left it out, as a candidate or by `generate`.
+        let was_generated = before.mapping.resources.contains_key(name)
+            || before.mapping.generate.resources == crate::mapping::Extent::Auto;
+        if !was_generated || before.model.candidates.contains_key(name) {
+            return None;
+        }
+        let after = lower(&merged.text, &mut Sink::default())?;
+        let own = filtered(sink, |one| concerns(one, name, merged));
+        Some((
+            Effects::between(&before, &after, whole),
+            beyond(&own, &known),
+        ))
+    }
+
+    fn inputs(&self, text: &str) -> Result<(Sources, Inputs), Problem> {
         let (sources, mut inputs) = self.parsed.clone();
-        let number = sources
-            .add(&self.path, text.to_owned())
-            .map_err(|error| Problem {
-                sentence: format!(
-                    "the merged mapping cannot be read, so nothing was written: {}",
-                    error.message
-                ),
-                help: "edit the file by hand".to_owned(),
-            })?;
-        inputs.mapping = Some(number);
-        Ok(Run::new(self.input, sources, inputs))
+        inputs.lock = input::in_project(project::lock_without_state(self.input), self.input);
+        let added = (!text.is_empty()).then(|| sources.add(&self.path, text.to_owned()));
+        inputs.mapping = added.transpose().map_err(|error| Problem {
+            sentence: format!(
+                "the merged mapping cannot be read, so nothing was written: {}",
+                error.message
+            ),
+            help: "edit the file by hand".to_owned(),
+        })?;
+        Ok((sources, inputs))
+    }
+
+    fn run(&self, text: &str, merged: &Merged) -> Result<Run, Problem> {
+        let _progress = Progress::start("inferring resources");
+        let ((sources, inputs), mut sink) = (self.inputs(text)?, Sink::default());
+        let subjects = merged.entries();
+        let (sources, analysis) =
+            gen_lower::analyse_about(sources, &inputs, Some(&subjects), &mut sink);
+        Ok(Run {
+            sources,
+            sink,
+            analysis: analysis.ok(),
+        })
     }
 
     /// A mapping with several errors is repaired one line at a time, so errors that it had already may remain.
-    fn refuse_errors(&self, after: &Run) -> Result<(), Problem> {
-        let adds_error = after.beyond(&self.current).has_errors();
-        let ends_error = self.current.beyond(after).has_errors();
-        if after.analysis.is_some() || ends_error && !adds_error {
+    fn refuse_errors(&self, before: &Run, after: &Run) -> Result<(), Problem> {
+        let adds_error = beyond(&after.sink, &before.sink).has_errors();
+        let ends_error = beyond(&before.sink, &after.sink).has_errors();
+        if ends_error && !adds_error {
             return Ok(());
         }
-        report::diagnostics(&after.errors(), &after.sources, self.input);
+        report::diagnostics(&errors(&after.sink), &after.sources, self.input);
         Err(Problem {
             sentence: "the mapping would have errors, so nothing was written".to_owned(),
             help: "correct the line, or pass several lines that end all errors together. To remove a key, or to \
@@ -147,10 +204,10 @@ impl<'a> MappingEditor<'a> {
         })
     }
 
-    fn print(&self, merged: &Merged, effects: &Effects, is_written: bool) {
+    fn print(&self, merged: &Merged, effects: Effects, is_written: bool) {
         match self.input.format {
             Format::Json => report::json(&effects.add_to(merged.to_json(is_written))),
-            _ => report::out(&(merged.describe(is_written) + &effects.text())),
+            _ => report::out(&(merged.describe(is_written) + &effects.text(self.input.verbose))),
         }
     }
 }

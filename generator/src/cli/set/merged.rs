@@ -14,6 +14,19 @@ const REASON: &str = "REASON";
 /// How many characters of a wrong line its error repeats.
 const LONGEST_QUOTE: usize = 200;
 const RESOURCES: &str = "resources";
+/// Keys of a resource that add or remove types, or that take effect after all types are lowered.
+const BEYOND_RESOURCE: [&str; 10] = [
+    "at",
+    "data_sources",
+    "deprecated",
+    "description",
+    "docs",
+    "example",
+    "examples",
+    "list",
+    "safeguards",
+    "variants",
+];
 
 /// The parsed lines of one command.
 pub struct Lines {
@@ -78,6 +91,7 @@ struct Change {
 /// A file with the lines, before it is written.
 pub struct Merged {
     path: PathBuf,
+    pub original: String,
     pub text: String,
     changes: Vec<Change>,
 }
@@ -85,9 +99,11 @@ pub struct Merged {
 impl Merged {
     /// A missing file counts as empty.
     pub fn new(path: &Path, lines: &Lines) -> Result<Self, Problem> {
+        let original = read(path)?;
         let mut merged = Self {
             path: path.to_owned(),
-            text: read(path)?,
+            text: original.clone(),
+            original,
             changes: Vec::new(),
         };
         let mut comment = lines.comment.clone().map(Comment::Reason);
@@ -135,6 +151,30 @@ impl Merged {
         Some(())
     }
 
+    /// The names of the entries that the lines change.
+    pub fn entries(&self) -> Vec<String> {
+        Vec::from_iter(
+            self.changes
+                .iter()
+                .filter_map(|change| change.keys.get(1).cloned()),
+        )
+    }
+
+    /// Whether the node is in an entry that the lines change, or in a list to which they add.
+    pub fn touches(&self, node: &Pointer) -> bool {
+        self.changes.iter().any(|change| {
+            let mut outer = change.keys.iter().take(2).zip(node.segments());
+            outer.all(|(key, segment)| key == ITEM || *key == segment)
+        })
+    }
+
+    /// The name of the resource, if the lines can change nothing but its requests and attributes.
+    pub fn only_resource(&self) -> Option<&str> {
+        let mut names = self.changes.iter().map(Change::resource);
+        let first = names.next()??;
+        names.all(|name| name == Some(first)).then_some(first)
+    }
+
     pub fn is_unchanged(&self) -> bool {
         self.changes.is_empty()
     }
@@ -168,6 +208,16 @@ impl Merged {
 }
 
 impl Change {
+    /// The resource in which alone it takes effect.
+    fn resource(&self) -> Option<&str> {
+        match &Vec::from_iter(self.keys.iter().map(String::as_str))[..] {
+            [RESOURCES, name, key, ..] if !BEYOND_RESOURCE.contains(key) => Some(name),
+            ["declined", name, ..] => Some(name),
+            ["rules", ITEM] => Some(self.now.get("match")?.as_str()?.split_once(':')?.0),
+            _ => None,
+        }
+    }
+
     fn to_json(&self) -> Json {
         json!({"keys": self.keys, "before": self.before.to_value(), "now": self.now.to_value()})
     }

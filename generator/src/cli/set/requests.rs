@@ -2,7 +2,7 @@
 //! one that no row of a sheet names.
 //!
 //! ```text
-//! requests of acme_pot, for a sample; compare them with the server's handlers
+//! requests of acme_pot, for a sample
 //!   removal of all optional arguments
 //!     - PATCH /pots/ID {"note":null}
 //!     + PATCH /pots/ID {"note":""}
@@ -18,7 +18,9 @@ use std::collections::BTreeSet;
 /// The most resources whose requests are built. A rule may change hundreds alike.
 const MOST_RESOURCES: usize = 5;
 /// Of a longer body, only the values that differ are shown.
-const LONGEST_BODY: usize = 300;
+const LONGEST_BODY: usize = 80;
+/// The most characters of a request that are printed without `--verbose`.
+const LONGEST_LINE: usize = 240;
 
 #[derive(Serialize)]
 pub struct Changed {
@@ -120,11 +122,12 @@ fn without_common(own: &Json, other: &Json) -> String {
 }
 
 impl Changed {
-    pub fn text(&self) -> String {
-        let mut text = format!(
-            "requests of {}, for a sample; compare them with the server's handlers\n",
-            self.resource
-        );
+    pub fn text(&self, is_verbose: bool) -> String {
+        let mut text = format!("requests of {}, for a sample\n", self.resource);
+        let shown = |request: &str| match request.char_indices().nth(LONGEST_LINE) {
+            Some((end, _)) if !is_verbose => one_line(&request[..end]) + "…",
+            _ => one_line(request),
+        };
         for ChangedStep {
             step,
             before,
@@ -136,7 +139,7 @@ impl Changed {
                 text.extend(
                     request
                         .iter()
-                        .map(|one| format!("    {sign} {}\n", one_line(one))),
+                        .map(|one| format!("    {sign} {}\n", shown(one))),
                 );
             }
         }

@@ -1,5 +1,6 @@
-//! Warns of mapping keys that cannot take effect. Each entry is lowered again without each of its keys, and the results
-//! are compared. A key that changes nothing is tried with `other_values`: it may only restate what is inferred, which pins
+//! Warns of mapping keys that cannot take effect. The finished model shows that most keys were used. For each other one
+//! the entry is lowered again without it, and the results are compared.
+//! A key that changes nothing is tried with `other_values`: it may only restate what is inferred, which pins
 //! that decision. Runs after all types are lowered.
 
 use super::{other_values, proposals};
@@ -16,7 +17,7 @@ use crate::lower::invocation::{action, ephemeral};
 use crate::lower::locked::Lock;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
-use crate::mapping::Mapping;
+use crate::mapping::{Mapping, ResourceMapping};
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
@@ -53,17 +54,33 @@ const OPERATIONS: [&str; 11] = [
     "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
 ];
 
+/// Keys that take effect on any argument that has recorded them.
+const OF_ARGUMENTS: [&str; 9] = [
+    "deprecated",
+    "description",
+    "from",
+    "read",
+    "rename",
+    "replace",
+    "sensitive",
+    "to",
+    "validate",
+];
+
+/// The same for an optional argument.
+const OF_OPTIONAL_ARGUMENTS: [&str; 2] = ["clear", "default"];
+
 /// The most attributes that are lowered again to check the `attributes` of one entry. An entry that is drafted from
 /// another provider can have keys for a thousand attributes, which would take minutes.
 const BUDGET: usize = 20_000;
 
 /// Warns of each key with which no value changes the types of its entry or the diagnostics. `proposals` are the
-/// selected ones, and `empty` is the provider before any type was added.
+/// selected ones, `empty` is the provider before any type was added, and `provider` has them all.
 pub fn report(
     context: Context<'_>,
     locked: &Lock<'_>,
     proposals: &[Proposal],
-    empty: &Provider,
+    (empty, provider): (&Provider, &Provider),
     sink: &mut Sink,
 ) {
     let Context { api, mapping, .. } = context;
@@ -83,9 +100,20 @@ pub fn report(
         let Some(entry) = file.at(&position.pointer) else {
             continue;
         };
-        let mut keys = keys(entry, &Pointer::root());
-        // A key that repeats the result of `pairing` pins it against changes in the document.
         let name = position.pointer.last();
+        if !is_subject(mapping, &name) {
+            continue;
+        }
+        let mut keys = keys(entry, &Pointer::root());
+        let stated = mapping
+            .resources
+            .get(&name)
+            .filter(|one| one.position == *position);
+        let lowered = provider.resources.get(&format!("{}_{name}", provider.name));
+        if let Some((stated, resource)) = stated.zip(lowered) {
+            keys.retain(|pointer| !was_used(pointer, stated, resource));
+        }
+        // A key that repeats the result of `pairing` pins it against changes in the document.
         if proposals
             .iter()
             .any(|one| one.name == name && one.is(model::Fact::Paired))
@@ -141,6 +169,35 @@ pub fn report(
         }
         // Schemas derived from the entry are cached by position, and later reports read them: restore them.
         variations.outcome(entry).ok();
+    }
+}
+
+/// Whether the command is about the entry, which `pet`, `acme_pet.name` and `data.pet` all name.
+fn is_subject(mapping: &Mapping, name: &str) -> bool {
+    let names = |subject: &String| subject.split('.').any(|part| part.ends_with(name));
+    mapping
+        .subjects
+        .as_ref()
+        .is_none_or(|all| all.iter().any(names))
+}
+
+/// Whether the finished resource shows that the key at `pointer` of its entry was used.
+fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Resource) -> bool {
+    let steps = Vec::from_iter(pointer.segments());
+    match &steps[..] {
+        [key] if key == "refresh" => Fact::RefreshesFromList.is_among(&resource.reasons),
+        [group, address, key] if group == "attributes" => {
+            let attribute = resource
+                .attributes
+                .find(&renaming::followed(address, entry));
+            let argument =
+                attribute.filter(|one| one.presence.is_argument() && one.has_mapped(key));
+            argument.is_some_and(|one| match presence::is_optional(one.presence) {
+                true if OF_OPTIONAL_ARGUMENTS.contains(&key.as_str()) => true,
+                _ => OF_ARGUMENTS.contains(&key.as_str()),
+            })
+        }
+        _ => false,
     }
 }
 
@@ -340,8 +397,10 @@ impl Variations<'_> {
             let unlocked = &Lock::default();
             proposals::add(context, unlocked, proposal, &mut provider, used, sink);
         }
-        let named = named_sources::claim(context, &mut self.proposals.to_vec(), sink);
-        super::add_named_sources(context, &mut provider, &named, used, sink);
+        if !context.mapping.data_sources.is_empty() {
+            let named = named_sources::claim(context, &mut self.proposals.to_vec(), sink);
+            super::add_named_sources(context, &mut provider, &named, used, sink);
+        }
         ephemeral::add(context, &mut provider, used, sink);
         action::add(context, &mut provider, used, |_| false, sink);
         context.without_delete.report(&provider, sink);

@@ -54,8 +54,8 @@ pub(crate) type Proposed = std::cell::OnceCell<Vec<Proposal>>;
 /// Some resources and their data sources, to be lowered alone.
 #[derive(Clone, Copy)]
 pub(crate) struct Part<'a> {
-    /// Their names in the mapping.
-    pub names: &'a BTreeSet<&'a str>,
+    /// Their names in the mapping. `None` is the whole provider, whose proposals are then kept for its parts.
+    pub names: Option<&'a BTreeSet<&'a str>>,
     pub proposed: &'a Proposed,
 }
 
@@ -86,9 +86,10 @@ pub(super) fn add_types(
         ..context
     };
     let mut used = vec![false; api.operations.len()];
-    proposals.retain(|proposal| only.is_none_or(|part| part.names.contains(&*proposal.name)));
+    let names = only.and_then(|part| part.names);
+    proposals.retain(|proposal| names.is_none_or(|names| names.contains(&*proposal.name)));
     let split_names = add_proposals(context, locked, &proposals, provider, &mut used, sink);
-    if only.is_some() {
+    if names.is_some() {
         return braces::respell(provider, mapping);
     }
     if let Some(inferred) = inferred.filter(|_| !overruled.is_empty()) {
@@ -119,7 +120,7 @@ pub(super) fn add_types(
     locked::record(context, &proposals, provider);
     expressions::report(context, provider, sink);
     if !sink.has_errors() {
-        ineffective_keys::report(context, locked, &proposals, &empty, sink);
+        ineffective_keys::report(context, locked, &proposals, (&empty, provider), sink);
     }
     let called = operation_index::called(provider);
     extent::apply(provider, mapping, &split_names);

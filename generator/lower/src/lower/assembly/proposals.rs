@@ -147,18 +147,24 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
     let has_lookups = |entry: &ResourceMapping| {
         proposal.create.is_none() && matches!(entry.data_sources.one, Lookups::By(_))
     };
-    let listed = context.mapping.generate.data_sources == Extent::Listed
-        || entry.is_some_and(|entry| entry.list.is_some() || has_lookups(entry));
-    let enough = found && listed;
-    if let Some(entry) = entry.filter(|_| !enough) {
-        sink.push(
-            Diagnostic::error(
-                Code::ResourceIncomplete,
-                format!("`{}` cannot be a resource: {because}", proposal.name),
-            )
-            .at(&entry.position, "requested here")
-            .help(missing_create::help(context, proposal)),
-        );
+    if let Some(entry) = entry {
+        let asks_for_sources = entry.list.is_some() || has_lookups(entry);
+        let message = format!("`{}` cannot be a resource: {because}", proposal.name);
+        let generate = context.mapping.generate;
+        let has_writes = steps.iter().any(Option::is_some);
+        let diagnostic = match generate.data_sources {
+            _ if found && asks_for_sources => None,
+            Extent::Listed if found && generate.resources == Extent::None => None,
+            Extent::Listed if found && has_writes => {
+                Some(Diagnostic::warning(Code::ResourceIncomplete, message))
+            }
+            Extent::Listed if found => Some(Diagnostic::note(Code::ResourceIncomplete, message)),
+            _ => Some(Diagnostic::error(Code::ResourceIncomplete, message)),
+        };
+        if let Some(diagnostic) = diagnostic {
+            let help = missing_create::help(context, proposal);
+            sink.push(diagnostic.at(&entry.position, "requested here").help(help));
+        }
     }
     let reads = [proposal.read, proposal.list];
     let is_opt_in = reads

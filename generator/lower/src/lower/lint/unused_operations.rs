@@ -12,6 +12,8 @@ use crate::openapi::{self, Api, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::Template;
 
+/// The reason of an operation under `ignore`.
+pub const IGNORED: &str = "the mapping ignores it";
 const NO_DATA_SOURCE: &str = "no data source reads it; add one under `data_sources`";
 
 /// Earlier decisions about the document's operations, by index.
@@ -51,7 +53,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Decisions<'
         let mut entries = mapping.ignore.iter();
         let ignored = entries.any(|entry| lookup::means(&entry.value, operation));
         let decided = match ignored {
-            true => Some("the mapping ignores it"),
+            true => Some(IGNORED),
             false => before.decided[index],
         };
         let left_out = (chosen && before.called.contains(call))

@@ -54,7 +54,29 @@ pub fn is_called(call: &str, operation: &openapi::Operation) -> bool {
 }
 
 /// Whether an entry of `ignore` matches this operation.
-pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
+pub fn means(entry: &str, operation: &openapi::Operation) -> bool {
+    any_alternative(entry, |pattern| matches(pattern, operation))
+}
+
+/// Whether one of the patterns of `/pets/{id}/{feed,wash}` fits. Braces without a comma are a path parameter.
+pub fn any_alternative(entry: &str, fits: impl Fn(&str) -> bool) -> bool {
+    const PARAMETER: &str = "\0";
+    if !entry.contains(',') {
+        return fits(entry);
+    }
+    let parts = entry
+        .split_inclusive('}')
+        .map(|part| match part.rsplit_once('{') {
+            Some((before, inside)) if !inside.contains(',') => format!("{before}{PARAMETER}"),
+            _ => part.to_owned(),
+        });
+    let mut patterns = glob::alternatives(&String::from_iter(parts))
+        .into_iter()
+        .flatten();
+    patterns.any(|pattern| fits(&pattern.replace(PARAMETER, "{id}")))
+}
+
+fn matches(pattern: &str, operation: &openapi::Operation) -> bool {
     if let Some(tag) = pattern.strip_prefix("tag:") {
         return operation.tags.iter().any(|own| glob::text(tag.trim(), own));
     }

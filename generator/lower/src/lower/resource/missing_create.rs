@@ -59,9 +59,13 @@ fn create_routes(api: &Api, proposal: &Proposal) -> [(Method, String); 2] {
 
 /// The help text of the diagnostic.
 pub fn help(context: Context<'_>, proposal: &Proposal) -> &'static str {
-    match proposal.create.is_none() && non_object_create(context, proposal).is_some() {
-        true => "describe its body as an object with an overlay, or remove the entry",
-        false => "name the missing operation under `create` or `read`, or remove the entry",
+    let body = non_object_create(context, proposal).filter(|_| proposal.create.is_none());
+    match body.as_ref().map(|(_, schema)| &schema.shape) {
+        Some(Shape::Array(_)) => {
+            "name it under `create` with `wrap: \"0\"`, which sends a list of one object, or remove the entry"
+        }
+        Some(_) => "describe its body as an object with an overlay, or remove the entry",
+        None => "name the missing operation under `create` or `read`, or remove the entry",
     }
 }
 

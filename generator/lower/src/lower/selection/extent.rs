@@ -5,6 +5,8 @@ use crate::model::{Fact, Provider, Skipped};
 use crate::naming;
 use std::collections::{BTreeMap, BTreeSet};
 
+const RESOURCE: &str = "resource";
+
 /// Removes the types that `generate` excludes. `split_names` are the resources for single variants of listed objects.
 pub fn apply(provider: &mut Provider, mapping: &Mapping, split_names: &BTreeSet<String>) {
     let mut listed = of_resources(provider, mapping, split_names);
@@ -22,7 +24,7 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, split_names: &BTreeSet<
         &mut provider.resources,
         generate.resources,
         &listed,
-        "resource",
+        RESOURCE,
         skipped,
     );
     listed.extend(
@@ -76,6 +78,20 @@ pub fn takes_only_listed(mapping: &Mapping) -> bool {
     generate.resources != Extent::Auto && generate.data_sources != Extent::Auto
 }
 
+/// The type names of the resources that `generate` has kept out of the model.
+pub fn excluded_resources(provider: &Provider) -> impl Iterator<Item = &String> {
+    let reason = exclusion(RESOURCE);
+    let skipped = provider.skipped.iter();
+    skipped
+        .filter(move |one| one.reason == reason)
+        .map(|one| &one.subject)
+}
+
+/// The reason under `skipped`.
+fn exclusion(what: &str) -> String {
+    format!("the mapping's `generate` excludes this {what}")
+}
+
 fn keep<T>(
     all: &mut BTreeMap<String, T>,
     extent: Extent,
@@ -92,7 +108,7 @@ fn keep<T>(
         if !kept {
             skipped.push(Skipped {
                 subject: name.clone(),
-                reason: format!("the mapping's `generate` excludes this {what}"),
+                reason: exclusion(what),
                 deliberate: true,
             });
         }

@@ -130,7 +130,8 @@ fn ignore(
     }
     let before = proposals.len();
     proposals.retain(|proposal| {
-        let kept = !glob::text(&ignored.value, &proposal.name);
+        let kept =
+            !lookup::any_alternative(&ignored.value, |name| glob::text(name, &proposal.name));
         for index in proposal.operations().filter(|_| !kept) {
             decided[index] = Some("the mapping ignores it");
         }

@@ -163,7 +163,15 @@ impl Write<'_> {
     fn property(&self, subject: &Subject<'_>, argument: &Member<'_>) -> Option<String> {
         let wanted = stem(&argument.attribute.request_property());
         let mut names = self.body.names(subject.api).into_iter();
-        names.find(|name| stem(name) == wanted)
+        names.find(|name| stem(name) == wanted || self.renames(argument) && stem(name) == "name")
+    }
+
+    /// Whether it is a `/rename`, and `argument` a name such as `silo_name`.
+    fn renames(&self, argument: &Member<'_>) -> bool {
+        let is_name = split(argument.name)
+            .last()
+            .is_some_and(|word| word == "name");
+        is_name && argument.outer.is_empty() && !self.is_of_child && self.noun() == "rename"
     }
 
     /// Its fixed segments in one word, without verbs such as `set`: `password` for `actions/reset_password`.
@@ -207,7 +215,10 @@ impl Write<'_> {
     }
 
     pub fn takes(&self, subject: &Subject<'_>, argument: &Member<'_>) -> bool {
-        if self.is_named_after(argument) || self.is_own_operation(argument) {
+        if self.is_named_after(argument)
+            || self.is_own_operation(argument)
+            || self.renames(argument)
+        {
             return true;
         }
         let attribute = argument.attribute;

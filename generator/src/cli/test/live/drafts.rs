@@ -40,7 +40,7 @@ impl<'a> Drafts<'a> {
         }
         let analysis = match draft.change {
             Some((before, type_name)) => {
-                gen_lower::analyse_again(sources, &inputs, before, type_name)
+                gen_lower::analyse_again(sources, &inputs, before, type_name, &mut Sink::default())
             }
             None => gen_lower::analyse_draft(sources, &inputs, &mut Sink::default())
                 .1

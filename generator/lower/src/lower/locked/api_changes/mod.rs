@@ -3,6 +3,7 @@
 //! | The API has | Diagnostic | Module |
 //! | --- | --- | --- |
 //! | Removed an operation of a resource | A note | This file |
+//! | Gained a kind of object that the mapping has to list | A note | This file |
 //! | Come to require a property that a request may lack | A warning | `new_requirements` |
 //! | Removed something that the mapping still names | The mapping's error, reworded | `stale_lines` |
 
@@ -12,9 +13,11 @@ mod stale_lines;
 use super::index::{Index, is_same_call};
 use super::{Previous, role};
 use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::lower::selection::extent;
 use crate::mapping::Mapping;
 use crate::model::{Operation, Provider, Resource};
 use crate::openapi::Api;
+use std::collections::BTreeSet;
 
 /// Runs after lowering, and adds the notes and warnings. If `sink` has errors, `provider` may be partial, so only those
 /// errors are reworded.
@@ -37,6 +40,32 @@ pub fn report(
     } else {
         new_requirements::report(api, index, previous.model, provider, sink);
         note_removed_operations(index, previous.model, provider, sink);
+        note_new_objects(previous.model, provider, sink);
+    }
+}
+
+/// Names the possible resources that are not generated, and that the lock does not know.
+fn note_new_objects(previous: &Provider, provider: &Provider, sink: &mut Sink) {
+    let ungenerated = |model: &Provider| {
+        let prefix = format!("{}_", model.name);
+        let excluded = extent::excluded_resources(model);
+        let excluded = excluded.filter_map(|name| name.strip_prefix(&prefix));
+        let candidates = model.candidates.keys().map(String::as_str);
+        BTreeSet::from_iter(
+            excluded
+                .chain(candidates)
+                .map(|name| format!("{}_{name}", provider.name)),
+        )
+    };
+    let known = ungenerated(previous);
+    let mut new = ungenerated(provider);
+    new.retain(|name| !known.contains(name) && !previous.resources.contains_key(name));
+    if !new.is_empty() {
+        let names = Vec::from_iter(new).join("`, `");
+        let message =
+            format!("the document has new kinds of object, which are not generated: `{names}`");
+        let note = Diagnostic::note(Code::ResourceIncomplete, message);
+        sink.push(note.help("list those that you want under `resources` in the mapping"));
     }
 }
 
