@@ -248,6 +248,51 @@ fn fix_writes_the_clear_that_the_provider_has_found_for_a_free_form_object() {
 }
 
 #[test]
+fn fix_writes_kept_by_only_if_the_secret_has_survived_its_omission() {
+    for keeps in [true, false] {
+        let shop = vans(
+            "password: {type: string, format: password}",
+            &[],
+            move |call| {
+                if call.method == "PUT" && !keeps && call.body.get("password").is_none() {
+                    call.body["password"] = Json::Null;
+                }
+                let (status, mut van) = call.usual();
+                if van["password"]
+                    .as_str()
+                    .is_some_and(|text| !text.is_empty())
+                {
+                    van["password"] = "********".into();
+                }
+                (status, van)
+            },
+        );
+        shop.project.edit_document(|document| {
+            let item = document["paths"]["/vans/{id}"].as_object_mut().unwrap();
+            let update = item.remove("patch").unwrap();
+            item.insert("put".to_owned(), update);
+        });
+        shop.project.write(
+            "overrides.yaml",
+            "rules: [{match: 'van:password', values: [first-long-word, second-long-word]}]",
+        );
+        let output = shop
+            .project
+            .command("van --fix --yes --overrides overrides.yaml")
+            .output()
+            .unwrap();
+        let van = entry(&shop, "van");
+        assert_eq!(
+            van["attributes"]["password"]["kept_by"] == "omission",
+            keeps,
+            "{}",
+            printed(&output)
+        );
+        shop.assert_untouched();
+    }
+}
+
+#[test]
 fn a_second_object_gets_other_values_if_the_first_has_taken_its_own() {
     let shop = vans(
         "bay: {type: integer}, status: {type: string, enum: [parked, away]}",

@@ -64,6 +64,8 @@ pub struct Context<'a> {
     pub kept: Rc<RefCell<Kept>>,
     /// Whether the screening of this worker's type has failed with some subset of the arguments.
     pub has_failed_subset: Rc<Cell<bool>>,
+    /// The secrets of that type which the server has kept in an update without them.
+    pub kept_secrets: Rc<RefCell<BTreeSet<String>>>,
     /// The lines that the report has for an argument that points back, by its type and path.
     pub ceded_links: Rc<RefCell<BTreeMap<(String, String), Vec<Addition>>>>,
     /// The referenced objects that finished tests have left for later ones.
@@ -127,6 +129,7 @@ impl<'a> Context<'a> {
             kept: Rc::default(),
             sink,
             has_failed_subset: Rc::default(),
+            kept_secrets: Rc::default(),
             ceded_links: Rc::default(),
             url,
             confirmed: Rc::new(confirmed),
@@ -157,6 +160,7 @@ impl<'a> Context<'a> {
             server: self.server.new_worker(),
             activity: Rc::default(),
             has_failed_subset: Rc::default(),
+            kept_secrets: Rc::default(),
             kept: Rc::default(),
             ..self.clone()
         }

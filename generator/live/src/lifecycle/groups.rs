@@ -252,6 +252,7 @@ impl Lifecycle<'_> {
             self.record_pass(Step::Update, &sample.path);
             self.note_excluded(&sample.path).await;
         }
+        self.prove_kept_secrets(&changed).await;
         if samples
             .iter()
             .any(|one| Some(&one.path) != self.test_plan.name.as_ref())

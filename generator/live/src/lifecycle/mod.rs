@@ -12,6 +12,7 @@
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
 //! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
 //! | Does the server keep the order of a list? | `order` |
+//! | Does it keep a secret that an update omits? | `secrets` |
 //! | Does a destroy delete the object? | `destroy` |
 //! | Can its parents be updated and deleted while it exists? | `parents` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
@@ -40,6 +41,7 @@ mod removal_result;
 mod remove;
 mod samples;
 mod screening;
+mod secrets;
 mod singleton;
 mod smallest;
 mod subsets;

@@ -60,7 +60,7 @@ impl ResourceTest<'_, '_> {
         if writable.len() < with_all_lines.lines.len() {
             self.fall_back_to(writable).await;
         }
-        let fixes = [self.fixes_to_write(), self.stable_lines()].concat();
+        let fixes = [self.fixes_to_write(), self.shown_lines()].concat();
         self.context
             .add_to_log(self.type_name, || Observed::written(&fixes));
         let optional_lines = self.optional_lines();

@@ -1,5 +1,6 @@
 //! Finds the mapping lines that improve a working provider, and fix no failure. `--fix` writes `stable` for the outputs that
-//! no update changes. A test cannot show that a refresh from the list suits production, so the report only suggests it.
+//! no update changes, and `kept_by` for the secrets that the server keeps.
+//! A test cannot show that a refresh from the list suits production, so the report only suggests it.
 
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
@@ -30,14 +31,25 @@ impl ResourceTest<'_, '_> {
         fixer.additions_for(self.type_name, &fix)
     }
 
-    /// `stable` for each output that no update has changed. The reads have shown that, so the lines get no trial.
-    pub(super) fn stable_lines(&self) -> Vec<Fix> {
+    /// `stable` for each output that no update has changed, and `kept_by` for each secret that has survived its omission.
+    /// The reads have shown that, so the lines get no trial.
+    pub(super) fn shown_lines(&self) -> Vec<Fix> {
         if self.is_stopped() || self.context.effort.is_quick {
             return Vec::new();
         }
         let names = self.unchanged_outputs();
         let mut lines = Vec::from_iter(names.iter().map(|name| stable_line(name)));
-        lines.retain(|fix| self.is_writable(fix));
+        for path in self.context.kept_secrets.borrow().iter() {
+            lines.push(Fix::attribute(
+                path,
+                "kept_by",
+                "omission",
+                "a read still shows it after an update without it",
+            ));
+        }
+        lines.retain(|fix| {
+            self.is_writable(fix) && self.best.lines.iter().all(|line| !line.fix.overlaps(fix))
+        });
         if lines.is_empty() {
             return lines;
         }

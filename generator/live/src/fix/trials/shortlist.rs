@@ -115,7 +115,7 @@ impl ResourceTest<'_, '_> {
         }
         for fix in proposals.of(key, cell) {
             // A replacement ends any failed update. Even after a passed trial it is only advice, and is not written.
-            let kind = if fix.forces_replacement() {
+            let kind = if fix.forces_replacement() || self.lacks_proof(&fix) {
                 Kind::Advice
             } else {
                 Kind::Proposed
@@ -125,6 +125,15 @@ impl ResourceTest<'_, '_> {
         let fixer = self.fixer.borrow();
         lines.sort_by_key(|line| is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix));
         lines
+    }
+
+    /// Whether the line says how the server keeps a secret, and no request has shown that. It ends the provider's stop
+    /// even if the server erases the secret, so a passed trial proves nothing.
+    fn lacks_proof(&self, fix: &Fix) -> bool {
+        let is_kept = fix
+            .attribute_path()
+            .is_some_and(|path| self.context.kept_secrets.borrow().contains(path));
+        fix.value_of("kept_by").is_some() && !(is_kept && fix.sets("kept_by", "omission"))
     }
 
     fn is_worth_trying(&self, fix: &Fix, cell: &Cell, test_plan: &TestPlan) -> bool {
