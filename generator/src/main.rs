@@ -7,5 +7,5 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> std::process::ExitCode {
     // `cargo gen` has the features of the tests, which would show secrets.
     tfsdk::Value::hide_from_debug();
-    generator::cli::main_with_origin(gen_embed::repository!(), gen_embed::commit!())
+    generator::cli::main(gen_embed::repository!(), gen_embed::commit!())
 }

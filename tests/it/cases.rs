@@ -4,7 +4,7 @@ use generator::diagnostic::Sink;
 use generator::model::Provider;
 use generator::openapi::Operation;
 use generator::source::Sources;
-use generator::{Inputs, understand_with};
+use generator::{Inputs, understand_reviewed};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -54,9 +54,9 @@ fn lower(case: &Path) -> Lowered {
     };
     let mut sink = Sink::default();
     let mut operations = Vec::new();
-    let (_, model) = understand_with(sources, &inputs, &mut sink, |api, _| {
+    let (_, model) = understand_reviewed(sources, &inputs, None, &mut sink, |api, _| {
         operations.extend(api.operations.iter().map(Operation::call));
-    });
+    }, |_, _, _| {});
     Lowered {
         folder: case.to_owned(),
         model: model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics())),

@@ -10,7 +10,7 @@ use generator::openapi::test_document;
 use generator::report::Analysis;
 use generator::source::Sources;
 use generator::view::{Inherited, Sdk};
-use generator::{Inputs, generate, mock_moves, understand_with};
+use generator::{Inputs, generate, mock_moves, understand_reviewed};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -58,7 +58,7 @@ pub(crate) fn model_with(
 ) -> Provider {
     let (sources, inputs) = opened(document, mapping, name);
     let mut sink = Sink::default();
-    let (_, model) = understand_with(sources, &inputs, &mut sink, inspect);
+    let (_, model) = understand_reviewed(sources, &inputs, None, &mut sink, inspect, |_, _, _| {});
     model.unwrap_or_else(|_| panic!("{name}: {:#?}", sink.diagnostics()))
 }
 

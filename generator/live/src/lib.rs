@@ -1,12 +1,12 @@
 //! Implements `gen test --live`: tests a provider against a real server, and finds the mapping lines that it needs.
 //!
 //! A run plans what to create, creates and destroys each resource once, takes each through its *lifecycle* (create,
-//! import, update, drift, removal, destroy), looks for a fix where a check fails, and reports. [`run_round`] has these
+//! import, update, drift, removal, destroy), looks for a fix where a check fails, and reports. [`run`] has these
 //! steps.
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | What has the user asked for? | `options`, `round` |
+//! | What has the user asked for? | `options` |
 //! | What is created, with which values, and what is missing for that? | `plan`, `forecast` |
 //! | In which order are resources tested, and what do their tests share? | `schedule`, `context` |
 //! | Who starts the provider, and creates the parent objects? | `fixture`, `instance` |
@@ -38,7 +38,6 @@ mod outcome;
 mod plan;
 mod replay;
 mod report;
-mod round;
 mod schedule;
 mod server;
 mod table;
@@ -50,12 +49,12 @@ pub use forecast::{Forecast, InvalidValues};
 pub use log::Log;
 pub use options::{Options, Selection};
 pub use report::{Comparison, Record, Report};
-pub use round::Round;
 pub use server::{Journal, Store};
 
 use context::Context;
-use fix::mapping::Fixer;
+use fix::mapping::{Fixer, Remember};
 use gen_lower::report::Analysis;
+use report::Save;
 use std::collections::BTreeSet;
 
 /// The caller's side of a run: where the journal is stored, where progress goes, and how to rebuild the model.
@@ -66,42 +65,34 @@ pub struct Environment<'a> {
     pub rebuild: Option<Rebuild<'a>>,
 }
 
+/// The further options of one run.
+#[derive(Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct Round<'a> {
+    /// Its proven arguments take fewer requests, and no budget cuts their checks.
+    pub record: Option<&'a Record>,
+    /// Whether each type is taken only through its smallest lifecycle.
+    pub is_quick: bool,
+    /// Whether raw requests try every argument although no check has failed, to suggest lines that no check needs.
+    pub explores: bool,
+    /// The mapping lines that earlier runs have written. If one is needed again, the user has removed it, so it is only
+    /// suggested.
+    pub written: &'a [String],
+    /// Gets the lines that a type's test has just written. An error stops the run.
+    pub remember: Option<Remember<'a>>,
+    /// How many requests a type may spend on trying mapping lines.
+    pub budget: Option<u32>,
+    /// Gets a line for each verdict and each shared cause, as soon as that is known.
+    pub announce: Option<&'a dyn Fn(&str)>,
+    /// Gets the report of each finished type, and the model that was tested. An error stops the run.
+    pub save: Option<Save<'a>>,
+}
+
 /// Tests the selected resources.
 ///
 /// # Errors
 /// Why the run could not start.
 pub async fn run(
-    options: &Options,
-    analysis: Analysis,
-    selection: Selection,
-    environment: Environment<'_>,
-) -> Result<Report, String> {
-    run_round(options, analysis, selection, environment, Round::default()).await
-}
-
-/// Like [`run`], and sends fewer requests for the arguments that `record` has as proven.
-///
-/// # Errors
-/// Why the run could not start.
-pub async fn run_with_record(
-    options: &Options,
-    analysis: Analysis,
-    selection: Selection,
-    environment: Environment<'_>,
-    record: &Record,
-) -> Result<Report, String> {
-    let round = Round {
-        record: Some(record),
-        ..Round::default()
-    };
-    run_round(options, analysis, selection, environment, round).await
-}
-
-/// Like [`run`], with the further options of `round`.
-///
-/// # Errors
-/// Why the run could not start.
-pub async fn run_round(
     options: &Options,
     analysis: Analysis,
     selection: Selection,

@@ -49,32 +49,11 @@ pub fn understand(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<model::Provider, Stopped>) {
-    understand_with(sources, inputs, sink, |_, _| {})
+    understand_reviewed(sources, inputs, None, sink, |_, _| {}, |_, _, _| {})
 }
 
-/// Like [`understand`], and shows the API to `inspect` before it is freed.
-pub fn understand_with(
-    sources: Sources,
-    inputs: &Inputs,
-    sink: &mut Sink,
-    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
-) -> (Sources, Result<model::Provider, Stopped>) {
-    understand_beside(sources, inputs, None, sink, inspect)
-}
-
-/// Like [`understand_with`], without the types that stay with an `old` provider.
-pub fn understand_beside(
-    sources: Sources,
-    inputs: &Inputs,
-    old: Option<&OldTypes>,
-    sink: &mut Sink,
-    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
-) -> (Sources, Result<model::Provider, Stopped>) {
-    understand_reviewed(sources, inputs, old, sink, inspect, |_, _, _| {})
-}
-
-/// Like [`understand_beside`], and shows the lowered model to `review` while the API is still there.
-#[doc(hidden)]
+/// Like [`understand`], without the types that stay with an `old` provider. It shows the API to `inspect`, and then the
+/// lowered model to `review`, before the API is freed.
 pub fn understand_reviewed(
     sources: Sources,
     inputs: &Inputs,

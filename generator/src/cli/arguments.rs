@@ -73,6 +73,9 @@ pub struct InputArguments {
     /// The project that has supplied the inputs, if the command line names no document.
     #[arg(skip)]
     pub(super) project: Option<super::project::Project>,
+
+    #[arg(skip)]
+    pub(super) found_lock: super::project::Found,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -52,4 +52,16 @@ pub enum Command {
     Man(super::manual::Arguments),
     /// Print the script that completes `gen` in a shell
     Completions(CompletionArguments),
+    /// Install the provider for `terraform init`, without Rust
+    Install(super::install::Arguments),
+    /// Remove the packages of a provider that `gen install` wrote
+    Uninstall(super::install::uninstall::Arguments),
+    /// Print a short guide to writing a mapping, or to reviewing a draft
+    Guide(super::guide::Arguments),
+    /// Show what each resource will do, beside what the document says
+    Review(super::review::Arguments),
+    /// Merge a line into the mapping or the overrides, and show what changes
+    Set(super::set::Arguments),
+    /// Write the instructions with which a coding assistant reviews a draft
+    Skill(super::skill::Arguments),
 }

@@ -1,7 +1,6 @@
 //! `gen coverage`: reports which operations of the document are used, ignored and unused, which pages need a review, and the open questions.
 
 use super::arguments::{Format, InputArguments, formats};
-use super::input::Described;
 use super::{DONE, WRONG, findings, input, project, report};
 use crate::examples;
 use crate::model::{Confidence, Doubt};
@@ -36,19 +35,10 @@ struct WithPages {
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
-    // The page has the sheets of `gen review`.
-    let analysed = match input.format {
-        Format::Html => input::analyse_locked(input, crate::analyse, &|_| true),
-        _ => input::analyse(input).map(Described::new),
-    };
-    let Some(Described {
-        analysis,
-        passes_strict,
-        ..
-    }) = analysed
-    else {
+    let Some((analysis, sink)) = input::analyse(input) else {
         return WRONG;
     };
+    let passes_strict = report::is_complete(&sink, &analysis.model);
     let found = Findings::new(&analysis);
     for dismissal in found.unmatched_dismissals() {
         let note = format!(

@@ -185,6 +185,19 @@ struct Comparison {
     new: NewSide,
 }
 
+impl Comparison {
+    /// `previous` is the model at `path`.
+    fn of_models(previous: &Provider, path: &Path, new: NewSide) -> Self {
+        let old = new.old.iter();
+        let moves = old.flat_map(|old| old.breaking_moves(Some(previous), &new.model));
+        Self {
+            changes: moves.chain(evolve::diff(previous, &new.model)).collect(),
+            earlier: Some(Earlier::of(previous, path)),
+            new,
+        }
+    }
+}
+
 /// Loads both sides and compares them. Without OLD, the `--beside` provider is the old side. Fails with an exit code.
 fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Comparison, u8> {
     let input = &arguments.input;
@@ -200,21 +213,8 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
                 _ => lock.clone(),
             };
             let new = load_new(arguments, &kept, reviews).ok_or(WRONG)?;
-            let previous = lock.previous().ok_or(WRONG)?;
-            let moves = new
-                .old
-                .iter()
-                .flat_map(|old| old.breaking_moves(Some(previous), &new.model));
-            let changes = moves.chain(evolve::diff(previous, &new.model)).collect();
-            let earlier = arguments
-                .old
-                .as_ref()
-                .map(|path| Earlier::of(previous, path));
-            Ok(Comparison {
-                changes,
-                earlier,
-                new,
-            })
+            let (previous, path) = lock.previous().zip(arguments.old.as_ref()).ok_or(WRONG)?;
+            Ok(Comparison::of_models(previous, path, new))
         }
         Some(OldSide::Schema(sources, number)) => {
             let new =
@@ -243,20 +243,27 @@ fn changes(arguments: &DiffArguments, reviews: &mut Reviews) -> Result<Compariso
         None => {
             let new =
                 load_new(arguments, &project::lock_without_state(input), reviews).ok_or(WRONG)?;
-            project::mention_other_provider(input, &new.model);
-            let Some(old) = &new.old else {
-                if !project::follows_lock(input) {
-                    project::mention_missed_lock(input, &new.model);
-                }
-                return Err(nothing_to_compare(input));
-            };
-            Ok(Comparison {
-                changes: old.changes(&new.model),
-                earlier: None,
-                new,
-            })
+            compare_with_found(input, new)
         }
     }
+}
+
+/// Compares with the old provider of `--beside`, or else with the lock that the provider's inferred name leads to.
+fn compare_with_found(input: &InputArguments, new: NewSide) -> Result<Comparison, u8> {
+    let found = project::Locks::of(input).only_newest(&new.model.registry, &new.model.name);
+    if let (None, Some(path)) = (&new.old, found) {
+        let Some(OldSide::Model(previous)) = load_old(&path, input) else {
+            return Err(WRONG);
+        };
+        return Ok(Comparison::of_models(&previous, &path, new));
+    }
+    project::mention_other_provider(input, &new.model);
+    let old = new.old.as_ref().ok_or_else(|| nothing_to_compare(input))?;
+    Ok(Comparison {
+        changes: old.changes(&new.model),
+        earlier: None,
+        new,
+    })
 }
 
 fn nothing_to_compare(input: &InputArguments) -> u8 {

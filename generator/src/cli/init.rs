@@ -175,9 +175,8 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     }
     let mut next_options = Vec::new();
     if !arguments.print {
-        let replaces_mapping = path.exists();
         save(arguments, &draft, &path)?;
-        next_options = project::remember(input, &path, replaces_mapping);
+        next_options = project::remember(input, &path);
     }
     // The overview shows which resources have no delete.
     let mut warnings = Sink::default();

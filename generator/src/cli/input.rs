@@ -1,9 +1,5 @@
 //! Turns a command's input options into a model: opens the files, runs the pipeline, and prints its diagnostics.
 
-mod locked;
-
-pub use locked::{Described, analyse_locked};
-
 use super::arguments::InputArguments;
 use super::beside::OldProvider;
 use super::overview::Warnings;
@@ -91,19 +87,8 @@ pub fn understand_comparing(
     Some(understood)
 }
 
-/// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping.
-pub fn understand_with(
-    input: &InputArguments,
-    lock: &Lock,
-    read: &mut Vec<PathBuf>,
-    inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
-) -> Option<Understood> {
-    let mut understood = understand_reviewed(input, lock, read, inspect, &mut |_, _, _| {})?;
-    understood.warnings.print();
-    Some(understood)
-}
-
-/// Like [`understand_with`], and shows the API and the model to `review`. The caller prints the warnings.
+/// Like [`understand`], and also checks a new provider's name. `inspect` sees the parsed API and mapping, and `review`
+/// the model too. The caller prints the warnings.
 pub fn understand_reviewed(
     input: &InputArguments,
     lock: &Lock,
@@ -153,7 +138,7 @@ fn run(
     review: Review<'_>,
 ) -> Option<Understood> {
     let (sources, mut inputs) = open(input, project::mapping(input), read)?;
-    inputs.lock = in_project(lock.clone(), input);
+    inputs.lock = lock.clone().updating(&input.update);
     let old = old_provider(input, &sources, &mut inputs).ok()?;
     let (types, mut sink) = (old.as_ref().map(OldProvider::types), Sink::default());
     let progress = Progress::start("inferring resources");
@@ -247,23 +232,6 @@ pub fn analyse_by(
     attempt(input, sources, &inputs, analyse).report_with_lock_notes(input)
 }
 
-/// Like [`analyse_by`], without printing its diagnostics. `None` for an input that cannot be read a second time.
-pub fn analyse_silently(
-    input: &InputArguments,
-    analyse: impl FnOnce(Sources, &Inputs, &mut Sink) -> Analysed,
-) -> Option<Analysis> {
-    let mut paths = input
-        .spec
-        .iter()
-        .chain(&input.mapping)
-        .chain(&input.overlay);
-    if paths.any(|path| crate::source::stream_name(path).is_some()) {
-        return None;
-    }
-    let (sources, inputs) = open(input, project::mapping(input), &mut Vec::new())?;
-    attempt(input, sources, &inputs, analyse).analysis.ok()
-}
-
 /// A run of the pipeline whose diagnostics are not printed yet.
 struct Outcome {
     sources: Sources,
@@ -315,11 +283,6 @@ fn attempt(
         sink,
         analysis,
     }
-}
-
-/// Completes a command's own `lock`.
-pub fn in_project(lock: Lock, input: &InputArguments) -> Lock {
-    lock.updating(&input.update)
 }
 
 /// Parses the files that the arguments name, or prints why it cannot.
@@ -396,7 +359,7 @@ pub fn open(
         mapping: mapping.flatten(),
         fallback_name: fallback_name(&sources.file(*document).path),
         name: input.name.clone(),
-        lock: in_project(project::lock_without_state(input), input),
+        lock: project::lock_without_state(input),
     };
     Some((sources, inputs))
 }

@@ -56,7 +56,7 @@ mod yaml_file;
 
 pub use commands::{Arguments, Command};
 
-use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
+use clap::{CommandFactory as _, FromArgMatches as _};
 use install::uninstall;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -70,26 +70,8 @@ const USAGE: u8 = 2;
 /// `--check` found differences.
 const DIFFERS: u8 = 3;
 
-const INSTALL: &str = "install";
-const UNINSTALL: &str = "uninstall";
-const GUIDE: &str = "guide";
-const REVIEW: &str = "review";
-const SET: &str = "set";
-const SKILL: &str = "skill";
-
-/// Runs the command of this process.
-pub fn main() -> ExitCode {
-    main_built_from(None)
-}
-
-/// The same, for a binary that knows its commit.
-pub fn main_built_from(commit: Option<&str>) -> ExitCode {
-    main_with_origin(None, commit)
-}
-
-/// The same, for a binary that may also know the repository that has its commit.
-#[doc(hidden)]
-pub fn main_with_origin(repository: Option<&str>, commit: Option<&str>) -> ExitCode {
+/// Runs the command of this process. A binary may know its `commit`, and the `repository` that has it.
+pub fn main(repository: Option<&str>, commit: Option<&str>) -> ExitCode {
     if let Some(code) = tfsdk_beside::launch_if_asked().or_else(install::serve_if_installed) {
         return code;
     }
@@ -110,38 +92,6 @@ fn run(origin: sdk::Origin<'_>) -> Result<u8, clap::Error> {
     let matches = help::grouped(command())
         .version(release)
         .try_get_matches()?;
-    if let Some(own) = matches.subcommand_matches(INSTALL) {
-        let mut arguments = install::Arguments::from_arg_matches(own)?;
-        return Ok(match project::complete_for_writing(&mut arguments.input) {
-            Ok(()) => install::run(&arguments, release),
-            Err(code) => code,
-        });
-    }
-    if let Some(own) = matches.subcommand_matches(UNINSTALL) {
-        return Ok(uninstall::run(&uninstall::Arguments::from_arg_matches(
-            own,
-        )?));
-    }
-    if let Some(own) = matches.subcommand_matches(GUIDE) {
-        return Ok(guide::run(&guide::Arguments::from_arg_matches(own)?));
-    }
-    if let Some(own) = matches.subcommand_matches(REVIEW) {
-        let mut arguments = review::Arguments::from_arg_matches(own)?;
-        return Ok(match project::complete(&mut arguments.input) {
-            Ok(()) => review::run(&arguments),
-            Err(code) => code,
-        });
-    }
-    if let Some(own) = matches.subcommand_matches(SET) {
-        let mut arguments = set::Arguments::from_arg_matches(own)?;
-        return Ok(match project::complete(&mut arguments.input) {
-            Ok(()) => set::run(&arguments),
-            Err(code) => code,
-        });
-    }
-    if let Some(own) = matches.subcommand_matches(SKILL) {
-        return Ok(skill::run(&skill::Arguments::from_arg_matches(own)?));
-    }
     let mut command = Arguments::from_arg_matches(&matches)?.command;
     if let Err(code) = complete(&mut command) {
         return Ok(code);
@@ -158,6 +108,12 @@ fn run(origin: sdk::Origin<'_>) -> Result<u8, clap::Error> {
         Command::Diff(arguments) => diff::diff(&arguments),
         Command::Model(arguments) => print::model(&arguments),
         Command::Test(arguments) => test::run(&arguments),
+        Command::Install(arguments) => install::run(&arguments, release),
+        Command::Uninstall(arguments) => uninstall::run(&arguments),
+        Command::Guide(arguments) => guide::run(&arguments),
+        Command::Review(arguments) => review::run(&arguments),
+        Command::Set(arguments) => set::run(&arguments),
+        Command::Skill(arguments) => skill::run(&arguments),
         Command::Schema => print::schema(),
         Command::Completions(arguments) => print::completions(&arguments),
     })
@@ -173,36 +129,28 @@ fn complete(command: &mut Command) -> Result<(), u8> {
         Command::Coverage(arguments) => project::complete(&mut arguments.input),
         Command::Mock(arguments) => project::complete(&mut arguments.input),
         Command::Model(arguments) => project::complete(&mut arguments.input),
+        Command::Install(arguments) => project::complete_for_writing(&mut arguments.input),
+        Command::Review(arguments) => project::complete(&mut arguments.input),
+        Command::Set(arguments) => project::complete(&mut arguments.input),
         Command::Init(arguments) => project::complete_for_draft(&mut arguments.input),
         Command::Diff(arguments) => diff::complete(arguments),
         Command::Test(arguments) => test::complete(arguments),
         // `gen explain` needs a document only for some subjects.
-        Command::Explain(_) | Command::Man(_) | Command::Schema | Command::Completions(_) => Ok(()),
+        Command::Explain(_) => Ok(()),
+        Command::Uninstall(_) | Command::Guide(_) | Command::Skill(_) | Command::Man(_) | Command::Schema | Command::Completions(_) => Ok(()),
     }
 }
 
-/// All commands. [`Command`] is released and cannot get a variant, so later ones are added here.
+/// All commands, as their help shows them.
 fn command() -> clap::Command {
-    let install = install::Arguments::augment_args(clap::Command::new(INSTALL));
-    let install = install.about("Install the provider for `terraform init`, without Rust");
-    let uninstall = uninstall::Arguments::augment_args(clap::Command::new(UNINSTALL));
-    let uninstall = uninstall.about("Remove the packages of a provider that `gen install` wrote");
-    let guide = guide::Arguments::augment_args(clap::Command::new(GUIDE));
-    let guide = guide.about("Print a short guide to writing a mapping, or to reviewing a draft");
-    let review = review::Arguments::augment_args(clap::Command::new(REVIEW));
-    let review = review.about("Show what each resource will do, beside what the document says");
-    let set = set::Arguments::augment_args(clap::Command::new(SET));
-    let set = set.about("Merge a line into the mapping or the overrides, and show what changes");
-    let skill = skill::Arguments::augment_args(clap::Command::new(SKILL));
-    let skill = skill.about("Write the instructions with which a coding assistant reviews a draft");
     let without_old_provider = |command: clap::Command| {
         let refuse = |_: &str| {
             Err::<PathBuf, _>("this command works on all generated types, without an old provider")
         };
         command.mut_arg("beside", |beside| beside.hide(true).value_parser(refuse))
     };
-    let mut all = Arguments::command().subcommands([install, uninstall, guide, review, set, skill]);
-    for name in ["coverage", "explain", "mock", REVIEW, SET, "test"] {
+    let mut all = Arguments::command();
+    for name in ["coverage", "explain", "mock", "review", "set", "test"] {
         all = all.mut_subcommand(name, without_old_provider);
     }
     help::arranged(all)

@@ -2,6 +2,7 @@
 
 mod members;
 mod origin;
+mod upgrade;
 #[cfg(test)]
 mod tests;
 
@@ -45,7 +46,11 @@ impl Choice {
 /// # Errors
 /// The SDK is not there, or is too old for the generated code.
 pub fn choose(option: &str, folder: &Path, origin: Origin<'_>) -> Result<Choice, Problem> {
-    let sdk = locate(option, folder, origin)?;
+    let (mut sdk, mut messages) = (locate(option, folder, origin)?, Vec::new());
+    if upgrade::is_from_other_release(folder) {
+        let is_chosen = option != "auto";
+        messages.extend(upgrade::follow(&mut sdk, is_chosen, folder, origin)?);
+    }
     let checkout = match &sdk {
         Sdk::Path(path) if sdk != Sdk::vendored() => Some(resolve(folder, path)),
         Sdk::Workspace(_) => workspace_around(folder).and_then(|around| around.checkout),
@@ -54,7 +59,7 @@ pub fn choose(option: &str, folder: &Path, origin: Origin<'_>) -> Result<Choice,
     if let Some(checkout) = checkout {
         refuse_outdated(&checkout)?;
     }
-    let (mut git_source, mut messages) = (None, Vec::new());
+    let mut git_source = None;
     if let Sdk::Git { url, revision } = &sdk {
         let commit = origin.resolve(revision);
         git_source = commit.map(|commit| format!("git+{url}?rev={revision}#{commit}"));

@@ -75,7 +75,7 @@ fn a_run_that_changes_nothing_leaves_the_project_file_alone() {
 #[test]
 fn two_older_locks_stay_apart_and_every_command_says_when_they_differ() {
     let project = released(OVENS, [INSTALL, PROVIDER]);
-    let manifest = "{specs: [openapi.yaml], mapping: mapping.yaml, use_lock: true}\n";
+    let manifest = "{specs: [openapi.yaml], mapping: mapping.yaml}\n";
     project.write(MANIFEST, manifest);
     assert!(!ok(&project, "review").err.contains("two locks"));
     rename_heat(&project, "warmth");

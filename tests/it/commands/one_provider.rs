@@ -1,4 +1,4 @@
-//! With `use_lock: true`, every command means the locked provider. Other projects and `--spec` keep their behaviour.
+//! Every command means the locked provider, unless a flag says otherwise.
 
 use super::project::run;
 use super::{Project, assert_has};
@@ -32,7 +32,6 @@ components:
         stops: {type: array, items: {type: string}}
 ";
 const MANIFEST: &str = "gen.project.yaml";
-const OPT_IN: &str = "use_lock: true\n";
 const PROVIDER: &str = "provider --sdk 1";
 const INSTALL: &str = "install --mirror plugins";
 const CRATE: &str = "generated/terraform-provider-acme";
@@ -53,10 +52,6 @@ fn locked_by(command: &str) -> Project {
     project
 }
 
-fn opt_out(project: &Project) {
-    project.write(MANIFEST, &project.read(MANIFEST).replace(OPT_IN, ""));
-}
-
 /// `list` or `set`
 fn kind_of_stops(project: &Project, options: &str) -> String {
     let model = run(project, "", &format!("model --format json{options}"), 0).out;
@@ -66,11 +61,12 @@ fn kind_of_stops(project: &Project, options: &str) -> String {
 }
 
 #[test]
-fn a_new_project_means_its_lock_unless_a_flag_says_otherwise() {
+fn a_project_means_its_lock_unless_a_flag_says_otherwise() {
     for command in [PROVIDER, "provider --sdk 1 --out crates/acme", INSTALL] {
         let project = locked_by(command);
         assert_eq!(kind_of_stops(&project, ""), "list");
-        for options in [" --no-lock", " --update", " --spec openapi.yaml"] {
+        assert_eq!(kind_of_stops(&project, " --spec openapi.yaml"), "list");
+        for options in [" --no-lock", " --update"] {
             assert_eq!(kind_of_stops(&project, options), "set", "{options}");
         }
         for words in ["test", "coverage", "review", "explain tray", "model"] {
@@ -90,17 +86,23 @@ fn a_new_project_means_its_lock_unless_a_flag_says_otherwise() {
 }
 
 #[test]
-fn a_project_file_without_the_line_leaves_the_lock_to_the_flag() {
-    let project = locked_by(PROVIDER);
-    opt_out(&project);
-    assert_eq!(kind_of_stops(&project, ""), "set");
-    assert_eq!(kind_of_stops(&project, &format!(" --lock {CRATE}")), "list");
-    for words in ["test", "coverage", "model"] {
-        assert!(!run(&project, "", words, 0).err.contains(USING));
+fn the_retired_key_still_parses() {
+    for line in ["use_lock: true\n", "use_lock: false\n"] {
+        let project = locked_by(PROVIDER);
+        project.write(MANIFEST, &(project.read(MANIFEST) + line));
+        assert_eq!(kind_of_stops(&project, ""), "list");
     }
-    run(&project, "", "test --record", 2);
+}
+
+#[test]
+fn a_diff_finds_the_lock_of_an_install_by_the_inferred_name() {
+    let project = drafted();
+    project.write("mapping.yaml", "version: 7\n");
     run(&project, "", INSTALL, 0);
-    assert_has(&project.read("acme_acme.lock.yaml"), &["set: string"]);
+    assert_has(&run(&project, "", "diff", 0).out, &["0 changes"]);
+    let unique = DOCUMENT.replace("type: array,", "type: array, uniqueItems: true,");
+    project.write("openapi.yaml", &unique);
+    run(&project, "", "diff --no-lock", 3);
 }
 
 #[test]
@@ -112,23 +114,6 @@ fn before_the_first_lock_the_provider_is_fresh() {
         &run(&project, "", "test --record", 2).err,
         &["gen provider"],
     );
-}
-
-#[test]
-fn init_opts_in_only_a_new_project() {
-    let project = drafted();
-    run(&project, "", "init --force", 0);
-    assert_has(&project.read(MANIFEST), &[OPT_IN]);
-
-    opt_out(&project);
-    for has_manifest in [true, false] {
-        if !has_manifest {
-            std::fs::remove_file(project.0.path().join(MANIFEST)).expect("removed");
-        }
-        let notes = run(&project, "", "init --force --spec openapi.yaml", 0).err;
-        assert_has(&notes, &["add `use_lock: true`"]);
-        assert!(!project.read(MANIFEST).contains(OPT_IN));
-    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! In a project with `use_lock: true`, the live test corrects and proves the provider that `gen provider` writes.
+//! The live test corrects and proves the provider that `gen provider` writes.
 
 use super::shop::Shop;
 use super::{Project, printed};

@@ -15,7 +15,7 @@ use generator::model::Provider;
 use generator::openapi::Operation;
 use generator::source::Sources;
 use generator::view::Sdk;
-use generator::{Inputs, generate, understand, understand_with};
+use generator::{Inputs, generate, understand, understand_reviewed};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
@@ -114,10 +114,10 @@ fn lower(path: &Path) -> (String, Option<Provider>) {
         ..Inputs::default()
     };
     let (mut operations, mut schemas) = (Vec::new(), 0);
-    let (sources, model) = understand_with(sources, &inputs, &mut sink, |api, _| {
+    let (sources, model) = understand_reviewed(sources, &inputs, None, &mut sink, |api, _| {
         operations.extend(api.operations.iter().map(Operation::call));
         schemas = schemas::convert_all(api);
-    });
+    }, |_, _, _| {});
     if let Some(first) = sink.diagnostics().first() {
         assert!(!render(first, &sources, Style::Plain).is_empty());
     }

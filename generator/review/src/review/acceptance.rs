@@ -32,8 +32,6 @@ pub struct NotCovered {
     pub unaccepted: Vec<String>,
     /// The sheets that were accepted in format 1, also the removed ones.
     pub partly_accepted: Vec<String>,
-    /// The sheets that pass only as they would be without the lock.
-    pub lock: Vec<String>,
     /// The sheets from which the locked provider differs until it is generated again.
     pub not_regenerated: Vec<String>,
     pub hand_written_code: bool,
@@ -51,28 +49,6 @@ impl Verdict {
             ..Sheet::new(SheetKind::Resource, name, Vec::new(), Detail::Full)
         });
         crate::print::text(&Vec::from_iter(sheets), output)
-    }
-
-    /// Format 1 was written without the project's lock, so what passes in the `unlocked` provider stays valid.
-    pub fn excuse_lock(&mut self, unlocked: &Self) {
-        let partly_accepted = &self.not_covered.partly_accepted;
-        let differs_by_lock =
-            |name: &mut String| partly_accepted.contains(name) && unlocked.reviewed.contains(name);
-        let differing = Vec::from_iter(self.changed.extract_if(.., differs_by_lock));
-        self.changes.retain(|name, _| !differing.contains(name));
-        self.reviewed.extend(differing.iter().cloned());
-        self.not_covered.lock = differing;
-
-        let is_all_of_format_1 = self
-            .reviewed
-            .iter()
-            .all(|name| partly_accepted.contains(name));
-        if is_all_of_format_1 {
-            let exists_by_lock = |name: &mut String| !unlocked.unreviewed.contains(name);
-            self.not_covered
-                .lock
-                .extend(self.unreviewed.extract_if(.., exists_by_lock));
-        }
     }
 }
 

@@ -8,7 +8,6 @@ mod symptoms;
 mod topics;
 
 use super::arguments::{Format, InputArguments};
-use super::input::Described;
 use super::{DONE, USAGE, WRONG, findings, input, project, report};
 use crate::files::Problem;
 use crate::mapping::KeyHelp;
@@ -131,14 +130,7 @@ fn explain_key_or_question(subject: &str, input: &InputArguments) -> bool {
 
 fn explain_type(subject: &str, arguments: &Arguments, code_if_unknown: u8) -> u8 {
     let input = &arguments.input;
-    let has_subject = |analysis: &Analysis| crate::report::explain(analysis, subject).is_ok();
-    let analysed = input::analyse_locked(input, crate::analyse, &has_subject);
-    let Some(Described {
-        analysis,
-        passes_strict,
-        ..
-    }) = analysed
-    else {
+    let Some((analysis, sink)) = input::analyse_about(input, &[subject.to_owned()]) else {
         return WRONG;
     };
     match crate::report::explain(&analysis, subject) {
@@ -173,7 +165,7 @@ fn explain_type(subject: &str, arguments: &Arguments, code_if_unknown: u8) -> u8
             return code_if_unknown;
         }
     }
-    report::enforce_strict(input, passes_strict, DONE)
+    report::enforce_strict(input, report::is_complete(&sink, &analysis.model), DONE)
 }
 
 #[derive(serde::Serialize)]

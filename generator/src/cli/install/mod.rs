@@ -33,7 +33,7 @@ mod version;
 pub use address::HOSTS;
 pub use consent::is_interactive;
 pub use lock_file::{check_lock, is_lock};
-pub use project_locks::{ProjectLocks, installed, is_lock_of};
+pub use project_locks::{ProjectLocks, is_lock_of};
 pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
@@ -114,11 +114,13 @@ fn install(arguments: &Arguments, release: &str) -> Result<u8, Problem> {
         mut model,
         complete,
         old,
+        mut warnings,
         ..
-    }) = input::understand_with(input, &lock, &mut Vec::new(), |_, _| {})
+    }) = input::understand_reviewed(input, &lock, &mut Vec::new(), |_, _| {}, &mut |_, _, _| {})
     else {
         return Ok(WRONG);
     };
+    warnings.print();
     refuse_hand_written(&model)?;
     if shared.is_none() {
         project::mention_other_crate(input, &model, None);

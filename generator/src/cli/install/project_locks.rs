@@ -1,24 +1,12 @@
-//! Finds the lock of an install for the other commands, which keep its mapping version. A new crate takes it over.
+//! Finds the lock of an install for the other commands. A new crate takes it over.
 
 use super::address::Address;
 use super::lock_file;
 use crate::cli::arguments::InputArguments;
 use crate::cli::project;
-use crate::evolve::Lock;
 use crate::source::top_level_value;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-
-/// The lock that `gen install` has written for the provider, if the project has one.
-pub fn installed(input: &InputArguments) -> Lock {
-    let ProjectLocks { folders, root } = ProjectLocks::of(input);
-    Lock::by_name(move |source, name| {
-        let address = Address::parse(source).ok()?;
-        existing(&folders, &address)
-            .or_else(|| of_former_address(&folders, &address, name))
-            .or_else(|| existing(&project::subfolders(&root), &address))
-    })
-}
 
 /// Searches a project for the locks that `gen install` has written.
 pub struct ProjectLocks {
@@ -105,14 +93,4 @@ fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
 fn provider_name(lock: &Path) -> Option<String> {
     let value = top_level_value(lock, "name")?;
     Some(value.trim_matches(['"', '\'']).to_owned())
-}
-
-fn existing(folders: &[PathBuf], address: &Address) -> Option<PathBuf> {
-    let path = lock_file::path(folders, address);
-    path.is_file().then_some(path)
-}
-
-fn of_former_address(folders: &[PathBuf], address: &Address, name: &str) -> Option<PathBuf> {
-    let path = lock_file::of_other_address(folders, address)?;
-    (top_level_value(&path, "name")? == name).then_some(path)
 }

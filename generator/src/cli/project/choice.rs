@@ -1,10 +1,9 @@
 //! Decides which provider a command means, by choosing its lock.
 //!
-//! `--lock` names one, and `--no-lock` gives the fresh provider. Otherwise a project with `use_lock: true` has its own
-//! lock for every command. Without that line, and with `--spec`, only `input::analyse_locked` and `gen diff` search for it.
+//! `--lock` names one, and `--no-lock` gives the fresh provider. Otherwise every command searches for the project's.
 
 use super::locks::{self, Locks};
-use super::{Crates, Project, announce_file};
+use super::{Crates, announce_file};
 use crate::cli::arguments::InputArguments;
 use crate::cli::unused_lock;
 use crate::evolve::Lock;
@@ -28,24 +27,19 @@ impl Default for Found {
     }
 }
 
-/// The project, if its file chooses the lock because no flag does.
-fn choosing_project(input: &InputArguments) -> Option<&Project> {
-    let project = input.project.as_ref()?;
-    (project.manifest.use_lock && input.lock.is_none() && !input.no_lock).then_some(project)
-}
-
-/// Whether the command takes the project's lock because the project file asks for it.
+/// Whether no flag chooses the lock, so that the command takes the project's.
 pub fn follows_lock(input: &InputArguments) -> bool {
-    choosing_project(input).is_some()
+    input.lock.is_none() && !input.no_lock
 }
 
 /// The lock of the provider that the command means.
 pub fn lock(input: &InputArguments) -> Lock {
-    match (&input.lock, choosing_project(input)) {
-        (Some(path), _) => lock_at(path),
-        (None, Some(project)) => Locks::of(input).into_lock(project.found.path.clone()),
-        (None, None) => Crates::of(input).into_lock().ignored(),
-    }
+    let lock = match &input.lock {
+        Some(path) => lock_at(path),
+        None if input.no_lock => Crates::of(input).into_lock().ignored(),
+        None => Locks::of(input).into_lock(input.found_lock.path.clone()),
+    };
+    lock.updating(&input.update)
 }
 
 /// The lock of a crate's folder, or in a file.
@@ -59,15 +53,15 @@ pub fn lock_at(path: &Path) -> Lock {
 /// Like [`lock`], for a command that touches no user's state. A change that lacks a state upgrade can then be reviewed
 /// and tested before `gen provider` asks for the upgrade.
 pub fn lock_without_state(input: &InputArguments) -> Lock {
-    match follows_lock(input) {
-        true => lock(input).previewed(),
-        false => lock(input),
+    match input.lock {
+        Some(_) => lock(input),
+        None => lock(input).previewed(),
     }
 }
 
 /// For a command that writes a lock of its own, and has none yet: finds the project's by source address and name.
 pub fn first_lock(input: &InputArguments) -> impl Fn(&str, &str) -> Option<PathBuf> + use<> {
-    let search = choosing_project(input).map(|one| (Locks::of(input), one.found.path.clone()));
+    let search = follows_lock(input).then(|| (Locks::of(input), input.found_lock.path.clone()));
     move |source, name| {
         let (locks, found) = search.as_ref()?;
         locks.model_file(source, name, found)
@@ -76,8 +70,7 @@ pub fn first_lock(input: &InputArguments) -> impl Fn(&str, &str) -> Option<PathB
 
 /// The crate or the file that `--lock` names, or that the pipeline has found for [`lock`].
 pub fn used_lock(input: &InputArguments) -> Option<&PathBuf> {
-    let found = || choosing_project(input)?.found.path.get();
-    input.lock.as_ref().or_else(found)
+    input.lock.as_ref().or(input.found_lock.path.get())
 }
 
 /// The same, if it is a crate. A lock file has no hooks, overrides or tests.
@@ -87,9 +80,8 @@ pub fn locked_crate(input: &InputArguments) -> Option<&PathBuf> {
 
 /// Names the project's lock, once, if the pipeline has used it.
 pub fn announce_lock(input: &InputArguments) {
-    if let Some(Project { found, .. }) = choosing_project(input)
-        && let Some(path) = found.path.get()
-    {
+    let found = &input.found_lock;
+    if let Some(path) = found.path.get() {
         let announce = || announce_file("lock", &Locks::of(input).newest(path.clone()), input);
         found.announcement.call_once(announce);
     }
@@ -99,7 +91,7 @@ pub fn announce_lock(input: &InputArguments) {
 pub fn mention_other_provider(input: &InputArguments, model: &Provider) {
     if follows_lock(input) {
         locks::mention_missed_lock(input, model);
-    } else if input.lock.is_none() {
+    } else if input.no_lock {
         locks::mention_differences(input, model);
     }
 }

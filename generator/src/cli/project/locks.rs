@@ -53,7 +53,7 @@ impl Locks {
         }
     }
 
-    fn only_newest(&self, source: &str, name: &str) -> Option<PathBuf> {
+    pub fn only_newest(&self, source: &str, name: &str) -> Option<PathBuf> {
         Some(self.newest(self.only(source, name)?))
     }
 
@@ -202,12 +202,7 @@ pub fn mention_other_crate(input: &InputArguments, model: &Provider, own: Option
             ),
         };
         // Those commands would silently mean a fresh provider.
-        let severity = if project.manifest.use_lock {
-            "warning"
-        } else {
-            "note"
-        };
-        report::message(severity, &note, input.format);
+        report::message("warning", &note, input.format);
     }
 }
 
@@ -225,8 +220,7 @@ fn mention(path: &Path, model: &Provider, input: &InputArguments) {
     let Some(first) = entries.first() else {
         return;
     };
-    let uses_lock = (input.project.as_ref()).is_some_and(|project| project.manifest.use_lock);
-    let remedy = match uses_lock && input.no_lock {
+    let remedy = match input.no_lock {
         true => "omit `--no-lock`".to_owned(),
         false => format!("pass `--lock {}`", report::shell_word(path)),
     };

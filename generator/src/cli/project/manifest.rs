@@ -27,9 +27,9 @@ pub struct Manifest {
     pub ref_root: Option<PathBuf>,
     #[serde(default, rename = "crate", skip_serializing_if = "Option::is_none")]
     pub crate_folder: Option<PathBuf>,
-    /// Whether every command means the locked provider.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub use_lock: bool,
+    /// A retired key: every command uses the lock.
+    #[serde(default, rename = "use_lock", skip_serializing)]
+    pub _use_lock: bool,
     /// The newer of the crate and the lock of `gen install`, if the two are copies of one lock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lock: Option<PathBuf>,

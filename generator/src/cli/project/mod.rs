@@ -24,13 +24,13 @@ mod shared;
 mod unread;
 
 pub use choice::{
-    announce_lock, first_lock, follows_lock, lock, lock_at, lock_without_state, locked_crate,
+    Found, announce_lock, first_lock, follows_lock, lock, lock_at, lock_without_state, locked_crate,
     mention_other_provider, used_lock,
 };
 pub use crates::{Crates, crate_folder, likely_name, subfolders};
 pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
 pub use locks::{
-    Locks, lock_folders, locked_model, mention_missed_lock, mention_other_crate, mention_other_name,
+    Locks, lock_folders, locked_model, mention_other_crate, mention_other_name,
 };
 pub use outline::Outline;
 pub use remember::remember;
@@ -48,7 +48,6 @@ pub struct Project {
     /// As seen from the current folder; empty for that folder itself.
     root: PathBuf,
     manifest: Manifest,
-    found: choice::Found,
 }
 
 impl Project {
@@ -56,7 +55,6 @@ impl Project {
         Self {
             root,
             manifest,
-            found: choice::Found::default(),
         }
     }
 

@@ -2,23 +2,19 @@
 
 use super::manifest::{self, Manifest};
 use super::{Project, files, ignored, quoted, search};
-use crate::cli::arguments::{Format, InputArguments};
+use crate::cli::arguments::InputArguments;
 use crate::cli::{beside, report, sdk};
 use crate::files::Problem;
 use crate::source::{normal, stream_name};
 use std::path::{Path, PathBuf};
 
 /// Writes the manifest for the new `mapping`, or says why not. Returns the options that the next command still needs.
-/// `has_replaced` is whether the mapping took the place of another, whose project keeps its use of the lock.
-pub fn remember(input: &InputArguments, mapping: &Path, has_replaced: bool) -> Vec<String> {
-    match write(input, mapping, has_replaced) {
+pub fn remember(input: &InputArguments, mapping: &Path) -> Vec<String> {
+    match write(input, mapping) {
         Ok(project) => {
             let file = quoted(&project.root.join(manifest::FILE));
             let note = format!("{file} now names the document and the mapping for all commands");
             report::note(&note, input.format);
-            if !project.manifest.use_lock && input.format == Format::Text {
-                report::message("note", &how_to_use_lock(&file), input.format);
-            }
             if search::is_nearest(&project) {
                 return Vec::from_iter(input.allow_remote.then(|| "--allow-remote".to_owned()));
             }
@@ -38,15 +34,7 @@ pub fn remember(input: &InputArguments, mapping: &Path, has_replaced: bool) -> V
     options
 }
 
-fn how_to_use_lock(file: &str) -> Problem {
-    Problem {
-        sentence: "in this existing project, `gen test`, `preview`, `import`, `model` and `coverage` ignore the lock"
-            .to_owned(),
-        help: format!("to make every command use it, add `use_lock: true` to {file}"),
-    }
-}
-
-fn write(input: &InputArguments, mapping: &Path, has_replaced: bool) -> Result<Project, String> {
+fn write(input: &InputArguments, mapping: &Path) -> Result<Project, String> {
     for path in input.spec.iter().chain(&input.overlay) {
         if stream_name(path).is_some() {
             return Err("an input is a stream".to_owned());
@@ -59,10 +47,6 @@ fn write(input: &InputArguments, mapping: &Path, has_replaced: bool) -> Result<P
         Some(project) => (project.root, project.manifest),
         None => (new_root(mapping)?, Manifest::default()),
     };
-    let use_lock = match Manifest::read(&root).map_err(|problem| problem.sentence)? {
-        Some(existing) => existing.use_lock,
-        None => !has_replaced,
-    };
     let all =
         |paths: &[PathBuf]| Vec::from_iter(paths.iter().map(|path| relative_file(&root, path)));
     let manifest = Manifest {
@@ -73,7 +57,6 @@ fn write(input: &InputArguments, mapping: &Path, has_replaced: bool) -> Result<P
             .ref_root
             .as_ref()
             .map(|folder| relative_folder(&root, folder)),
-        use_lock,
         ..earlier
     };
     let is_new = !root.join(manifest::FILE).exists();

@@ -1,22 +1,11 @@
 //! `gen review --check`: prints what has changed since the review, and what the record does not cover.
 
 use super::{MOST_NAMES, listed, output};
-use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::{DONE, WRONG, input, report};
+use crate::cli::arguments::Format;
+use crate::cli::{DONE, WRONG, report};
 use crate::files::Problem;
-use gen_review::{Record, Review, Verdict};
+use gen_review::Verdict;
 use serde_json::json;
-use std::collections::BTreeSet;
-
-/// 0.1.5 did not use the project's lock, so a check that fails on its sheets is repeated without that.
-pub fn excuse_lock(verdict: &mut Verdict, record: &Record, input: &InputArguments) {
-    if verdict.has_passed() || verdict.not_covered.partly_accepted.is_empty() {
-        return;
-    }
-    if let Some(unlocked) = input::analyse_silently(input, gen_lower::analyse_draft) {
-        verdict.excuse_lock(&Review::new(&unlocked, record, &BTreeSet::new()).verdict(None));
-    }
-}
 
 /// Returns the exit code.
 pub fn print(verdict: &Verdict, format: Format) -> u8 {
@@ -82,15 +71,9 @@ fn limits(verdict: &Verdict) -> Vec<String> {
     }
     if !not_covered.partly_accepted.is_empty() {
         notes.push(format!(
-            "accepted with gen 0.1.5: {}. For these, the check does not cover data sources, the lock, a removed resource, \
+            "accepted with gen 0.1.5: {}. For these, the check does not cover data sources, a removed resource, \
              404 and 410 in `gone`, retries, state upgrades, `derived` and other settings without a row; accept them again to cover those",
             listed(&not_covered.partly_accepted)
-        ));
-    }
-    if !not_covered.lock.is_empty() {
-        notes.push(format!(
-            "the locked provider differs from the accepted one in {}; `gen review NAME…` shows how",
-            listed(&not_covered.lock)
         ));
     }
     if not_covered.hand_written_code {

@@ -11,7 +11,6 @@ pub use counts::{Counts, Reviews};
 pub use page::sheets;
 
 use super::arguments::{Format, InputArguments};
-use super::input::Described;
 use super::{DONE, WRONG, input, install, project, proofs, report, whole_file};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
@@ -71,27 +70,15 @@ pub struct Arguments {
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
-    let has_subjects = |analysis: &Analysis| has_all(analysis, &arguments.names);
-    let analysed = input::analyse_locked(input, gen_lower::analyse_draft, &has_subjects);
-    let Some(Described {
-        analysis,
-        sink,
-        passes_strict,
-    }) = analysed
-    else {
+    let Some((analysis, sink)) = input::analyse_about(input, &arguments.names) else {
         return WRONG;
     };
+    let passes_strict = report::is_complete(&sink, &analysis.model);
     report::mapping_warnings(&sink, &analysis.api.sources, input);
     match review(arguments, &analysis) {
         Ok(code) => report::enforce_strict(input, passes_strict, code),
         Err(problem) => report::problem(&problem, input.format),
     }
-}
-
-fn has_all(analysis: &Analysis, names: &[String]) -> bool {
-    let (record, proven) = (Record::default(), BTreeSet::new());
-    let review = Review::new(analysis, &record, &proven);
-    names.iter().all(|name| review.find(name).is_ok())
 }
 
 fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
@@ -126,11 +113,7 @@ fn review(arguments: &Arguments, analysis: &Analysis) -> Result<u8, Problem> {
     }
     if arguments.check {
         let named = (!arguments.names.is_empty()).then_some(&subjects[..]);
-        let mut verdict = review.verdict(named);
-        if input.lock.is_none() && !input.no_lock {
-            check::excuse_lock(&mut verdict, &record, input);
-        }
-        return Ok(check::print(&verdict, input.format));
+        return Ok(check::print(&review.verdict(named), input.format));
     }
     let detail = if arguments.full {
         Detail::Full

@@ -163,7 +163,7 @@ impl<'a> MappingEditor<'a> {
 
     fn inputs(&self, text: &str) -> Result<(Sources, Inputs), Problem> {
         let (sources, mut inputs) = self.parsed.clone();
-        inputs.lock = input::in_project(project::lock_without_state(self.input), self.input);
+        inputs.lock = project::lock_without_state(self.input);
         let added = (!text.is_empty()).then(|| sources.add(&self.path, text.to_owned()));
         inputs.mapping = added.transpose().map_err(|error| Problem {
             sentence: format!(

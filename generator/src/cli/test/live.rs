@@ -295,7 +295,7 @@ async fn execute(
         if arguments.record {
             round.save = Some(&save);
         }
-        live::run_round(&options, analysis, selection, environment, round).await
+        live::run(&options, analysis, selection, environment, round).await
     };
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
     result.map_err(|why| problem(why, help))

@@ -141,7 +141,7 @@ fn a_released_record_stays_valid_for_what_it_covered() {
 }
 
 #[test]
-fn the_lock_counts_except_for_a_released_record() {
+fn the_lock_counts_also_for_a_released_record() {
     let project = accepted();
     let delete = "    delete: {responses: {\"204\": {description: Deleted}}}\n";
     project.write("openapi.yaml", &edited(DOCUMENT, delete, ""));
@@ -153,8 +153,8 @@ fn the_lock_counts_except_for_a_released_record() {
     );
     project.write(RECORD, RECORD_OF_0_1_5);
     assert_has(
-        &check(&project, 0),
-        &["the locked provider differs from the accepted one in tray"],
+        &check(&project, 1),
+        &["changed since the review: tray\n"],
     );
 }
 

@@ -30,7 +30,7 @@ impl<'a> Drafts<'a> {
     pub fn analyse(&self, draft: &Draft) -> Option<Analysis> {
         let parse = || input::open(self.input, project::mapping(self.input), &mut Vec::new());
         let (sources, mut inputs) = self.parsed.get_or_init(parse).clone()?;
-        inputs.lock = input::in_project(project::lock_without_state(self.input), self.input);
+        inputs.lock = project::lock_without_state(self.input);
         if !draft.mapping.trim().is_empty() {
             inputs.mapping = Some(sources.add(self.mapping, draft.mapping.to_owned()).ok()?);
         }
