@@ -31,7 +31,8 @@ mod vendor;
 pub use gen_emit::{files, generate, render, view};
 pub use gen_input::{mapping, openapi};
 pub use gen_lower::{
-    Inputs, analyse, check, evolve, infer, load, lower, replay, report, understand, understand_reviewed,
+    Inputs, analyse, check, evolve, infer, load, lower, replay, report, understand,
+    understand_reviewed,
 };
 pub use gen_model::{diagnostic, model, naming};
 

@@ -54,9 +54,16 @@ fn lower(case: &Path) -> Lowered {
     };
     let mut sink = Sink::default();
     let mut operations = Vec::new();
-    let (_, model) = understand_reviewed(sources, &inputs, None, &mut sink, |api, _| {
-        operations.extend(api.operations.iter().map(Operation::call));
-    }, |_, _, _| {});
+    let (_, model) = understand_reviewed(
+        sources,
+        &inputs,
+        None,
+        &mut sink,
+        |api, _| {
+            operations.extend(api.operations.iter().map(Operation::call));
+        },
+        |_, _, _| {},
+    );
     Lowered {
         folder: case.to_owned(),
         model: model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics())),

@@ -65,12 +65,14 @@ pub fn load(
         lower::restore_path_parameters(&mut api, &mapping, previous);
     }
     api.envelope = lower::default_envelope(&api, &mapping, sink);
-    infer::keep_slashes(&mut api);
-    infer::credentials::make_schemes(&mut api);
-    infer::credentials::make_session_schemes(&mut api);
-    lower::credential_parameters::withdraw(&mut api, &mapping, previous);
     let updates_all = inputs.lock.updates.iter().any(String::is_empty);
     let locked = previous.filter(|_| !updates_all);
+    infer::keep_slashes(&mut api, locked);
+    let is_argument = |name: &str| {
+        locked.is_some_and(|model| lower::credential_parameters::has_argument(model, name))
+    };
+    infer::credentials::make_schemes(&mut api, &is_argument);
+    lower::credential_parameters::withdraw(&mut api, &mapping, previous);
     lower::optional_scopes::infer(&api, &mut mapping, locked);
     lower::restate(&mut api, &mut mapping, &name, sink);
     match sink.has_errors() {

@@ -110,8 +110,19 @@ fn lower_warned(
             is_preview: lock.is_preview,
         }
     });
-    let (model, known, inferred) =
-        lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink);
+    let lower = |mapping: &mapping::Mapping, sink: &mut Sink| {
+        lower::lower_part(only, previous, api, mapping, &inputs.fallback_name, sink)
+    };
+    let earlier_messages = sink.clone();
+    let (mut model, mut known, mut inferred) = lower(mapping, sink);
+    let stale = evolve::stale_ignores::find(mapping, lock, sink);
+    if !stale.is_empty() {
+        let mut reduced = mapping.clone();
+        stale.iter().for_each(|one| one.remove_from(&mut reduced));
+        *sink = earlier_messages;
+        (model, known, inferred) = lower(&reduced, sink);
+        stale.iter().for_each(|one| one.report(&mut model, sink));
+    }
     let warned = warned::collect(mapping, sink);
     if !sink.has_errors() {
         evolve::offers::report(&model, inferred, mapping, sink);

@@ -177,7 +177,8 @@ fn only_for(path: &Path) -> Lock {
 
 fn of_crate_or_install(arguments: &ProviderArguments, taken_over: TakenOver) -> Lock {
     // A command line that names the document and the folder may mean a second crate beside the first.
-    let of_project = (arguments.input.project.as_ref()).map(|_| project::first_lock(&arguments.input));
+    let of_project =
+        (arguments.input.project.as_ref()).map(|_| project::first_lock(&arguments.input));
     let installs = ProjectLocks::of(&arguments.input);
     let crates = Crates::of(&arguments.input);
     let out = arguments.out.clone();
@@ -186,7 +187,8 @@ fn of_crate_or_install(arguments: &ProviderArguments, taken_over: TakenOver) -> 
         let own = out.clone().unwrap_or_else(default).join(MODEL);
         let other = match own.exists() {
             true => None,
-            false => (of_project.as_ref().and_then(|find| find(source, name))).or_else(|| installs.only(source, name)),
+            false => (of_project.as_ref().and_then(|find| find(source, name)))
+                .or_else(|| installs.only(source, name)),
         };
         let path = other.as_deref().map_or(own, unused_lock::link_target);
         *taken_over.lock().ok()? = other;

@@ -137,7 +137,12 @@ fn complete(command: &mut Command) -> Result<(), u8> {
         Command::Test(arguments) => test::complete(arguments),
         // `gen explain` needs a document only for some subjects.
         Command::Explain(_) => Ok(()),
-        Command::Uninstall(_) | Command::Guide(_) | Command::Skill(_) | Command::Man(_) | Command::Schema | Command::Completions(_) => Ok(()),
+        Command::Uninstall(_)
+        | Command::Guide(_)
+        | Command::Skill(_)
+        | Command::Man(_)
+        | Command::Schema
+        | Command::Completions(_) => Ok(()),
     }
 }
 

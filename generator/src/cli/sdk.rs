@@ -2,9 +2,9 @@
 
 mod members;
 mod origin;
-mod upgrade;
 #[cfg(test)]
 mod tests;
+mod upgrade;
 
 pub use members::nested_workspace;
 pub use origin::Origin;

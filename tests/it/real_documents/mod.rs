@@ -114,10 +114,17 @@ fn lower(path: &Path) -> (String, Option<Provider>) {
         ..Inputs::default()
     };
     let (mut operations, mut schemas) = (Vec::new(), 0);
-    let (sources, model) = understand_reviewed(sources, &inputs, None, &mut sink, |api, _| {
-        operations.extend(api.operations.iter().map(Operation::call));
-        schemas = schemas::convert_all(api);
-    }, |_, _, _| {});
+    let (sources, model) = understand_reviewed(
+        sources,
+        &inputs,
+        None,
+        &mut sink,
+        |api, _| {
+            operations.extend(api.operations.iter().map(Operation::call));
+            schemas = schemas::convert_all(api);
+        },
+        |_, _, _| {},
+    );
     if let Some(first) = sink.diagnostics().first() {
         assert!(!render(first, &sources, Style::Plain).is_empty());
     }

@@ -83,6 +83,8 @@ fn implies(one: &Validator, other: &Validator) -> bool {
             ];
             bounds.iter().any(|bound| implies(bound, other))
         }),
+        // No text has a slash before its start, so earlier rules left such a pattern to refuse every value.
+        (V::Pattern(text), _) => text.starts_with("/^") && !text.contains('|'),
         (V::Keys(a), V::Keys(b)) => implies(a, b),
         (V::Form(a), V::Form(b)) => matches!(
             (a, b),

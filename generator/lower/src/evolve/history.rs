@@ -6,7 +6,7 @@
 
 use super::advice::Advice;
 use super::derive::{Derived, derive};
-use super::{AFRESH, Lock, pairs, retired, simulate};
+use super::{AFRESH, Lock, first_contact, pairs, retired, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
 use crate::model::{Attributes, Fact, Migration, Provider, Resource, Upgrade};
@@ -39,6 +39,7 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
     let Some(previous) = lock.previous().filter(|_| !sink.has_errors()) else {
         return;
     };
+    first_contact::note(previous, model, sink);
     if !lock.is_preview {
         report_reused_names(previous, model, sink);
     }

@@ -11,6 +11,7 @@
 //! | Which values may no derived upgrade convert? | `conversions` |
 //! | What is suggested if no upgrade can be derived? | `advice`, `moves` |
 //! | Does the provider rely on a retired behaviour? | `retired` |
+//! | What is said about a lock from an earlier mapping version? | `first_contact`, `stale_ignores` |
 
 mod advice;
 pub mod changelog;
@@ -18,6 +19,7 @@ mod conversions;
 mod derive;
 mod diff;
 mod entries;
+mod first_contact;
 mod history;
 mod lock;
 mod merged;
@@ -26,6 +28,7 @@ pub(crate) mod offers;
 mod pairs;
 mod retired;
 mod simulate;
+pub(crate) mod stale_ignores;
 
 pub use diff::{Change, Rule, diff, serves};
 #[doc(hidden)]

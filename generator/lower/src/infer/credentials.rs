@@ -7,20 +7,29 @@ use std::collections::BTreeMap;
 
 /// Turns each credential parameter that most operations have into a security scheme. As a resource argument, a revoked
 /// credential could not be replaced.
-pub(crate) fn make_schemes(api: &mut Api) {
-    convert(api, credential, api.operations.len() / 2 + 1);
-}
-
-/// The same for a header that authenticates a part of the API. In the state, it would expire.
-pub(crate) fn make_session_schemes(api: &mut Api) {
-    const FEWEST: usize = 4;
-    convert(api, session_header, FEWEST.max(api.operations.len() / 5));
+/// So does a header that authenticates a part of the API, which would expire in the state. A parameter stays if it
+/// `is_argument` of a released provider.
+pub(crate) fn make_schemes(api: &mut Api, is_argument: &dyn Fn(&str) -> bool) {
+    const FEWEST_WITH_SESSION: usize = 4;
+    let count = api.operations.len();
+    convert(api, credential, count / 2 + 1, is_argument);
+    convert(
+        api,
+        session_header,
+        FEWEST_WITH_SESSION.max(count / 5),
+        is_argument,
+    );
 }
 
 /// The location and the lower-case name of a parameter.
 type Key = (&'static str, String);
 
-fn convert(api: &mut Api, credential: fn(&Parameter) -> Option<Key>, fewest: usize) {
+fn convert(
+    api: &mut Api,
+    credential: fn(&Parameter) -> Option<Key>,
+    fewest: usize,
+    is_argument: &dyn Fn(&str) -> bool,
+) {
     let mut counts = BTreeMap::<(&str, String), (usize, Parameter)>::new();
     for parameter in api.operations.iter().flat_map(|one| &one.parameters) {
         if let Some(key) = credential(parameter) {
@@ -30,7 +39,7 @@ fn convert(api: &mut Api, credential: fn(&Parameter) -> Option<Key>, fewest: usi
                 .0 += 1;
         }
     }
-    counts.retain(|_, (count, _)| *count >= fewest);
+    counts.retain(|_, (count, parameter)| *count >= fewest && !is_argument(&parameter.name));
     for (key, (_, parameter)) in counts {
         let scheme = SecurityScheme::ApiKey {
             location: key.0.to_owned(),

@@ -1,17 +1,26 @@
 //! Finds path parameters whose values contain slashes, such as `app/db` in `/secrets/{path}`.
 
 use crate::lexicon::ids;
+use crate::model::Provider;
 use crate::naming::fold;
 use crate::openapi::{Api, Location, Parameter, Written};
 
 /// Marks those parameters to be sent with unescaped slashes, unless their description asks for encoding.
-pub fn keep_slashes(api: &mut Api) {
-    let parameters = api
-        .operations
-        .iter_mut()
-        .flat_map(|one| &mut one.parameters);
-    for parameter in parameters.filter(|one| is_path(one)) {
-        parameter.written = Written::Slashes;
+/// A parameter stays as it is if the `locked` provider escapes it at that path.
+pub fn keep_slashes(api: &mut Api, locked: Option<&Provider>) {
+    let is_escaped = |path: &str, name: &str| {
+        let mut calls = locked.into_iter().flat_map(Provider::main_requests);
+        let placeholder = format!("{{{name}}}");
+        calls.any(|call| {
+            call.path.contains(&placeholder) && super::key(&call.path) == super::key(path)
+        })
+    };
+    for operation in &mut api.operations {
+        for parameter in &mut operation.parameters {
+            if is_path(parameter) && !is_escaped(&operation.path, &parameter.name) {
+                parameter.written = Written::Slashes;
+            }
+        }
     }
 }
 

@@ -163,8 +163,11 @@ fn run_passes(
     sink: &mut Sink,
 ) -> (Provider, Known, Inferred) {
     let name = name(api, mapping, fallback, sink);
-    let schemes = previous.map_or(&[][..], |previous| &previous.model.authentication);
-    let access = authentication::lower(api, mapping, &name, schemes, sink);
+    let locked_model = previous.map(|previous| previous.model);
+    // Only an `--update` of all types also applies to the provider block.
+    let kept = previous.filter(|previous| !previous.updates.iter().any(String::is_empty));
+    let kept = kept.map(|previous| previous.model);
+    let access = authentication::lower(api, mapping, &name, (locked_model, kept), sink);
     let connection = connection::lower(api, mapping, &name);
     block::report_variables(api, &mapping.provider, sink);
     let servers = Servers::new(api, mapping, &name, &access);
@@ -172,6 +175,7 @@ fn run_passes(
     let servers = servers.beside(connection.iter().flat_map(|known| known.attributes()));
     let parameters = path_defaults::lower(api, &mapping.provider, &name, sink);
     let servers = servers.beside(parameters.keys().map(String::as_str));
+    let servers = servers.keeping(api, kept, sink);
     let without_delete = WithoutDelete::default();
     let skip_reasons = SkipReasons::default();
     let calls = Calls::new(api);
@@ -201,16 +205,15 @@ fn run_passes(
         ..block::empty(api, mapping, name, &access, &servers)
     };
     assembly::add_types(context, &locked, &mut provider, only, sink);
-    let locked_model = previous.map(|previous| previous.model);
     provider::safeguards::decide((api, &calls), mapping, &mut provider);
     if only.is_some_and(|part| part.names.is_some()) {
         return (provider, objects.known.take(), locked.inferred.take());
     }
     access.add_scopes(api, &mut provider);
+    let kept_settings = access.kept.iter().cloned().chain(servers.kept());
+    provider.extensions.kept_settings = kept_settings.collect();
     (provider.variables, provider.servers) = servers.found();
-    // Only an `--update` of all types also applies to the provider block.
-    let kept = previous.filter(|previous| !previous.updates.iter().any(String::is_empty));
-    authentication::braces::decide(&mut provider, mapping, kept.map(|previous| previous.model));
+    authentication::braces::decide(&mut provider, mapping, kept);
     custom::add(&mut provider, mapping, sink);
     default_values::add(&mut provider, &mapping.provider, locked_model, sink);
     access.add_oidc(&mapping.provider, &mut provider);

@@ -119,7 +119,7 @@ impl Diagnostic {
 }
 
 /// Collects messages; phases go on and report all that they can.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Sink {
     diagnostics: Vec<Diagnostic>,
     /// The indexes of the diagnostics by their hash, to find duplicates.

@@ -24,14 +24,12 @@ mod shared;
 mod unread;
 
 pub use choice::{
-    Found, announce_lock, first_lock, follows_lock, lock, lock_at, lock_without_state, locked_crate,
-    mention_other_provider, used_lock,
+    Found, announce_lock, first_lock, follows_lock, lock, lock_at, lock_without_state,
+    locked_crate, mention_other_provider, used_lock,
 };
 pub use crates::{Crates, crate_folder, likely_name, subfolders};
 pub use files::{live_record, mapping, mapping_place, overrides, review_record, root};
-pub use locks::{
-    Locks, lock_folders, locked_model, mention_other_crate, mention_other_name,
-};
+pub use locks::{Locks, lock_folders, locked_model, mention_other_crate, mention_other_name};
 pub use outline::Outline;
 pub use remember::remember;
 pub use shared::{Copies, mention_unequal_copies};
@@ -52,10 +50,7 @@ pub struct Project {
 
 impl Project {
     fn new(root: PathBuf, manifest: Manifest) -> Self {
-        Self {
-            root,
-            manifest,
-        }
+        Self { root, manifest }
     }
 
     /// A path of the manifest, as seen from the current folder.

@@ -14,7 +14,7 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, install, project, proofs, report, whole_file};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use gen_review::{Detail, Output, Record, Review, Sheet, Subject};
+use gen_review::{Detail, Output, Review, Sheet, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::io::IsTerminal as _;

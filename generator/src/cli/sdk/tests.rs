@@ -59,16 +59,24 @@ fn a_crate_of_another_release_moves_to_this_sdk_or_stops() {
     let regenerate = |origin, option, dependency: &str| {
         let manifest = format!("dependencies.tfsdk-rest = {dependency}");
         std::fs::write(folder.join("Cargo.toml"), manifest).expect("written");
-        choose(option, folder, origin).map(|choice| choice.sdk).map_err(|problem| problem.help)
+        choose(option, folder, origin)
+            .map(|choice| choice.sdk)
+            .map_err(|problem| problem.help)
     };
     let present = Sdk::Version(env!("CARGO_PKG_VERSION").to_owned());
     assert_eq!(regenerate(CHECKOUT, "auto", "'=0.0.1'"), Ok(present));
 
     let pinned = format!("{{git = '{REPOSITORY}', rev = 'abcdef0'}}");
-    assert_eq!(regenerate(RELEASE, "auto", &pinned), Ok(git(REPOSITORY, COMMIT)));
+    assert_eq!(
+        regenerate(RELEASE, "auto", &pinned),
+        Ok(git(REPOSITORY, COMMIT))
+    );
     let stopped = regenerate(CHECKOUT, "auto", &pinned);
     assert!(stopped.is_err_and(|help| help.contains("--sdk URL#COMMIT")));
-    assert_eq!(regenerate(CHECKOUT, "vendored", &pinned), Ok(Sdk::vendored()));
+    assert_eq!(
+        regenerate(CHECKOUT, "vendored", &pinned),
+        Ok(Sdk::vendored())
+    );
 }
 
 #[test]

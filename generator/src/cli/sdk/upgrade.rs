@@ -37,7 +37,8 @@ pub fn follow(
     let Some(other) = source.and_then(|source| other_release(&source, origin)) else {
         return Ok(None);
     };
-    let sentence = format!("the crate's SDK is {other}, but its new code needs that of gen {RELEASE}");
+    let sentence =
+        format!("the crate's SDK is {other}, but its new code needs that of gen {RELEASE}");
     let problem = |help: &str| Problem {
         sentence,
         help: help.to_owned(),
@@ -45,10 +46,14 @@ pub fn follow(
     match sdk {
         // `Origin::note` reports such a revision.
         Sdk::Git { .. } if is_chosen => Ok(None),
-        _ if is_chosen => Ok(Some(("warning", problem("if it does not compile, pass `--sdk vendored`")))),
+        _ if is_chosen => Ok(Some((
+            "warning",
+            problem("if it does not compile, pass `--sdk vendored`"),
+        ))),
         Sdk::Version(requirement) => {
             RELEASE.clone_into(requirement);
-            let help = "`Cargo.toml` moves to that version; run `cargo fetch`, and commit `Cargo.lock`";
+            let help =
+                "`Cargo.toml` moves to that version; run `cargo fetch`, and commit `Cargo.lock`";
             Ok(Some(("note", problem(help))))
         }
         Sdk::Workspace(_) => Err(problem(

@@ -152,10 +152,7 @@ fn the_lock_counts_also_for_a_released_record() {
         &["changed since the review: tray\n", "- DELETE"],
     );
     project.write(RECORD, RECORD_OF_0_1_5);
-    assert_has(
-        &check(&project, 1),
-        &["changed since the review: tray\n"],
-    );
+    assert_has(&check(&project, 1), &["changed since the review: tray\n"]);
 }
 
 #[test]

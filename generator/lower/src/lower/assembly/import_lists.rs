@@ -22,10 +22,11 @@ pub(crate) fn add<'a>(
         api,
         mapping,
         &provider.name,
-        &provider.authentication,
+        (Some(provider), Some(provider)),
         &mut Sink::default(),
     );
     let servers = Servers::new(api, mapping, &provider.name, &access).with_described_prefix(api);
+    let servers = servers.keeping(api, Some(provider), &mut Sink::default());
     let lists = Lists::among(api, |operation| {
         let mut ignored = mapping.ignore.iter();
         !ignored.any(|entry| lookup::means(&entry.value, operation))

@@ -49,7 +49,7 @@ pub fn empty(
         custom: Default::default(),
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
-        mapping_version: Some(7),
+        mapping_version: Some(crate::model::ONE_BEHAVIOUR),
         skipped: Vec::new(),
         name,
     }

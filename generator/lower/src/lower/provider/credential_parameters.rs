@@ -5,7 +5,7 @@ use crate::mapping::{Carrier, Mapping};
 use crate::model::{Argument, KeyLocation, Provider};
 use crate::openapi::{Api, Location};
 
-/// A parameter stays if the mapping lists it under `parameters`, or a resource of the `locked` model has an argument for it.
+/// A parameter stays if the mapping lists it under `parameters`, or a type of the `locked` model has an argument for it.
 pub fn withdraw(api: &mut Api, mapping: &Mapping, locked: Option<&Provider>) {
     let entries = mapping.provider.auth.iter();
     let entries = entries.filter(|(_, entry)| entry.scheme.is_none() && !entry.ignore);
@@ -42,9 +42,9 @@ fn is_listed(mapping: &Mapping, name: &str) -> bool {
     listed.any(|one| one.value.eq_ignore_ascii_case(name))
 }
 
-fn has_argument(model: &Provider, name: &str) -> bool {
-    let resources = model.resources.values();
-    let calls = resources.flat_map(|one| one.operations.steps().into_iter().flatten());
+/// Whether a type of `model` fills the query parameter, header or cookie `name` from an attribute.
+pub fn has_argument(model: &Provider, name: &str) -> bool {
+    let calls = model.main_requests();
     let mut all =
         calls.flat_map(|call| call.query.iter().chain(&call.headers).chain(&call.cookies));
     all.any(|(own, argument): (&String, &Argument)| {

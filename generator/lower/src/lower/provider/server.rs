@@ -3,9 +3,10 @@
 
 use super::authentication::Access;
 use super::{RESERVED, server_choice};
+use crate::diagnostic::Sink;
 use crate::lexicon::vendors;
 use crate::mapping::{Mapping, ProviderMapping};
-use crate::model::{Endpoint, Server, Variable};
+use crate::model::{Endpoint, Provider, Server, Variable};
 use crate::naming;
 use crate::openapi::{self, Api, ServerVariable};
 use std::cell::RefCell;
@@ -17,6 +18,8 @@ pub struct Servers<'a> {
     provider: String,
     mapping: &'a ProviderMapping,
     main: openapi::Server,
+    /// Whether the lock has chosen `main`, and inference would choose another.
+    is_kept: bool,
     pub access: &'a Access,
     taken: BTreeSet<String>,
     variables: RefCell<BTreeMap<String, Variable>>,
@@ -52,6 +55,7 @@ impl<'a> Servers<'a> {
             provider: provider.to_owned(),
             mapping,
             main,
+            is_kept: false,
             access,
             taken,
             variables: RefCell::default(),
@@ -80,6 +84,38 @@ impl<'a> Servers<'a> {
     pub fn beside<'b>(mut self, names: impl Iterator<Item = &'b str>) -> Self {
         self.taken.extend(names.map(str::to_owned));
         self
+    }
+
+    /// Takes the main server of the `locked` model while the document lists it, unless it is a mock. Must run once all
+    /// names are reserved.
+    pub fn keeping(mut self, api: &Api, locked: Option<&Provider>, sink: &mut Sink) -> Self {
+        let Some(locked) = locked.filter(|_| self.mapping.endpoint.is_none()) else {
+            return self;
+        };
+        let inferred = self.preview(&self.main);
+        let is_locked = |server: &&openapi::Server| self.preview(server) == locked.endpoint.default;
+        let Some(server) = api.servers.iter().find(is_locked) else {
+            return self;
+        };
+        if inferred == locked.endpoint.default || !server_choice::may_stay(api, server, locked) {
+            return self;
+        }
+        sink.push(server_choice::offer(&locked.endpoint.default, &inferred));
+        (self.main, self.is_kept) = (server.clone(), true);
+        self
+    }
+
+    /// The URL that `server` would give as the main one. It adds no attribute.
+    fn preview(&self, server: &openapi::Server) -> String {
+        let url = self.template(server);
+        self.variables.take();
+        self.owners.take();
+        url
+    }
+
+    /// The argument that the lock has decided, if any.
+    pub fn kept(&self) -> Option<String> {
+        self.is_kept.then(|| "endpoint".to_owned())
     }
 
     /// The provider's `endpoint`.

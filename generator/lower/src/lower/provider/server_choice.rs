@@ -1,6 +1,8 @@
 //! Chooses the server that is the default `endpoint`. Users' credentials go there, so it is never a mock or a sandbox.
 
+use crate::diagnostic::{Code, Diagnostic};
 use crate::lexicon::{self, vendors};
+use crate::model::Provider;
 use crate::openapi::{Api, Dialect, Server};
 use crate::source::{Position, Tree};
 use tfsdk_conventions::is_listed;
@@ -30,6 +32,31 @@ pub fn default(api: &Api) -> Server {
         server.url = server.url.replacen("https://", "http://", 1);
     }
     server
+}
+
+/// Whether `server`, the default of the `locked` model, stays that. Inference chooses no sandbox, so such a default is
+/// either from earlier rules, or from a mapping line that has been removed.
+pub fn may_stay(api: &Api, server: &Server, locked: &Provider) -> bool {
+    match purpose(api, server) {
+        Purpose::Production | Purpose::Unstated | Purpose::Local => true,
+        Purpose::Placeholder | Purpose::Testing => {
+            locked.extensions.kept_settings.contains("endpoint")
+        }
+        Purpose::Mock => false,
+    }
+}
+
+/// The note for a `locked` default that differs from the `inferred` one.
+pub fn offer(locked: &str, inferred: &str) -> Diagnostic {
+    let other = match inferred {
+        "" => "none".to_owned(),
+        url => format!("`{url}`"),
+    };
+    let message = format!(
+        "the lock keeps the default `endpoint` `{locked}`, where a new provider would have {other}"
+    );
+    let help = "set `provider.endpoint` to the right one, or pass `--update` without a type";
+    Diagnostic::note(Code::BreakingChange, message).help(help)
 }
 
 pub fn purpose(api: &Api, server: &Server) -> Purpose {

@@ -19,7 +19,11 @@ use std::mem::{Discriminant, discriminant};
 pub fn drop_new(locked: &[Validator], inferred: &mut Vec<Validator>) {
     let edited_or_removed = locked
         .iter()
-        .filter(|validator| !inferred.contains(validator));
+        .filter(|validator| !inferred.contains(validator))
+        // The document has not changed `/^a$/`: inference has come to read it as `^a$`.
+        .filter(
+            |validator| !matches!(validator, Validator::Pattern(text) if text.starts_with("/^")),
+        );
     let changed = Vec::from_iter(edited_or_removed.map(Family::of));
     // A validator stays if it is a relation, if it is the new form of a locked one, or if the locked ones imply it.
     inferred.retain(|validator| {

@@ -18,7 +18,7 @@ use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::place::request_accepts;
 use crate::lower::locked::request::LockedRequest;
 use crate::lower::locked::role::Role;
-use crate::model::{Attribute, AttributeMap, DataSource, Presence};
+use crate::model::{Attribute, AttributeMap, DataSource, Kind, Presence};
 
 /// `merged` has the inferred requests and arguments, and the merged attributes.
 pub(super) fn serves(locked: &LockedSource<'_>, merged: &DataSource) -> bool {
@@ -77,7 +77,10 @@ fn has_locked_arguments(locked: &LockedSource<'_>, merged: &DataSource) -> bool 
             return false;
         };
         let parameter = Body::parameter(api, operation, &argument.wire);
-        parameter.exists() && !request_accepts(api, &parameter, &argument.kind)
+        // A string can fill any parameter.
+        argument.kind != Kind::String
+            && parameter.exists()
+            && !request_accepts(api, &parameter, &argument.kind)
     };
     locked
         .source

@@ -17,6 +17,7 @@ use crate::lower::locked::entry::Digests;
 use crate::mapping::ResourceMapping;
 use crate::model::{Fact, Operation, Topic};
 use crate::openapi::Api;
+use tfsdk_conventions::Template;
 
 /// The proposal with the locked operations. `inferred` is `None` if inference no longer proposes the resource.
 ///
@@ -80,7 +81,7 @@ impl LockedResource<'_> {
     }
 
     /// Restores the read. A locked read that selects its object `among` the elements of a list is the proposal's
-    /// `list`.
+    /// `list`, unless it has the resource's own path.
     fn restore_read(self, restored: &mut Proposal) {
         let Some(read) = &self.resource.operations.read else {
             return;
@@ -94,10 +95,18 @@ impl LockedResource<'_> {
         }
         // If the mapping made the list the read, no reason about the read says so. But the lock has a digest of each
         // key that the mapping's entry had, such as `read`.
-        let was_mapped = Digests::recorded(&self.resource.reasons).has("read");
-        if !was_mapped
-            && let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list)
-        {
+        if Digests::recorded(&self.resource.reasons).has("read") {
+            return;
+        }
+        let Some(list) = self.locked_operation(Topic::READ, Some(read), restored.list) else {
+            return;
+        };
+        // The list is at the resource's own path, as `GET /beds/{bed}` is beside `POST /beds/{bed}`.
+        let is_only_locked = restored.read.is_none() && restored.list.is_none();
+        let has_own_path = is_only_locked && Template::new(&read.path).ends_in_parameter();
+        if restored.read == Some(list) || has_own_path {
+            restored.read = Some(list);
+        } else {
             (restored.read, restored.list) = (None, Some(list));
         }
     }

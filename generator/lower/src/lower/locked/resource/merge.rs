@@ -8,11 +8,12 @@
 //! | Follow-up requests | `then`, `members` |
 //! | Attributes | Their own, and those of the parts that use them |
 //! | The mark of a deleted object | `soft_delete` |
+//! | Waits | `wait` |
 //! | Timeouts | `timeouts`, `wait` |
 
 use super::attempt::Attempt;
 use super::key::{self, Key};
-use super::{follow_ups, paths, references, requests, soft_delete};
+use super::{follow_ups, paths, references, requests, soft_delete, waits};
 use crate::lower::locked::attribute::{
     MappingControl, Merge, TypeMapping, Usage, moved_properties,
 };
@@ -92,6 +93,9 @@ pub fn merged(
     }
     if !changed.has("soft_delete") {
         soft_delete::keep(locked, name, &mut resource, &place);
+    }
+    if !changed.has("wait") {
+        waits::keep(attempt, &mut resource);
     }
     if !changed.has_any(&["timeouts", "wait", "defaults.timeouts"]) {
         for (step, seconds) in &locked.waiting.timeouts {

@@ -16,6 +16,7 @@
 //! | Which requests does it send, and which attributes do they need? | `requests`, `follow_ups` |
 //! | Which attributes fill their paths, and when must the mapping decide that? | `paths` |
 //! | Which value marks a deleted object? | `soft_delete` |
+//! | What does it wait for? | `waits` |
 //! | What refers to attributes that were renamed or dropped? | `references` |
 
 mod attempt;
@@ -27,6 +28,7 @@ mod paths;
 mod references;
 mod requests;
 mod soft_delete;
+mod waits;
 
 use self::attempt::Attempt;
 use super::operations::{self, fallbacks};
@@ -39,7 +41,7 @@ use crate::lower::context::trial::Trial;
 use crate::lower::operation::needed_parameters;
 use crate::lower::provider::path_defaults;
 use crate::lower::{resource, suspicion};
-use crate::model::Resource;
+use crate::model::{Fact, Resource};
 use crate::openapi::Api;
 
 /// Lowers a resource, with the decisions that the lock keeps. If it keeps any, the resource as inferred is stored in
@@ -57,6 +59,9 @@ pub fn lower(
     // The requests that the lock has restored also need the type's scopes and required parameters.
     needed_parameters::complete(subject.context, &mut merged.outcome);
     suspicion::show_keys(&mut merged.outcome);
+    if !Fact::ExactWrites.is_among(&merged.outcome.reasons) {
+        resource::exact_writes::decide(subject, &mut merged.outcome);
+    }
     if let Ok(inferred) = inferred.outcome {
         let name = subject.proposal.name.clone();
         lock.inferred.borrow_mut().resources.insert(name, inferred);
@@ -120,6 +125,7 @@ fn is_same(locked: &Resource, inferred: &Resource) -> bool {
         && locked.find == inferred.find
         && locked.soft_delete == inferred.soft_delete
         && locked.waiting.timeouts == inferred.waiting.timeouts
+        && locked.waiting.waits == inferred.waiting.waits
         && equivalence::attributes(&locked.attributes, &inferred.attributes)
 }
 

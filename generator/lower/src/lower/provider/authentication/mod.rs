@@ -5,7 +5,7 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which methods do the document and the mapping offer? | `scheme`, `mapped`, `mechanism`, `documented_flows`; `fallback` if neither offers one |
-//! | Which attributes do they get? | `keys`, `oidc` |
+//! | Which attributes do they get? | `keys`, `oidc`; `keeping` for those of a released provider |
 //! | Which credentials does a request send? | `requirements`, `everywhere` |
 //! | Which OAuth scopes are requested, and are their braces placeholders? | `scopes`, `braces` |
 //! | Which requirements can the provider not meet? | `unmet` |
@@ -16,6 +16,7 @@ mod documented_flows;
 mod everywhere;
 mod example;
 pub mod fallback;
+mod keeping;
 mod keys;
 mod mapped;
 mod mechanism;
@@ -26,10 +27,11 @@ mod scopes;
 mod token_format;
 mod unmet;
 
+use self::keeping::Keeping;
 use self::scheme::Names;
 use crate::diagnostic::Sink;
 use crate::mapping::Mapping;
-use crate::model::{Authentication, SchemeExtension, Source};
+use crate::model::{Authentication, Provider, SchemeExtension, Source};
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
 use std::collections::BTreeMap;
@@ -56,16 +58,37 @@ pub struct Way {
     scoped: bool,
 }
 
-/// Builds all authentication methods. A mapping entry for a scheme replaces the method inferred from it. The `locked`
-/// ones keep their names and their order, whatever their schemes are called now.
+/// Builds all authentication methods. Those of the `locked` model keep their names and their order, whatever their
+/// schemes are called now. `kept` is the same model, unless `--update` frees the provider block.
 pub fn lower(
     api: &Api,
     mapping: &Mapping,
     provider: &str,
-    locked: &[Authentication],
+    (locked, kept): (Option<&Provider>, Option<&Provider>),
     sink: &mut Sink,
 ) -> Access {
+    let locked = locked.map_or(&[][..], |model| &model.authentication);
     let names = Names::new(api, mapping, provider, locked);
+    let build =
+        |keeping: &Keeping, sink: &mut Sink| ways(api, mapping, (&names, locked), keeping, sink);
+    let keeping = Keeping::choose(kept, |keeping| build(keeping, &mut Sink::default()));
+    let ways = build(&keeping, sink);
+    unmet::report(api, mapping, sink);
+    let kept = keeping.kept_in(&ways);
+    let mut access = Access::new(api, mapping, ways);
+    access.kept = kept;
+    unmet::never_sent(api, &access, sink);
+    access
+}
+
+/// A mapping entry for a scheme replaces the method inferred from it.
+fn ways(
+    api: &Api,
+    mapping: &Mapping,
+    (names, locked): (&Names, &[Authentication]),
+    keeping: &Keeping,
+    sink: &mut Sink,
+) -> Vec<Way> {
     let entries = &mapping.provider.auth;
     let decided: Vec<&String> = entries
         .values()
@@ -80,8 +103,7 @@ pub fn lower(
         let is_replaced = replaces_all && !api.scheme_origins.contains_key(name);
         if !decided.contains(&name)
             && !is_replaced
-            && !is_only_for_login(api, mapping, name)
-            && !mechanism::is_left_to_hook(api, mapping, name)
+            && (keeping.has_all_schemes || !is_left_out(api, mapping, name))
         {
             let names = names.of(api, name);
             ways.extend(scheme::ways(&names, name, scheme));
@@ -89,7 +111,9 @@ pub fn lower(
         }
     }
     for (key, entry) in entries {
-        documented_flows::give_way(api, entry, &mut ways);
+        if !keeping.has_all_schemes {
+            documented_flows::give_way(api, entry, &mut ways);
+        }
         let taken = ways.iter().flat_map(|way: &Way| {
             let attributes = way.authentication.attributes().into_iter();
             attributes.take(2).map(str::to_owned)
@@ -101,6 +125,7 @@ pub fn lower(
         };
         ways.extend(mapped::ways(api, mapping, &names, key, &taken, sink));
     }
+    keeping.add_unused_inputs(&mut ways);
     ways.sort_by_cached_key(|way| {
         let position = locked
             .iter()
@@ -133,10 +158,7 @@ pub fn lower(
             }
         }
     }
-    unmet::report(api, mapping, sink);
-    let access = Access::new(api, mapping, merged);
-    unmet::never_sent(api, &access, sink);
-    access
+    merged
 }
 
 /// Marks the login operations in `decided`, so that no resource uses them.
@@ -147,6 +169,10 @@ pub fn decide(api: &Api, mapping: &Mapping, decided: &mut [Option<&'static str>]
             *decided = Some("it is used for authentication");
         }
     }
+}
+
+fn is_left_out(api: &Api, mapping: &Mapping, scheme: &String) -> bool {
+    is_only_for_login(api, mapping, scheme) || mechanism::is_left_to_hook(api, mapping, scheme)
 }
 
 /// Whether only a login requires the security scheme `name`. Its credentials are then those of the login.

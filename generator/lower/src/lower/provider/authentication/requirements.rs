@@ -17,6 +17,8 @@ pub struct Access {
     pub formats: BTreeMap<String, String>,
     /// See [`super::example::scheme`].
     pub example_scheme: Option<String>,
+    /// The arguments that only the lock has asked for.
+    pub kept: BTreeSet<String>,
     /// The schemes of documents with another host.
     elsewhere: BTreeSet<String>,
     /// Schemes that the connection or a hook satisfies.
@@ -37,6 +39,7 @@ impl Access {
             ))
         });
         Self {
+            kept: BTreeSet::new(),
             formats: formats.collect(),
             example_scheme: super::example::scheme(api, &ways),
             ways,

@@ -49,6 +49,21 @@ impl TypeMapping<'_> {
             .max(self.hidden_by_rules(address))
     }
 
+    /// Whether an entry or a rule without conditions names the attribute at `address`.
+    pub fn has_line(self, address: &str) -> bool {
+        let has_entry = self.entry.is_some_and(|entry| {
+            let mut keys = entry.attributes.keys();
+            keys.any(|key| renaming::followed(key, entry) == address)
+        });
+        let mut rules = self
+            .mapping
+            .rules
+            .iter()
+            .filter(|rule| rule.conditions.is_empty());
+        has_entry
+            || rules.any(|rule| rule.matches_resource(self.name) && rule.matches_attribute(address))
+    }
+
     fn hidden_by_entry(self, address: &str) -> Hidden {
         let Some(entry) = self.entry else {
             return Hidden::Nothing;

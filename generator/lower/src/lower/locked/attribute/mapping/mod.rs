@@ -94,7 +94,8 @@ impl MappingControl<'_> {
             return false;
         }
         // A mapping line such as `extra` shaped the locked attribute, so its absence suggests that the line is gone.
-        locked.is_mapped()
+        // If the line is still there, only an earlier release has given it that effect.
+        locked.is_mapped() && !self.of_type.has_line(address)
     }
 
     pub fn hidden(&self, address: &str) -> Hidden {
