@@ -87,7 +87,7 @@ fn garden(mapping: &str) -> Provider {
     let document = sources
         .add(Path::new("openapi.json"), document.to_string())
         .expect("JSON");
-    model(sources, &[document], &format!("version: 1\n{mapping}"))
+    model(sources, &[document], &format!("version: 7\n{mapping}"))
         .unwrap_or_else(|messages| panic!("{messages}"))
 }
 
@@ -138,10 +138,9 @@ fn groups_have_their_names_creates_and_ids() {
     });
     let wanted = [
         "x_bed /beds id",
-        "x_bed_settings /beds/{bed_id}/settings bed_id",
-        "x_bed_team_association /beds/{bed_id}/teams/{team} bed_id,team",
+        "x_bed_file /beds/{bed_id}/files bed_id,id",
+        "x_bed_team /beds/{bed_id}/teams/{team} bed_id,team",
         "x_disk /v4/disks id",
-        "x_file /beds/{bed_id}/files bed_id,id",
         "x_photo /beds/{bed_id}/photos id",
         "x_plan /plans name",
         "x_record /records name,size",
@@ -174,7 +173,10 @@ fn reasons_have_scores_until_the_mapping_overrules_them() {
 #[test]
 fn the_threshold_decides_unless_the_mapping_lists_it() {
     let usual = garden("");
-    assert_eq!(Vec::from_iter(usual.candidates.keys()), ["device", "job"]);
+    assert_eq!(
+        Vec::from_iter(usual.candidates.keys()),
+        ["bed_job", "bed_settings", "device"]
+    );
     assert!(
         usual
             .skipped
@@ -202,7 +204,7 @@ fn every_alternative_settles_its_doubt() {
             rules.insert(doubt.rule);
         }
     }
-    assert_eq!(rules.len(), 10, "{rules:?}");
+    assert_eq!(rules.len(), 11, "{rules:?}");
 }
 
 #[test]

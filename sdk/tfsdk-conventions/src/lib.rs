@@ -2,8 +2,7 @@
 //! secrets, ids, timestamps, envelopes, statuses and absence, the arguments that every provider has, the format of suggested mapping lines,
 //! the syntax of property paths and templates, and the encodings of users' files.
 //!
-//! Similar lists have separate names where the schemas of released providers depend on their differences. Before
-//! changing an entry that the generator uses, put the change behind a mapping version.
+//! Similar lists have separate names where the schemas of released providers depend on their differences.
 //!
 //! | Question | Modules |
 //! | --- | --- |

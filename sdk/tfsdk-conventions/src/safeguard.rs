@@ -1,4 +1,4 @@
-//! The behaviours of the runtime that some server does not suit, so that a mapping's version or its `safeguards` chooses them.
+//! The behaviours of the runtime that some server does not suit, so that a mapping's `safeguards` can turn them off.
 
 /// Declares the variants with their names, so that [`Safeguard::ALL`] can lack none.
 macro_rules! safeguards {

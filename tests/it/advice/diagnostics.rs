@@ -168,9 +168,10 @@ async fn the_id_of_a_new_object_is_named_and_that_of_a_request_is_not() {
             "post /widgets size {id},message\nget /widgets/{{id}} - id!,size\ndelete /widgets/{{id}} - -"
         ))
     };
+    let listed = "resources: {widget: {at: /widgets}}";
     let mapping = cured(
         &document("insertedId"),
-        "version: 1",
+        listed,
         Code::IdUntold,
         "id: /insertedId",
     );
@@ -181,7 +182,7 @@ async fn the_id_of_a_new_object_is_named_and_that_of_a_request_is_not() {
     let mut api = api(&document("insertedId"), &mapping, respond).await;
     api.converges(&json!({"size": "a"})).await;
     assert_eq!(api.ids(), ["w1"]);
-    has_no_line(&document("request_id"), "version: 1", Code::IdUntold);
+    has_no_line(&document("request_id"), listed, Code::IdUntold);
 }
 
 #[test]

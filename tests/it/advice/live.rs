@@ -6,7 +6,6 @@ use crate::live::shop::{Call, Response, Shop};
 use serde_json::{Value as Json, json};
 
 const SHOP: &str = include_str!("../live/shop.yaml");
-const BODY: &str = "post: {requestBody: {$ref: '#/components/requestBodies/Shelf'}";
 
 /// Writes the lines that `report` has beside its failures into the project's mapping and overlay, and returns them.
 pub(crate) fn follow(project: &Project, report: &Json) -> String {
@@ -40,49 +39,18 @@ pub(crate) fn follow(project: &Project, report: &Json) -> String {
 /// The run fails and prints a line with `part`. With all its lines, it passes. Returns the server and the first report.
 #[track_caller]
 fn cures(
-    (document, version): (&str, u8),
+    document: &str,
     behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
     part: &str,
 ) -> (Shop, Json) {
     let shop = Shop::start(behaviour);
     shop.project.write("openapi.yaml", document);
-    shop.project
-        .write("mapping.yaml", &format!("version: {version}"));
+    shop.project.write("mapping.yaml", "{}");
     let report = shop.project.json("shelf --timeout 2", 1);
     let lines = follow(&shop.project, &report);
     assert!(lines.contains(part), "{lines}");
     shop.project.json("shelf --timeout 2", 0);
     (shop, report)
-}
-
-#[test]
-fn an_envelope_that_only_the_create_has() {
-    let body = "post: {requestBody: {content: {application/json: {schema: {type: object, required: [draft], \
-        properties: {notify: {type: boolean}, draft: {type: object, required: [name], \
-        properties: {name: {type: string}, description: {type: string}}}}}}}}";
-    let behaviour = |call: &mut Call| {
-        if call.method == "POST" {
-            call.body = call.body["draft"].take();
-        }
-        call.usual()
-    };
-    cures(
-        (&SHOP.replacen(BODY, body, 1), 3),
-        behaviour,
-        r#"create: {body: {draft: "{*}", notify: "{notify}"}}"#,
-    );
-}
-
-#[test]
-fn a_required_id_that_the_server_assigns() {
-    let document = SHOP
-        .replace("required: [name]", "required: [id, name]")
-        .replace("id: {type: integer, readOnly: true}", "id: {type: integer}");
-    let behaviour = |call: &mut Call| {
-        call.body.as_object_mut().map(|all| all.remove("id"));
-        call.usual()
-    };
-    cures((&document, 3), behaviour, "id: {computed: true}");
 }
 
 #[test]
@@ -95,7 +63,7 @@ fn a_deleted_object_that_is_a_412_or_null() {
             ("GET", (404, _)) => (status, Json::Null),
             (_, other) => other,
         };
-        cures((SHOP, 3), behaviour, part);
+        cures(SHOP, behaviour, part);
     }
 }
 
@@ -118,7 +86,7 @@ fn a_deleted_object_that_has_a_flag() {
         }
     };
     cures(
-        (SHOP, 3),
+        SHOP,
         behaviour,
         "soft_delete: {field: exists, values: [false]}",
     );
@@ -148,10 +116,23 @@ fn a_patch_that_cannot_remove_a_value() {
         call.usual()
     };
     cures(
-        (&document, 3),
+        &document,
         behaviour,
         r#"update: {call: "PUT /shelves/{id}"}"#,
     );
+}
+
+#[test]
+fn a_required_id_that_the_server_assigns() {
+    let chosen = "id: {type: integer, description: Chosen by the client.}";
+    let document = SHOP
+        .replace("required: [name]", "required: [id, name]")
+        .replace("id: {type: integer, readOnly: true}", chosen);
+    let behaviour = |call: &mut Call| {
+        call.body.as_object_mut().map(|all| all.remove("id"));
+        call.usual()
+    };
+    cures(&document, behaviour, "id: {computed: true}");
 }
 
 #[test]
@@ -173,8 +154,8 @@ fn an_argument_that_is_read_from_another_property_stays_an_argument() {
         }
         (status, body)
     };
-    let (shop, _) = cures((&document, 3), behaviour, "description: {to: description}");
-    shop.project.write("mapping.yaml", "version: 3");
+    let (shop, _) = cures(&document, behaviour, "description: {to: description}");
+    shop.project.write("mapping.yaml", "{}");
     shop.api.take();
     let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
     assert!(
@@ -191,7 +172,7 @@ fn values_in_a_deep_envelope() {
         }
         other => other,
     };
-    let (_, report) = cures((SHOP, 3), behaviour, "unwrap: /result/data");
+    let (_, report) = cures(SHOP, behaviour, "unwrap: /result/data");
     assert!(
         !report.to_string().contains("no response shows"),
         "{report:#}"

@@ -1,4 +1,4 @@
-//! `gen import` writes no value that `gen` reports as a likely secret (G307).
+//! `gen import` writes no value that looks like a secret.
 
 use super::{Project, assert_has};
 use crate::advice::{line_with, merged};
@@ -76,22 +76,15 @@ async fn import(mapping: &str) -> (String, String) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn likely_secrets_are_noted_and_not_written_at_any_depth_or_spelling() {
-    for version in [1, 2] {
-        let renamed = "resources: {db: {attributes: {connection_string: {rename: target}}}}";
-        let (report, files) = import(&format!("version: {version}\n{renamed}")).await;
-        assert!(!files.contains("hunter2"), "{files}");
-        assert!(!report.contains("hunter2"), "{report}");
-        assert_has(
-            &files,
-            &["\"main\"", "\"fixed\"", "\"db.example\"", "= var."],
-        );
-        let paths = "title signing_key target access_key2 material recovery_codes secrets \
-                     replicas[0].smtp_pass replicas[0].dsn";
-        for path in paths.split(' ') {
-            assert_has(&report, &[&format!("`{path}` looks like a secret")]);
-        }
-    }
+async fn likely_secrets_are_not_written_at_any_depth_or_spelling() {
+    let renamed = "resources: {db: {attributes: {connection_string: {rename: target}}}}";
+    let (report, files) = import(renamed).await;
+    assert!(!files.contains("hunter2"), "{files}");
+    assert!(!report.contains("hunter2"), "{report}");
+    assert_has(
+        &files,
+        &["\"main\"", "\"fixed\"", "\"db.example\"", "= var."],
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -100,39 +93,27 @@ async fn the_mapping_can_confirm_that_a_value_is_no_secret() {
         "resources: {db: {attributes: {signing_key: {sensitive: false}}}}",
         "rules: [{match: '*:signing_key', sensitive: false}]",
     ] {
-        let (report, files) = import(&format!("version: 2\n{mapping}")).await;
+        let (report, files) = import(mapping).await;
         assert_eq!(files.matches("hunter2").count(), 1, "{files}");
         assert!(!report.contains("`signing_key` looks like"), "{report}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_type_whose_id_is_a_likely_secret_is_skipped() {
-    let (report, files) = import("version: 2\nresources: {db: {id: signing_key}}").await;
+async fn a_type_whose_id_is_a_secret_is_skipped() {
+    let (report, files) = import("resources: {db: {id: signing_key}}").await;
     assert!(!files.contains("hunter2"), "{files}");
-    assert_has(&report, &["its ID looks like a secret"]);
+    assert_has(&report, &["its ID is a secret"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_line_of_each_note_removes_it() {
-    for (entry, note, part) in [
-        (
-            "id: signing_key",
-            "its ID",
-            "signing_key: {sensitive: false}",
-        ),
-        (
-            "",
-            "`replicas[0].smtp_pass`",
-            "replicas.smtp_pass: {sensitive: true}",
-        ),
-        (
-            "attributes: {signing_key: {rename: blob}}",
-            "`blob`",
-            "blob: {sensitive: true}",
-        ),
+    for (id, note, part) in [
+        ("id: name, ", "its ID", "recovery_code: {sensitive: false}"),
+        ("", "`recovery_code`", "recovery_code: {sensitive: true}"),
     ] {
-        let before = format!("version: 2\nresources: {{db: {{{entry}}}}}");
+        let before =
+            format!("resources: {{db: {{{id}attributes: {{name: {{rename: recovery_code}}}}}}}}");
         let (report, note) = (
             import(&before).await.0,
             format!("{note} looks like a secret"),

@@ -26,11 +26,11 @@ fn init_lists_the_other_data_sources_and_their_lines_add_them() {
 }
 
 #[test]
-fn a_released_data_source_stays_in_version_4() {
+fn a_released_data_source_stays_without_its_line() {
     let project = Project::new(READS);
-    project.write("mapping.yaml", "version: 3\n");
+    project.write("mapping.yaml", "data_sources: {me: GET /me}\n");
     project.text("provider --out crate");
-    project.write("mapping.yaml", "version: 4\n");
+    project.write("mapping.yaml", "{}\n");
     assert!(!data_sources(&project.json("model")).contains(&"me"));
     project.text("provider --out crate");
     assert_has(&project.read("crate/model.yaml"), &["\n  garden_me:\n"]);

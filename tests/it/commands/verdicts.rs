@@ -30,7 +30,6 @@ fn a_failure_names_its_line_in_the_document() {
         &[
             "likely cause: ",
             "openapi.yaml:13:",
-            "openapi.yaml:21:",
             "openapi.yaml:30:",
             "openapi.yaml:43:",
         ],

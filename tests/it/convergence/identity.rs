@@ -195,12 +195,11 @@ async fn a_server_assigned_id_is_sent_but_not_configured() {
 #[tokio::test]
 async fn a_rename_happens_in_place_where_the_update_offers_it() {
     let parameter = json!({"name": "name", "schema": text()});
-    for (document, mapping, action) in [
-        (renamable(), "", Action::Update),
-        (renamable(), "version: 1", Action::Replace),
-        (document(parameter, [&named(); 3]), "", Action::Replace),
+    for (document, action) in [
+        (renamable(), Action::Update),
+        (document(parameter, [&named(); 3]), Action::Replace),
     ] {
-        let mut shop = shop(&document, mapping, "name", json!({})).await;
+        let mut shop = shop(&document, "", "name", json!({})).await;
         shop.core.allow_identity_changes();
         shop.name("a").await;
         assert_eq!(shop.name("b").await, action);

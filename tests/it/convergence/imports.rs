@@ -103,20 +103,19 @@ async fn imported_settings_keep_their_unconfigured_values() {
         "get": {"responses": {"200": body}},
         "patch": {"requestBody": body, "responses": {"200": body}},
     }});
-    for (mapping, action) in [("version: 4", Action::Update), ("version: 5", Action::NoOp)] {
-        let stored = json!({"motto": "m", "note": "theirs", "hours": 12});
-        let mut api = api(&document, mapping, move |_, _, _| (200, stored.clone())).await;
-        api.core
-            .import("acme_settings.s", "settings")
-            .await
-            .unwrap();
-        let plan = api
-            .core
-            .plan("acme_settings.s", json!({"motto": "m"}))
-            .await
-            .unwrap();
-        assert_eq!(plan.action, action, "{mapping}");
-    }
+
+    let stored = json!({"motto": "m", "note": "theirs", "hours": 12});
+    let mut api = api(&document, "", move |_, _, _| (200, stored.clone())).await;
+    api.core
+        .import("acme_settings.s", "settings")
+        .await
+        .unwrap();
+    let plan = api
+        .core
+        .plan("acme_settings.s", json!({"motto": "m"}))
+        .await
+        .unwrap();
+    assert_eq!(plan.action, Action::NoOp);
 }
 
 #[tokio::test]

@@ -202,28 +202,26 @@ async fn identifying_values_stay_known_and_derived_ones_are_current() {
     let computed =
         |description| json!({"type": "string", "readOnly": true, "description": description});
     let properties = json!({"title": text(), "href": computed(""), "url": computed(""), "serial": computed("Immutable.")});
-    for mapping in ["version: 1", "version: 2"] {
-        let mut w = widget("put", properties.clone(), mapping, |one| {
-            one["href"] = json!("https://api.example/widgets/1/");
-            one["serial"] = json!("s-77");
-            one["url"] = json!(format!("/view/{}", one["title"].as_str().unwrap()));
-        })
-        .await;
-        w.converges(json!({"title": "a"})).await;
-        let planned = w
-            .core
-            .plan(WIDGET, json!({"title": "b"}))
-            .await
-            .unwrap()
-            .planned
-            .to_string();
-        assert!(
-            planned.contains("/widgets/1/") && planned.contains("s-77"),
-            "{planned}"
-        );
-        w.converges(json!({"title": "b"})).await;
-        assert_eq!(w.state("/url"), "/view/b");
-    }
+    let mut w = widget("put", properties, "", |one| {
+        one["href"] = json!("https://api.example/widgets/1/");
+        one["serial"] = json!("s-77");
+        one["url"] = json!(format!("/view/{}", one["title"].as_str().unwrap()));
+    })
+    .await;
+    w.converges(json!({"title": "a"})).await;
+    let planned = w
+        .core
+        .plan(WIDGET, json!({"title": "b"}))
+        .await
+        .unwrap()
+        .planned
+        .to_string();
+    assert!(
+        planned.contains("/widgets/1/") && planned.contains("s-77"),
+        "{planned}"
+    );
+    w.converges(json!({"title": "b"})).await;
+    assert_eq!(w.state("/url"), "/view/b");
 }
 
 #[tokio::test]
@@ -254,22 +252,17 @@ async fn a_reference_drops_what_described_its_old_target() {
 }
 
 #[tokio::test]
-async fn removal_follows_the_mapping_version() {
+async fn a_removed_value_is_cleared_by_its_type() {
     let properties = json!({"admin": {"type": "boolean"}, "limit": {"type": "integer"},
         "steps": {"type": "array", "items": text(), "nullable": true}});
-    for (mapping, sent) in [
-        ("version: 1", json!({"steps": []})),
-        (
-            "version: 2",
-            json!({"admin": false, "limit": null, "steps": null}),
-        ),
-    ] {
-        let mut w = widget("patch", properties.clone(), mapping, |_| {}).await;
-        w.converges(json!({"admin": true, "limit": 5, "steps": ["a"]}))
-            .await;
-        w.converges(json!({})).await;
-        assert_eq!(w.last_write(), sent);
-    }
+    let mut w = widget("patch", properties, "", |_| {}).await;
+    w.converges(json!({"admin": true, "limit": 5, "steps": ["a"]}))
+        .await;
+    w.converges(json!({})).await;
+    assert_eq!(
+        w.last_write(),
+        json!({"admin": false, "limit": null, "steps": null})
+    );
 }
 
 #[tokio::test]

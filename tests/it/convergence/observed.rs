@@ -66,15 +66,3 @@ async fn with_read_always_from_may_name_an_undocumented_property() {
     api.import("w1").await;
     api.plan(&config).await.expect_empty();
 }
-
-#[tokio::test]
-#[should_panic(expected = "rights.is_admin")]
-async fn before_version_4_an_undocumented_property_needs_it() {
-    let document = document("patch", json!({"admin": {"type": "boolean"}}));
-    api(
-        &document,
-        &format!("version: 3\n{}", mapping("admin: {from: rights.is_admin}")),
-        moving,
-    )
-    .await;
-}

@@ -1,4 +1,4 @@
-//! The conventions of mapping version 2 for operations, names, candidates and secrets, each with variations.
+//! The conventions for operations, names, candidates and secrets, each with variations.
 
 use super::model;
 use generator::diagnostic::Sink;
@@ -475,7 +475,7 @@ fn secrets_are_recognised_by_the_object_that_has_them() {
         ("/tokens name id,name,key", vec!["key"]),
         ("/keys name id,name,key", vec!["key"]),
         ("/keys name,key id,name,key Add an SSH key", vec![]),
-        ("/variables key,value id,key,value", vec![]),
+        ("/variables key,value id,key,value", vec!["value"]),
         (
             "/pots password id,current_password,effective_name",
             vec!["current_password", "password"],

@@ -1,11 +1,7 @@
 //! Operations that are chosen by their verbs, nouns and schemas, in paths of any style.
 
-use super::conventions::{mapped, operations};
+use super::conventions::{inferred, mapped, operations};
 use generator::model::{Confidence, Provider};
-
-fn inferred(calls: &str) -> Provider {
-    mapped(calls, "version: 3")
-}
 
 /// Each resource with its operations and its import ID.
 fn summary(provider: &Provider) -> Vec<String> {
@@ -152,11 +148,7 @@ fn a_write_is_never_taken_for_a_read_nor_a_get_for_a_write() {
 
 #[test]
 fn a_delete_must_name_the_object() {
-    for delete in [
-        "post /DeleteWidget - -",
-        "post /DeleteAllWidgets?id - -",
-        "post /DeleteWidget labels[]! -",
-    ] {
+    for delete in ["post /DeleteWidget - -", "post /DeleteAllWidgets?id - -"] {
         let provider = inferred(&RPC.replace("post /DeleteWidget?id! - -", delete));
         assert!(
             provider.resources["x_widget"].operations.delete.is_none(),

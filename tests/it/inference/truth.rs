@@ -38,12 +38,7 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
             .expect("a document")
     });
     let documents: Vec<usize> = documents.collect();
-    let version = std::env::var("VERSION").unwrap_or_else(|_| "5".to_owned());
-    model(
-        sources,
-        &documents,
-        &format!("version: {version}\n{mapping}"),
-    )
+    model(sources, &documents, &format!("version: 7\n{mapping}"))
 }
 
 fn manages(resource: &Resource, row: &Row) -> bool {

@@ -1,6 +1,6 @@
 //! The third-party documents of the corpus.
 //!
-//! `expected.tsv` has the result of each under mapping version 3, which is frozen. `UPDATE=1` rewrites it.
+//! `expected.tsv` has the result of each. `UPDATE=1` rewrites it.
 
 mod page_defects;
 mod pages;

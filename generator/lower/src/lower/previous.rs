@@ -1,5 +1,5 @@
 //! Keeps the names of types stable across regenerations. A type that uses the same operation as in the previous model
-//! keeps its name, also under `--update` and another mapping version, and a new type cannot take that name.
+//! keeps its name, also under `--update`, and a new type cannot take that name.
 
 use crate::infer::searches::Search;
 use crate::infer::{self, Proposal};

@@ -81,9 +81,12 @@ impl Family {
     /// The best lists, and then the best single-object reads. A GET is best, and then the fewest extra path words.
     fn reads_among(&self, near: &[&Operation]) -> Vec<Operation> {
         let rank = |one: &Operation| {
-            let extra_count = self.extra_words(one).len();
+            let extra = self.extra_words(one);
+            let extra_count = extra.len();
             let is_near = extra_count == 0 || extra_count == 1 && !self.is_below_object(one);
-            (one.wording.verb == Some(Verb::Read) && is_near)
+            // `GET /ResetPet` would act in each refresh.
+            let is_action = extra.iter().any(|word| Verb::of(word) == Some(Verb::Act));
+            (one.wording.verb == Some(Verb::Read) && is_near && !is_action)
                 .then_some((one.method != Method::Get, extra_count))
         };
         let lists = best(near, |one| rank(one).filter(|_| self.may_list(one)));

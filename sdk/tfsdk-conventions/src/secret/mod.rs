@@ -90,7 +90,7 @@ pub fn is_masked(name: &str) -> bool {
 }
 
 /// Whether the value of an attribute is masked although it is not sensitive. This includes every likely secret that
-/// `gen` reports (G307), whatever the API calls the property.
+/// `gen` hides, whatever the API calls the property.
 pub fn is_masked_attribute(name: &str, description: &str) -> bool {
     is_masked(name) || is_described(name, description)
 }

@@ -10,14 +10,12 @@ async fn a_failed_request_before_the_delete_stops_it() {
         (200, json!({"success": false, "message": "full"})),
         (404, json!({"message": "no such vault"})),
     );
-    for (version, keys, (status, refusal), is_deleted) in [
-        (6, "}]", full.clone(), false),
-        (6, "}]", no_vault.clone(), false),
-        (5, "}], exact_writes: true", no_vault.clone(), false),
-        (6, ", gone: [404]}]", no_vault.clone(), true),
-        (6, "}], exact_writes: false", full.clone(), true),
-        (5, "}]", no_vault, true),
-        (5, "}]", full, true),
+    for (keys, (status, refusal), is_deleted) in [
+        ("}]", full.clone(), false),
+        ("}]", no_vault.clone(), false),
+        (", gone: [404]}]", no_vault.clone(), true),
+        ("}], exact_writes: false", full, true),
+        ("}], exact_writes: false", no_vault, true),
     ] {
         let entry =
             format!("then: [{{when: before_delete, call: 'POST /widgets/{{id}}/backup'{keys}");
@@ -25,12 +23,12 @@ async fn a_failed_request_before_the_delete_stops_it() {
             "/widgets/1/backup" => Response::new(status, refusal.clone()),
             _ => server.respond(request),
         };
-        let mut bench = bench(&document, (version, &entry), respond).await;
+        let mut bench = bench(&document, (7, &entry), respond).await;
         bench.converges(&json!({"name": "a"})).await;
         assert_eq!(
             bench.destroy().await.is_ok(),
             is_deleted,
-            "{version} {entry} {status}"
+            "{entry} {status}"
         );
         assert_eq!(bench.widget().is_null(), is_deleted);
     }

@@ -1,6 +1,6 @@
 //! Screens proposals for operations that could harm existing objects: a "create" that is a search, an action or a bulk
 //! edit, or a delete that removes more than the create made. Such an operation is dropped, or its resource is held back
-//! by a low-confidence doubt. This applies to every mapping version; `check::harm` rejects a model that bypassed it.
+//! by a low-confidence doubt. `check::harm` rejects a model that bypassed it.
 
 mod collection;
 mod intent;

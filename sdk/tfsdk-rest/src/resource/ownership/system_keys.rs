@@ -12,8 +12,8 @@ use tfsdk::Value;
 
 /// The addresses of the maps that an object shares with the system.
 pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
-    // A computed `metadata.resource_version` marks such an object. Under mapping version 1 it is an argument, and those
-    // providers keep showing every key in their plans.
+    // A computed `metadata.resource_version` marks such an object. Where an old lock has it as an argument,
+    // the provider keeps showing every key in its plans.
     let version = declared(attributes, "metadata.resource_version");
     let is_kubernetes_style = version.is_some_and(|version| !version.is_argument());
     let is_map_argument = move |address: &str| {

@@ -270,7 +270,7 @@ pub(crate) fn is_sensitive(attribute: &Attribute) -> bool {
     attribute.sensitive || attribute.write_only
 }
 
-/// Whether the attribute is sensitive, or one that `gen` reports as a likely secret (G307).
+/// Whether the attribute is sensitive, or a likely secret.
 pub(crate) fn may_be_secret(attribute: &Attribute) -> bool {
     let name = attribute.name;
     let is_text = matches!(
