@@ -61,10 +61,7 @@ fn a_data_source_sends_its_required_body_or_says_what_is_missing() {
 
 #[test]
 fn the_path_of_a_list_takes_the_argument_of_that_name() {
-    let model = model(
-        "apply/mapping/mapped-list-is-filled-from-the-argument-of-that-name",
-        7,
-    );
+    let model = model("apply/mapping/mapped-list-is-filled-from-the-argument-of-that-name");
     let glove = &model["resources"]["acme_glove"];
     assert_eq!(
         glove["operations"]["read"]["path_parameters"],

@@ -1,6 +1,5 @@
 //! The questions about key material, a key's prefix, and a provider without a credential.
 
-use super::edited;
 use super::types::{KILNS, MAPPING, project};
 use crate::commands::{Project, assert_has, elements};
 use serde_json::{Value, json};
