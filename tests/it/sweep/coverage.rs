@@ -41,6 +41,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "chooses how objects are read; `convergence::sequences` draws `refresh`",
     ),
     ("call.error", "fails a request, and changes none"),
+    ("attribute.kept_by", "lets a write pass that the draws expect to stop; `convergence::stops` has both values"),
     (
         "resource.id resource.identity resource.import resource.find resource.on_conflict",
         "finds the object, whatever a write carries",
@@ -61,7 +62,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
     ),
     (
         "resource.safeguards defaults.safeguards",
-        "chooses what the mapping's version chooses otherwise; `convergence::sequences` draws one",
+        "turns a check off; `convergence::sequences` draws one",
     ),
     (
         "resource.hooks attribute.extra",
