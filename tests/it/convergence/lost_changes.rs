@@ -1,7 +1,7 @@
 //! No change is lost behind a successful response, and no secret of others behind a plan without a warning.
 
 use super::WIDGET;
-use super::api::{Response, Store, api, document, text_of};
+use super::api::{Response, Store, api, document};
 use super::mismatches::text;
 use super::writes::{as_merge_patch, hiding, mapping, password, plan_warning, with_part};
 use serde_json::{Value as Json, json};

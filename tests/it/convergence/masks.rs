@@ -2,7 +2,7 @@
 
 use super::api::{Response, Store, api, document, text_of};
 use super::hidden_parts::{at_each_level, map_of};
-use super::secret_gate::{MASK, masking};
+use super::secret_gate::masking;
 use super::unconverted::{ignoring, mapping};
 use serde_json::{Value as Json, json};
 

@@ -1,7 +1,7 @@
 //! The objects under `members` keep their values and secrets, and only a plan removes one.
 
 use super::WIDGET;
-use super::api::{Api, Response, Store, api, content, document, text_of};
+use super::api::{Api, Response, Store, api, content, document};
 use super::secret_gate::mask_passwords;
 use super::unconverted::{ONE_WAY, ROUNDING, mapping};
 use crate::sweep::patch;

@@ -1,6 +1,6 @@
 //! A wrong guess destroys nothing under version 7, and each safeguard's line or an older version restores the guess.
 
-use super::api::{Api, Response, Store, api, content, document, text_of};
+use super::api::{Api, Response, Store, api, content, document};
 use super::mismatches::text;
 use super::{WIDGET, attach};
 use fake_api::FakeApi;

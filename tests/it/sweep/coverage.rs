@@ -41,7 +41,10 @@ const NOT_DRAWN: &[(&str, &str)] = &[
         "chooses how objects are read; `convergence::sequences` draws `refresh`",
     ),
     ("call.error", "fails a request, and changes none"),
-    ("attribute.kept_by", "lets a write pass that the draws expect to stop; `convergence::stops` has both values"),
+    (
+        "attribute.kept_by",
+        "lets a write pass that the draws expect to stop; `convergence::stops` has both values",
+    ),
     (
         "resource.id resource.identity resource.import resource.find resource.on_conflict",
         "finds the object, whatever a write carries",
