@@ -229,7 +229,7 @@ pub fn analyse_again(
         names: Some(&names),
         proposed: &proposed,
     });
-    let (part, known) = lower_locked(only, &api, &mapping, inputs, sink);
+    let ((part, known), warned) = lower_warned(only, &api, &mapping, inputs, sink);
     // A resource that was split off by variant has no entry of its own.
     let lowered = match part.resources.contains_key(type_name) {
         true => {
@@ -246,6 +246,7 @@ pub fn analyse_again(
     let mut analysis = report::Analysis::new(api, mapping, model);
     analysis.proposed = proposed;
     analysis.inputs = inputs.clone();
+    analysis.warned = warned;
     Some(analysis)
 }
 

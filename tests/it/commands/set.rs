@@ -51,6 +51,21 @@ fn a_line_is_merged_once_with_its_reason_and_shows_its_effect_and_its_question()
 }
 
 #[test]
+fn a_line_repeats_no_question_and_no_warning_that_it_has_not_caused() {
+    let project = ovens();
+    set(&project, &[FOLLOW_UP], 0);
+    let idle = "resources: {oven: {attributes: {name: {order: keep}}}}";
+    assert_has(&set(&project, &[idle], 0).err, &["`order`"]);
+    let line = "resources: {oven: {attributes: {name: {replace: true}}}}";
+    let Printed { out, err } = set(&project, &[line], 0);
+    assert_has(&out, &["forces replacement"]);
+    assert!(
+        !out.contains("new question") && !err.contains("warning"),
+        "{out}{err}"
+    );
+}
+
+#[test]
 fn a_dry_run_and_a_line_with_an_error_write_nothing() {
     let project = ovens();
     let result = set(&project, &[FOLLOW_UP, "--dry-run", "--format=json"], 0).out;

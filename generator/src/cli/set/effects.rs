@@ -29,15 +29,14 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// `whole` has all of `after`, which may have only the changed resource lowered.
-    pub fn between(before: &Analysis, after: &Analysis, whole: &Analysis) -> Self {
+    pub fn between(before: &Analysis, after: &Analysis) -> Self {
         let [old, new] = [before, after].map(|analysis| type_names(&analysis.model));
         Self {
             verdict: Some(Verdict::of_edit(before, after)),
             added: new.difference(&old).cloned().collect(),
             removed: old.difference(&new).cloned().collect(),
             requests: requests::between(&before.model, &after.model),
-            questions: new_questions(before, after, whole),
+            questions: new_questions(before, after),
         }
     }
 
@@ -112,10 +111,10 @@ fn type_names(model: &Provider) -> BTreeSet<String> {
     names
 }
 
-fn new_questions(before: &Analysis, after: &Analysis, whole: &Analysis) -> Vec<Entry> {
+fn new_questions(before: &Analysis, after: &Analysis) -> Vec<Entry> {
     let is_changed =
         |name: &str| before.model.resources.get(name) != after.model.resources.get(name);
-    let new = Findings::of_some(whole, &is_changed).by_resource();
+    let new = Findings::of_some(after, &is_changed).by_resource();
     let old = Findings::of_some(before, &|name| new.contains_key(name)).by_resource();
     let all = new.into_iter().flat_map(|(name, mut questions)| {
         let known = old.get(&name).map_or(&[][..], Vec::as_slice);

@@ -51,14 +51,12 @@ fn errors(sink: &Sink) -> Sink {
     filtered(sink, |one| one.severity == Severity::Error)
 }
 
-/// Whether the diagnostic names the resource, or points at a place that the lines have changed.
-fn concerns(diagnostic: &Diagnostic, name: &str, merged: &Merged) -> bool {
-    let mut subjects = diagnostic.subjects.iter();
-    subjects.any(|subject| subject.split('.').next() == Some(name))
-        || diagnostic.labels.iter().any(|label| match &label.target {
-            Target::Node(position, _) => merged.touches(&position.pointer),
-            _ => false,
-        })
+/// Whether the diagnostic points at a place that the lines have changed.
+fn is_about_lines(diagnostic: &Diagnostic, merged: &Merged) -> bool {
+    diagnostic.labels.iter().any(|label| match &label.target {
+        Target::Node(position, _) => merged.touches(&position.pointer),
+        _ => false,
+    })
 }
 
 impl<'a> MappingEditor<'a> {
@@ -127,7 +125,7 @@ impl<'a> MappingEditor<'a> {
         let before = self.run(&merged.original, merged)?;
         let effects = before
             .analysis
-            .map(|before| Effects::between(&before, after, after));
+            .map(|before| Effects::between(&before, after));
         Ok((effects.unwrap_or_default(), beyond(sink, &before.sink)))
     }
 
@@ -153,12 +151,14 @@ impl<'a> MappingEditor<'a> {
         if !was_generated || before.model.candidates.contains_key(name) {
             return None;
         }
-        let after = lower(&merged.text, &mut Sink::default())?;
-        let own = filtered(sink, |one| concerns(one, name, merged));
-        Some((
-            Effects::between(&before, &after, whole),
-            beyond(&own, &known),
-        ))
+        let mut of_resource = Sink::default();
+        let after = lower(&merged.text, &mut of_resource)?;
+        // Checks of the whole provider have not run before, so only their place shows that they are new.
+        let own = filtered(sink, |one| {
+            let mut repeated = of_resource.diagnostics().iter();
+            is_about_lines(one, merged) || repeated.any(|other| other.message == one.message)
+        });
+        Some((Effects::between(&before, &after), beyond(&own, &known)))
     }
 
     fn inputs(&self, text: &str) -> Result<(Sources, Inputs), Problem> {

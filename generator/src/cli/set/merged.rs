@@ -160,11 +160,16 @@ impl Merged {
         )
     }
 
-    /// Whether the node is in an entry that the lines change, or in a list to which they add.
+    /// Whether the node is in a value that the lines set, or in a list to which they add.
     pub fn touches(&self, node: &Pointer) -> bool {
         self.changes.iter().any(|change| {
-            let mut outer = change.keys.iter().take(2).zip(node.segments());
-            outer.all(|(key, segment)| key == ITEM || *key == segment)
+            let mut segments = node.segments();
+            let mut keys = change.keys.iter();
+            keys.all(|key| {
+                segments
+                    .next()
+                    .is_some_and(|own| key == ITEM || *key == own)
+            })
         })
     }
 
