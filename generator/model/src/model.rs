@@ -14,6 +14,7 @@
 //! | What does changing or removing it do? | `change`, `reset` |
 //! | Where and how do bodies have it? | `wire`, `wire_form`, `expressions` |
 //! | What does a request consist of? | `operation`, `method`, `parameter`, `placeholders`, `paging` |
+//! | What is the key, and where does each placeholder get its value? | `origin`, `slot` |
 //! | How is an object created, updated and destroyed? | `identity`, `update`, `switch`, `precondition`, `exact_writes`, `safeguards`, `destroy` |
 //! | How is it waited for and refreshed? | `waiting`, `refresh` |
 //! | How do Terraform and its registry see a type? | `layout`, `state`, `page` |
@@ -45,6 +46,7 @@ mod login;
 mod method;
 mod migration;
 mod operation;
+mod origin;
 mod page;
 mod paging;
 mod parameter;
@@ -61,6 +63,7 @@ mod search;
 mod server;
 mod setting;
 mod share;
+mod slot;
 mod state;
 mod switch;
 #[cfg(test)]
@@ -104,6 +107,7 @@ pub use login::{Login, LoginOutput, LoginRequest};
 pub use method::Method;
 pub use migration::ONE_BEHAVIOUR;
 pub use operation::{Operation, Operations};
+pub use origin::{Origin, Unexplained};
 pub use page::Page;
 pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, BYTES, Part, Style, Whole};
@@ -116,6 +120,7 @@ pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;
 pub use share::Known;
+pub use slot::Slot;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 #[doc(hidden)]
 pub use switch::{Switch, Switched};

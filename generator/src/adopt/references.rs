@@ -79,7 +79,7 @@ impl<'a> Linker<'a> {
                     .find(key)
                     .is_some_and(|one| one.presence != Presence::Required)
             };
-            if let Some(key) = resource.import.last().filter(is_assigned)
+            if let Some(key) = resource.key().filter(is_assigned)
                 && let Some(id) = text(&one.state, key).filter(|id| {
                     id.len() >= DISTINCTIVE && id.matches(char::is_numeric).count() > 3
                 })

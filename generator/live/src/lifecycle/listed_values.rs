@@ -71,7 +71,7 @@ impl Lifecycle<'_> {
     fn subject_among<'j>(&self, mut elements: Vec<&'j Json>) -> Option<&'j Json> {
         elements.dedup();
         let state = self.state();
-        let key = self.test_plan.resource.import.last();
+        let key = self.test_plan.resource.key();
         let has_id = |element: &Json| {
             key.is_some_and(|key| {
                 gen_search::tree::is_same(body::get(element, key), body::get(&state, key))

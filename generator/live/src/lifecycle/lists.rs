@@ -337,8 +337,7 @@ impl Lifecycle<'_> {
         let id = self
             .test_plan
             .resource
-            .import
-            .last()
+            .key()
             .map(|name| body::get(&state, name))
             .filter(|id| !id.is_null());
         let pause = self

@@ -68,8 +68,7 @@ impl Lifecycle<'_> {
     fn has_assigned_id(&self) -> bool {
         let resource = &self.test_plan.resource;
         let id = resource
-            .import
-            .last()
+            .key()
             .and_then(|name| self.test_plan.attribute(name));
         let is_read_by_id = resource
             .operations

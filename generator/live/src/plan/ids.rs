@@ -23,7 +23,7 @@ pub fn nouns_with_uuids(model: &Provider) -> BTreeSet<String> {
         let key = resource
             .attributes
             .get("id")
-            .or_else(|| resource.attributes.find(resource.import.last()?));
+            .or_else(|| resource.attributes.find(resource.key()?));
         let noun = name.rsplit('_').next().unwrap_or(name);
         *nouns.entry(noun.to_owned()).or_insert(true) &=
             key.is_some_and(|key| has_form(key, Form::Uuid));

@@ -3,7 +3,7 @@
 use crate::fit::Role;
 use crate::fit::body::{Body, is_sent, request_location};
 use crate::fit::index::Index;
-use crate::model::{self, Attribute, AttributeMap, Fact, Presence, Provider, Resource};
+use crate::model::{self, Attribute, AttributeMap, Presence, Provider, Resource};
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::{Pointer, Position, Tree};
 use std::cell::OnceCell;
@@ -234,12 +234,9 @@ impl<'a> Subject<'a> {
         all
     }
 
-    /// The attribute that tells the object from the others of its parent. Headers follow it in the import ID.
+    /// The attribute of the resource's key.
     pub fn id(&self) -> Option<&Member<'a>> {
-        let keys = self.resource.import.iter().rev();
-        let mut keys = keys.filter_map(|address| self.member(address));
-        let own = keys.clone().find(|one| one.attribute.is(Fact::FillsId));
-        own.or_else(|| keys.next())
+        self.member(self.resource.key()?)
     }
 
     pub fn is_id(&self, address: &str) -> bool {

@@ -73,6 +73,10 @@ impl<'a> Findings<'a> {
         self.reported.insert((subject.to_owned(), key.to_owned()));
     }
 
+    pub(super) fn mapping(&self) -> &'a Mapping {
+        self.origins.mapping
+    }
+
     pub(super) fn has_entry(&self, type_name: &str) -> bool {
         let short = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
         let mut entries = self.origins.mapping.resources.iter();

@@ -45,7 +45,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
 
 /// Why the create is a write on a whole collection, judging by the lowered resource alone.
 pub(crate) fn changes_others(resource: &Resource) -> Option<&'static str> {
-    let (create, name) = (&resource.operations.create, resource.import.last()?);
+    let (create, name) = (&resource.operations.create, resource.key()?);
     let in_query = create.arguments().filter_map(|one| one.attribute());
     let mut addressed = create.path_parameters.values().chain(in_query);
     if create.method == Method::Post

@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | Do the settings of each attribute agree? | `attribute`, `change`, `layout` |
 //! | Can each request be built from the attributes? | `operation`, `placeholder_path`, `overlap` |
-//! | Could a request damage existing objects? | `harm` |
+//! | Could a request damage existing objects? | `harm`, `origin` |
 //! | Are imports, identities and state upgrades valid? | `state` |
 //! | Are actions and ephemeral resources valid? | `action` |
 //! | How is a violation reported, and where? | `findings`, `located` |
@@ -18,6 +18,7 @@ pub(crate) mod harm;
 mod layout;
 mod located;
 mod operation;
+mod origin;
 mod overlap;
 pub(crate) mod placeholder_path;
 mod state;
@@ -100,6 +101,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
         check_type_name(provider, name, &mut findings);
         check_resource(name, resource, &mut findings);
         harm::check(name, resource, &mut findings);
+        origin::check(name, resource, &mut findings);
         state::check(name, resource, &mut findings);
     }
     for (name, data_source) in &provider.data_sources {

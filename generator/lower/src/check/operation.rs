@@ -30,11 +30,13 @@ pub(super) fn check(
     };
     for parameter in &parameters {
         match operation.path_parameters.get(*parameter) {
-            None => findings.add(
-                owner,
-                key,
-                &format!("no attribute supplies `{{{parameter}}}` of `{call}`"),
-            ),
+            None => {
+                let what = format!("no attribute supplies `{{{parameter}}}` of `{call}`");
+                let line = call.replace(&format!("{{{parameter}}}"), "{ATTRIBUTE}");
+                let fix = format!("to name one, write the operation as `{line}`; `extra: true` adds an argument");
+                let fix = findings.file.is_none().then_some(fix);
+                findings.add_with_fix(owner, key, &what, fix.as_deref());
+            }
             Some(name) => require_scalar((owner, key), &call, name, attributes, findings),
         }
     }

@@ -2,10 +2,10 @@
 
 use super::request_fields::RequestFields;
 use super::wording::has_status;
-use super::{Form, Proposal, is_resource, key, line, parameters};
+use super::{Form, Proposal, fixed_segments, is_resource, key, line, parameters};
 use crate::lexicon::writes;
-use crate::model::{Confidence, Doubt, Fact, Topic, crosses_parents};
-use crate::naming::{fold, singular};
+use crate::model::{Confidence, Doubt, Fact, Slot, Topic, crosses_parents};
+use crate::naming::{self, fold, singular};
 use crate::openapi::{Api, Method, Operation};
 use crate::source::Position;
 
@@ -27,6 +27,10 @@ pub fn choose(api: &Api, proposals: &mut [Proposal]) {
         let free = Vec::from_iter(posts.iter().copied().filter(is_free));
         match (&free[..], posts.first()) {
             ([post], _) => replace(api, &mut proposals[at], edit, *post),
+            ([_, _, ..], _) if let Some(post) = below_best_parent(api, read, &free) => {
+                replace(api, &mut proposals[at], edit, post);
+                proposals[at].doubts.push(other_parents(api, post, &free));
+            }
             // The audit finds those that the document only calls updates.
             (_, Some(post)) if writes::is_titled_as_edit(write) && !writes::only_edits(write) => {
                 hold_back(&mut proposals[at], write, &api.operations[*post]);
@@ -58,6 +62,50 @@ fn replace(api: &Api, proposal: &mut Proposal, edit: usize, post: usize) {
         api.operations[post].call(),
         api.operations[edit].call()
     )));
+}
+
+/// One of `posts`, if each makes the object below another parent: `/ladders/{id}/tiers` and `/branches/{id}/tiers` for
+/// `/tiers/{id}`. A parent that the body can name needs no path, so one that it cannot name comes first.
+fn below_best_parent(api: &Api, read: &Operation, posts: &[usize]) -> Option<usize> {
+    let of_read = Slot::all(&read.path);
+    let collection = &of_read.last()?.noun;
+    let parent = |index: &usize| {
+        let post = &api.operations[*index];
+        let mut slots = Slot::all(&post.path);
+        let last = naming::attribute(fixed_segments(&post.path).pop()?).ok()?;
+        let is_below = slots.len() == of_read.len() && singular(&last) == *collection;
+        slots.pop().filter(|_| is_below)
+    };
+    let parents: Vec<Slot> = posts.iter().map(parent).collect::<Option<_>>()?;
+    if parents.iter().all(|one| one.noun == parents[0].noun) {
+        return None;
+    }
+    let is_in_body = |(index, parent): &(&usize, Slot)| {
+        let body = api.operations[**index].body().and_then(|body| body.schema.as_ref());
+        let name = fold(&parent.namesake().unwrap_or_default());
+        body.is_some_and(|body| has_property(api, body, &name, ENVELOPES))
+    };
+    posts.iter().zip(parents).min_by_key(is_in_body).map(|(index, _)| *index)
+}
+
+/// JSON:API has the most envelopes around a property: `data.attributes`.
+const ENVELOPES: usize = 2;
+
+fn has_property(api: &Api, schema: &Position, folded: &str, depth: usize) -> bool {
+    super::flat(api, schema).properties().iter().any(|one| {
+        fold(&one.name) == folded || depth > 0 && has_property(api, &one.schema, folded, depth - 1)
+    })
+}
+
+fn other_parents(api: &Api, chosen: usize, posts: &[usize]) -> Doubt {
+    let call = |index: &usize| api.operations[*index].call();
+    let others = posts.iter().filter(|index| **index != chosen);
+    Doubt {
+        rule: Fact::CreateElsewhere.rule().to_owned(),
+        because: format!("`{}` is one of several creates, each below another parent", call(&chosen)),
+        confidence: Confidence::Medium,
+        alternatives: others.map(|index| line("create", &call(index))).collect(),
+    }
 }
 
 /// For an object that several `POST`s make, or one that belongs to another resource.

@@ -30,7 +30,7 @@ pub(crate) fn of(resource: &Resource) -> impl Iterator<Item = &'static Operation
 #[must_use]
 pub(crate) enum Outcome {
     Exists,
-    /// One of them has the mark of `soft_delete`.
+    /// One of them has the mark of `soft_delete`, or the expression derives it from them.
     Deleted,
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn affect_others(resource: &Resource, exchange: &Exchange<'_>) -> boo
     of(resource).any(|read| mark_in(resource, read).is_some() || has_expression(exchange))
 }
 
-fn has_expression(exchange: &Exchange<'_>) -> bool {
+pub(crate) fn has_expression(exchange: &Exchange<'_>) -> bool {
     exchange
         .transforms
         .is_some_and(Transforms::takes_further_reads)
@@ -90,10 +90,10 @@ pub(crate) async fn complete(
         let part = response::decode(resource.attributes, &json, "");
         merge(object, part, supplied(read));
     }
-    if !parts.is_empty() {
-        transform_whole(resource, exchange, &parts, object)?;
+    if parts.is_empty() {
+        return Ok(Outcome::Exists);
     }
-    Ok(Outcome::Exists)
+    transform_whole(resource, exchange, &parts, object)
 }
 
 /// Runs the object's expression again, with the properties that only the `parts` have, and takes the attributes for which
@@ -103,9 +103,9 @@ fn transform_whole(
     exchange: &Exchange<'_>,
     parts: &[Json],
     object: &mut Decoded,
-) -> Result<(), Failure> {
+) -> Result<Outcome, Failure> {
     let Some((transforms, main)) = exchange.transforms.zip(exchange.captured_original()) else {
-        return Ok(());
+        return Ok(Outcome::Exists);
     };
     let mut whole = main.clone();
     for (name, value) in parts.iter().filter_map(Json::as_object).flatten() {
@@ -114,14 +114,19 @@ fn transform_whole(
         }
     }
     let alone = response::decode(resource.attributes, &transforms.object(main)?, "");
-    let together = response::decode(resource.attributes, &transforms.object(whole)?, "");
+    let whole = transforms.object(whole)?;
+    let mark = resource.binding.soft_delete;
+    if mark.is_some_and(|mark| response::is_deleted(mark, &whole)) {
+        return Ok(Outcome::Deleted);
+    }
+    let together = response::decode(resource.attributes, &whole, "");
     let mut names = Vec::from_iter(resource.attributes.iter().map(|attribute| attribute.name));
     names.retain(|name| {
         let value = member(&together.value, name);
         !value.is_null() && value != member(&alone.value, name)
     });
     merge(object, together, &names);
-    Ok(())
+    Ok(Outcome::Exists)
 }
 
 /// Adds to `current`, the value of `$current`, the properties of further reads that an expression names. It gets no

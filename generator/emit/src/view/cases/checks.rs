@@ -182,7 +182,7 @@ fn lookup(resource: &Resource, call: &model::Operation, source: &DataSource) -> 
             pair.is_some_and(|(listed, own)| listed.wire == own.wire)
         };
         lookup.list = Some(list.clone());
-        lookup.key = resource.import.last().filter(is_shared).cloned();
+        lookup.key = resource.key().filter(is_shared).cloned();
     }
     let is_known = |name: &String| source.arguments.contains_key(name);
     lookup.arguments.keys().all(is_known).then_some(lookup)
@@ -212,8 +212,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     let has_own_key = (operations.read.iter().chain(&operations.delete))
         .any(|call| Template::new(&call.path).ends_in_parameter() || !call.among.is_empty());
     let id = resource
-        .import
-        .last()
+        .key()
         .map(String::as_str)
         .filter(|_| has_own_key);
     let names = id::swept().filter(|name| Some(*name) != id && !in_path(name));

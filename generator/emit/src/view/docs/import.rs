@@ -43,7 +43,7 @@ fn lookup(provider: &Provider, type_name: &str, resource: &Resource) -> Option<S
     if list
         .path_parameters
         .values()
-        .any(|one| resource.import.last() == Some(one))
+        .any(|one| resource.key() == Some(one))
     {
         return None;
     }

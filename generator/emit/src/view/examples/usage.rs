@@ -149,7 +149,7 @@ impl Configuration<'_> {
             ..Subject::of_resource(type_name, resource)
         };
         self.finished.insert(type_name.to_owned(), false);
-        let key = resource.import.last().filter(|key| {
+        let key = resource.key().filter(|key| {
             let is_parent = resource
                 .attributes
                 .get(*key)

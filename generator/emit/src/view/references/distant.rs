@@ -219,7 +219,7 @@ impl<'a> Argument<'a> {
         let [owner, short] =
             [self.owner, type_name].map(|name| without_prefix(&self.provider.name, name));
         let scope = short.strip_suffix(noun).filter(|one| one.ends_with('_'));
-        let is_own_key = !self.is_in_path && own.import.last() == Some(&self.name.whole);
+        let is_own_key = !self.is_in_path && own.key() == Some(&self.name.whole);
         Fit {
             is_sibling: shared_segments + 1 == path.len()
                 && !Fact::Association.is_among(&other.reasons)

@@ -167,7 +167,7 @@ impl<'a> References<'a> {
             .provider
             .resources
             .get(owner)
-            .and_then(|one| one.import.last());
+            .and_then(|one| one.key());
         let is_own_key = site.object.is_empty()
             && attribute.presence == Presence::Computed
             && own_key.is_some_and(|key| key == site.name);
@@ -245,7 +245,7 @@ impl<'a> References<'a> {
             let has_key = || {
                 name != noun
                     && parameters
-                        .chain(resource.import.last())
+                        .chain(resource.key())
                         .any(|one| naming::fold(one) == naming::fold(name))
             };
             (depth.is_some() || is_named && (noun.contains('_') || has_key()))
@@ -355,7 +355,7 @@ pub fn key_attribute<'r>(
             )
         })
         .or_else(|| parents::Prefix::of_object(target).next()?.attributes.pop())
-        .or(target.import.last().map(String::as_str))
+        .or(target.key().map(String::as_str))
 }
 
 /// Whether the name is that of a quantity, as `rate_limit` is.
@@ -429,7 +429,7 @@ fn is_bare_key(attribute: &Attribute) -> bool {
 
 /// The attribute of `resource` that `argument` refers to. `key` is the `id` or `name` that ends the argument's name.
 fn key_for<'r>(resource: &'r Resource, key: Option<&str>, argument: &Attribute) -> Option<&'r str> {
-    let address = resource.import.last().map(String::as_str);
+    let address = resource.key().map(String::as_str);
     let ids = id::OPAQUE.iter().copied();
     let names: Vec<&str> = match key {
         Some(key) if id::is_name(key) => [key]

@@ -12,7 +12,7 @@ pub(super) const READS: Value = Either(&[
 blocks! {
     OPERATION_BLOCKS =>
     CALL: "The settings of one API request, such as a resource's `create` or `read`." {
-        "call": Text => "The operation, as `METHOD /path` or an `operationId`. To fill the documented `/widgets/{ref}` from the attribute `name`, write `GET /widgets/{name}`. You can also replace a path parameter with a constant, unless the parameter ends the path.";
+        "call": Text => "The operation, as `METHOD /path` or an `operationId`. To fill the documented `/widgets/{ref}` from the attribute `name`, write `GET /widgets/{name}`. You can also replace a path parameter with a constant. At the end of the path, that must be a number, a UUID or a value of its `enum`.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
         "where": CONSTANTS => "For `read` and `find`: how to recognise the object in a list response. `{title: name}` selects the element whose property `title` equals the attribute `name`. In a path such as `holders.*.login`, `*` matches any element of a nested list. If you compare several properties with the same attribute, only one of them must match.";
         "query": CONSTANTS => "Query parameters to send. Each value is a constant or an attribute's name in braces, as in `{view: full, widget: \"{id}\"}`. To send a name in braces as text, put a backslash before it: `'\\{edges}'`.";

@@ -135,7 +135,7 @@ impl Experiment<'_> {
 
     /// An id argument to which the test has given a value, although servers usually assign it.
     fn made_up_id(&self, instance: &Instance) -> Option<String> {
-        let name = self.test_plan.resource.import.last()?;
+        let name = self.test_plan.resource.key()?;
         let is_made_up =
             !instance.config[name.as_str()].is_null() && !self.test_plan.is_overridden(name);
         (is_made_up && id::ASSIGNED.contains(&name.as_str())).then(|| name.clone())

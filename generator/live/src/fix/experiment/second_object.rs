@@ -80,7 +80,7 @@ impl Experiment<'_> {
             .test_plan
             .name
             .as_ref()
-            .is_some_and(|name| import.last() == Some(name));
+            .is_some_and(|name| self.test_plan.resource.key() == Some(name));
         if !is_name_the_id {
             return body::mentions(&instance.config, &instance.marker);
         }

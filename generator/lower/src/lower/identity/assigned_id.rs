@@ -50,11 +50,11 @@ pub fn withhold(
         let own = subject.entry.and_then(|entry| entry.attributes.get(name));
         let is_open = !adopts || own.is_some_and(decided::states_keep);
         is_open
-            && create.is_assigned(name, resource.import.last() == Some(name))
+            && create.is_assigned(name, resource.key() == Some(name))
             && !settings.mentions(&resource.attributes, name)
     });
     for name in names {
-        let is_key = resource.import.last() == Some(&name);
+        let is_key = resource.key() == Some(&name);
         make_computed(&mut resource.attributes, &name, is_key);
     }
 }

@@ -6,6 +6,7 @@
 //! GET  /beds    the element whose `name` equals the argument `name` has the id
 //! ```
 
+use super::origins::{Origins, Purpose};
 use super::{list_match, untracked};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
@@ -13,7 +14,7 @@ use crate::lower::body::list_response;
 use crate::lower::decided::{self, OperationKey};
 use crate::lower::operation::{pagination, request};
 use crate::lower::provider::server::Servers;
-use crate::lower::reference::{lookup, methods, stated_path};
+use crate::lower::reference::{lookup, methods};
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{AttributeMap, Kind, Operation, Presence, Reason};
 use crate::openapi::{self, Api};
@@ -23,19 +24,17 @@ use tfsdk_conventions::id;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// The inputs for building the `find` request.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Finder<'a> {
     pub api: &'a Api,
     pub servers: &'a Servers<'a>,
     pub entry: Option<&'a ResourceMapping>,
     pub list: Option<&'a openapi::Operation>,
-    /// The operation whose path addresses the object.
-    pub named: &'a openapi::Operation,
     /// The argument that may hold the object's own fields, if the create request nests them beside other parts.
     pub holder: Option<&'a str>,
     /// Whether several arguments together may identify the object.
     pub has_joint_keys: bool,
-    pub bound: &'a BTreeMap<String, String>,
+    pub origins: Origins<'a>,
     pub attributes: &'a AttributeMap,
 }
 
@@ -66,17 +65,7 @@ impl Finder<'_> {
         reasons: &mut Vec<Reason>,
     ) -> Option<Operation> {
         let pointer = untracked::children_in(self.api, read, object)?;
-        // The parent's own path may call its key `{id}`.
-        let parameters = infer::parameters(&read.path)
-            .into_iter()
-            .zip(infer::parameters(&self.named.path));
-        let shared = parameters.take(infer::shared_parameters(&read.path, &self.named.path));
-        let bound = shared.filter_map(|(own, other)| Some((own, self.bound.get(&other)?.clone())));
-        let finder = Finder {
-            bound: &bound.collect(),
-            ..*self
-        };
-        finder.search(
+        self.search(
             read,
             pointer,
             &object.position,
@@ -192,7 +181,7 @@ impl Finder<'_> {
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
                     .at(&entry.position, "")
-                    .help("name a list operation whose path uses only the object's parameters"),
+                    .help("write the name of an attribute in place of that parameter, or name another list"),
             );
             return None;
         };
@@ -207,15 +196,7 @@ impl Finder<'_> {
         list: &openapi::Operation,
         entry: Option<&OperationMapping>,
     ) -> Option<Operation> {
-        let mut bound = self.bound.clone();
-        let counterparts =
-            stated_path::counterparts_of_list(self.api, &list.path, &self.named.path);
-        for (parameter, place) in counterparts {
-            let same = place.and_then(|one| self.bound.get(&one));
-            if let Some(name) = same {
-                bound.entry(parameter).or_insert_with(|| name.clone());
-            }
-        }
+        let bound = (self.origins).bind((list, entry), Purpose::List, self.attributes);
         let mut call = request::lower(self.api, self.servers, list, &bound, entry);
         pagination::of_lookup(self.api, list, self.entry, &mut call);
         let mut all = infer::parameters(&list.path).into_iter();

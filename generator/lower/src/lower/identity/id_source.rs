@@ -19,6 +19,7 @@ use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::tasks;
+use crate::lower::overrides::rules::Settings;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
 use crate::openapi::{self, Api, Schema, Shape};
@@ -31,7 +32,7 @@ pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
     shapes: &Shapes,
-    identity: &Identity,
+    (identity, settings): (&Identity, &Settings<'_>),
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
@@ -76,10 +77,9 @@ pub fn decide(
         servers: context.servers,
         entry,
         list: context.operation(subject.proposal.list),
-        named: crud.reading.named,
         has_joint_keys: is_tracked && (parent.is_some() || is_lost),
         holder: is_part.then_some(&subject.proposal.noun),
-        bound: &identity.bound,
+        origins: identity.origins(subject, crud),
         attributes: &resource.attributes,
     };
     let may_upsert = id.is_some() && returns_existing(create);
@@ -94,6 +94,9 @@ pub fn decide(
         .decide(need, &mut resource.reasons, sink)
         .or_else(|| finder.in_parent(parent?, shapes.read.as_ref()?, &mut resource.reasons));
     if resource.find.is_some() {
+        if is_lost && decided::in_entry(entry, &[EntryKey::OnConflict]) {
+            require_criteria(resource);
+        }
         return;
     }
 
@@ -106,8 +109,22 @@ pub fn decide(
             missing_id::report(subject, (create, crud.reading.named), sink);
         }
     }
-    if server_assigned(identity, &resource.attributes).is_some() {
+    let key = identity.id().and_then(|key| settings.preview(&resource.attributes, key));
+    if key.is_some_and(|key| key.presence != Presence::Required && key.default.is_none()) {
         refuse_on_conflict(subject, suggested_find, sink);
+    }
+}
+
+/// `on_conflict` lets an object without the arguments of `find` be created. Without them, its id could not be found.
+fn require_criteria(resource: &mut Resource) {
+    for name in resource.find.iter().flat_map(|find| find.among.values()) {
+        if let Some(attribute) = resource.attributes.get_mut(name)
+            && attribute.presence.is_argument()
+            && attribute.default.is_none()
+        {
+            (attribute.presence, attribute.plan) = (Presence::Required, PlanRule::AsConfigured);
+            attribute.reset = None;
+        }
     }
 }
 

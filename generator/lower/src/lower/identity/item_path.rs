@@ -37,7 +37,8 @@ impl ItemParameter<'_> {
 }
 
 impl Paths<'_> {
-    pub(super) fn bind_item(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
+    /// `only_in_create` are the parameters of the create's path that the item's lacks.
+    pub(super) fn bind_item(&self, only_in_create: &[String], attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
         let parameters = infer::parameters(&self.item.path);
         let (mut bound, mut is_id_picked) = (BTreeMap::new(), false);
         for (position, name) in parameters.iter().enumerate() {
@@ -45,7 +46,7 @@ impl Paths<'_> {
                 name,
                 position,
                 is_id: position + 1 == parameters.len() && self.subject.proposal.form == Form::Item,
-                is_in_create: self.is_in_create(&parameters, position),
+                is_in_create: self.is_in_create(only_in_create, &parameters, position),
             };
             let (address, extension) = match self.stated(name) {
                 Some(placeholder) => (self.add_stated(&parameter, &placeholder, attributes), None),
@@ -71,9 +72,8 @@ impl Paths<'_> {
     }
 
     /// Whether the create's path has the item's parameter at `position`.
-    fn is_in_create(&self, of_item: &[String], position: usize) -> bool {
+    fn is_in_create(&self, only_in_create: &[String], of_item: &[String], position: usize) -> bool {
         let (api, item, create) = (self.subject.context.api, &self.item.path, &self.create.path);
-        let only_in_create = self.create_only_parents();
         let mut shared = infer::parameters(create);
         shared.retain(|parameter| !only_in_create.contains(parameter));
         if stated_path::are_mixed(api, item, create)

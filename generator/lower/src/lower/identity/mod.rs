@@ -8,15 +8,16 @@
 //! A key in the query or the body counts as a further path parameter (see `operation::keys`), so the pass is the same for
 //! every API style. One rule fills the path parameters of all requests:
 //!
-//! 1. A placeholder that the mapping has written means the attribute of that name (`reference::stated_path`, `written`).
+//! 1. A placeholder that the mapping has written means the attribute of that name (`reference::stated_path`).
 //! 2. A locked request that works stays (`locked::request::binding`).
-//! 3. Any other parameter is inferred from the item's path (`path_parameters`).
+//! 3. Any other parameter needs evidence of its origin (`origins`), or `gen` stops.
 //!
 //! | Question | Modules |
 //! | --- | --- |
 //! | Which attribute is the id? | `id_attribute`, `id_evidence`, `own_id`, `mapped_id` |
 //! | Does the server assign it? | `assigned_id` |
-//! | Which attribute fills each path parameter? | `path_parameters`, with `item_path`, `create_path` and `aliases`; `written`, `same_value`, `read_id`, `unbound` |
+//! | Which attribute fills each path parameter? | `path_parameters`, with `item_path` and `create_path`; `same_value`, `read_id` |
+//! | Which one fills a parameter of another request? | `origins`, `unbound` |
 //! | What follows from that for the attribute? | `key_attribute` |
 //! | What is an attribute that only a path has called, and what is its example? | `parent_name`, `standalone_name`, `path_example` |
 //! | Which keys are outside the object's path? | `stated_keys`, `parent_in_response` |
@@ -24,7 +25,6 @@
 //! | How is the object recognised in a list? | `find`, `list_match` |
 //! | Does a follow-up request change a key? | `key_changes` |
 
-pub mod aliases;
 pub mod assigned_id;
 mod create_path;
 mod find;
@@ -37,6 +37,7 @@ pub mod key_changes;
 pub mod list_match;
 mod mapped_id;
 pub mod missing_id;
+pub mod origins;
 mod own_id;
 mod parent_in_response;
 pub mod parent_name;
@@ -48,10 +49,10 @@ pub mod standalone_name;
 pub mod stated_keys;
 mod unbound;
 mod untracked;
-pub mod written;
 
 pub use self::unbound::unbound;
 
+use self::origins::Origins;
 use self::path_parameters::Paths;
 use crate::diagnostic::Sink;
 use crate::lower::attribute::extensions;
@@ -118,6 +119,16 @@ impl Identity {
         mapped_id::rebind(entry, parameters, before_binding, attributes, bound, sink);
         stated_keys::add(subject, crud, &mut identity, attributes);
         identity
+    }
+
+    /// What fills the paths of the resource's requests.
+    pub fn origins<'a>(&'a self, subject: Subject<'a>, crud: &Crud<'a>) -> Origins<'a> {
+        Origins {
+            subject,
+            item: crud.reading.named,
+            create: crud.create,
+            bound: &self.bound,
+        }
     }
 
     /// The attribute of the last path parameter.

@@ -3,11 +3,13 @@
 //! ```text
 //! item      GET    /teams/{team}/pets/{petId}             `team` and `id`                  item_path
 //! create    POST   /orgs/{org}/teams/{team}/pets          `org` becomes an argument        create_path
-//! delete    DELETE /pets/{id}                             the attribute of `{petId}`       aliases
+//! delete    DELETE /pets/{id}                             the attribute of `{petId}`       origins
 //! ```
 
-use super::{Identity, aliases};
+use super::Identity;
+use super::origins::Origins;
 use crate::diagnostic::Sink;
+use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
@@ -17,6 +19,7 @@ use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Operation;
 use crate::source::Position;
+use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 
 /// The operations whose path parameters are bound.
@@ -35,15 +38,46 @@ pub struct Paths<'a> {
 impl Paths<'_> {
     /// Binds every path parameter to an attribute, adding those that no body has.
     pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
-        let api = self.subject.context.api;
-        let mut identity = self.bind_item(attributes, sink);
-        let bound = &mut identity.bound;
-        self.bind_create(attributes, bound);
+        let parents = self.create_only_parents(attributes);
+        let mut identity = self.bind_item(&parents, attributes, sink);
+        self.bind_create(&parents, attributes, &mut identity.bound);
         for other in self.other_operations() {
-            aliases::bind(api, (other, self.item), attributes, bound);
-            aliases::bind_parents(api, (other, self.item, self.create), attributes, bound);
+            let is_create = std::ptr::eq(other, self.create);
+            let own = if is_create { &parents[..] } else { &[] };
+            self.add_aliases(other, own, attributes, &mut identity.bound);
         }
         identity
+    }
+
+    /// What fills the paths of the requests, once `identity` is bound.
+    pub fn origins<'b>(&'b self, identity: &'b Identity) -> Origins<'b> {
+        Origins {
+            subject: self.subject,
+            item: self.item,
+            create: self.create,
+            bound: &identity.bound,
+        }
+    }
+
+    /// Records the names that `other` has for the keys, except for its `own` parameters. An extension may name the attribute.
+    fn add_aliases(
+        &self,
+        other: &Operation,
+        own: &[String],
+        attributes: &AttributeMap,
+        bound: &mut BTreeMap<String, String>,
+    ) {
+        let api = self.subject.context.api;
+        for (parameter, counterpart) in stated_path::counterparts(api, &other.path, &self.item.path) {
+            let matched = extensions::matched_by(api, other, &parameter).map(|(name, _)| name);
+            let counterpart = counterpart.filter(|_| !own.contains(&parameter));
+            let name = matched
+                .filter(|name| scalar(attributes, name))
+                .or_else(|| bound.get(&counterpart?).cloned());
+            if let Some(name) = name {
+                bound.entry(parameter).or_insert(name);
+            }
+        }
     }
 
     /// The field as the document declares it, without field conventions: released providers chose their ids that way.

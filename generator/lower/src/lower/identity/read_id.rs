@@ -5,7 +5,7 @@
 //! PUT /settings/{id}    gets that `id`, which is no argument
 //! ```
 
-use super::{aliases, key_attribute};
+use super::{key_attribute, origins};
 use crate::infer::{self, id_names};
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
@@ -78,6 +78,6 @@ pub fn bind(
             .reasons
             .push(infer::reason("identity.from_read", because));
         attributes.insert(name.clone(), attribute);
-        bound.insert(aliases::scoped(own.write, &own.parameter), name);
+        bound.insert(origins::scoped(own.write, &own.parameter), name);
     }
 }

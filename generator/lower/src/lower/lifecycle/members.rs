@@ -249,12 +249,16 @@ impl<'a> FollowUps<'a> {
         {
             (*attribute, is_placed) = (element.clone(), true);
         }
-        let mut bound = self.shared_parameters(operation);
+        let mut bound = self.origins.keys(operation);
         bound.extend(stated);
         let mut others = infer::parameters(&operation.path);
         others.retain(|parameter| !bound.contains_key(parameter));
         // The path may need the element even if the body has it too.
-        if let Some(last) = others.pop_if(|last| !is_placed || by_name(last, attributes).is_none())
+        let is_elements = |last: &mut String| {
+            let is_attribute = by_name(last, attributes).is_some();
+            (!is_placed || !is_attribute) && may_be_element(operation, last, name, &bound)
+        };
+        if let Some(last) = others.pop_if(is_elements)
         {
             bound.insert(last, element.clone());
             is_placed = true;
@@ -293,6 +297,24 @@ impl<'a> FollowUps<'a> {
             call,
         })
     }
+}
+
+/// Whether the path `parameter` may take an element of `list`, given the `keys` in the path. In
+/// `POST /makers/{makerId}/tags`, nothing shows that it is a tag.
+fn may_be_element(
+    operation: &Operation,
+    parameter: &str,
+    list: &str,
+    keys: &std::collections::BTreeMap<String, String>,
+) -> bool {
+    let slots = crate::model::Slot::all(&operation.path);
+    let Some(slot) = slots.iter().find(|slot| slot.name == parameter) else {
+        return false;
+    };
+    let precedes_list = infer::fixed_segments(&operation.path).last() == Some(&list)
+        && !infer::key(&operation.path).ends_with("{}");
+    let is_named = slot.is_about(list) || slot.mentions(&crate::naming::singular(list));
+    is_named || !precedes_list && (!keys.is_empty() || infer::key(&operation.path).ends_with("{}"))
 }
 
 /// JSON Pointer to the value that identifies an element, and its type.

@@ -1,97 +1,16 @@
 //! Binds the attributes in the parameters of follow-up requests and updates as those in a body are: a value is updated in
 //! place, and a request that renames gets the new key.
 
-use super::then::{FollowUps, by_name};
+use super::then::FollowUps;
 use crate::infer;
 use crate::lower::context::Subject;
-use crate::lower::identity::{aliases, written};
 use crate::lower::overrides::renaming;
-use crate::lower::reference::{path_alignment, stated_path};
 use crate::mapping::{OperationMapping, ResourceMapping, ThenMapping};
 use crate::model::{self, AttributeMap, Operations, Resource, Then, mentioned};
 use crate::naming::fold;
-use crate::openapi::Operation;
-use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_conventions::placeholder::Side;
 
 impl FollowUps<'_> {
-    /// The attribute for each path parameter of `call`: the one that its entry `step` writes, or else that of the read's
-    /// parameter with the same name or position. If the path has more than those, the keys go by their nouns, and each
-    /// other parameter takes the attribute of its name.
-    pub(super) fn path_attributes(
-        &self,
-        (call, step): (&Operation, &OperationMapping),
-        attributes: &AttributeMap,
-    ) -> BTreeMap<String, String> {
-        let parameters =
-            stated_path::counterparts(self.subject.context.api, &call.path, &self.read.path);
-        let mut bound =
-            BTreeMap::from_iter(parameters.iter().filter_map(|(parameter, counterpart)| {
-                let by_position = || self.bound.get(counterpart.as_ref()?);
-                Some((
-                    parameter.clone(),
-                    self.bound.get(parameter).or_else(by_position)?.clone(),
-                ))
-            }));
-        if BTreeSet::from_iter(bound.values()).len() < parameters.len() {
-            let keys = self.shared_parameters(call);
-            for (parameter, _) in parameters {
-                let attribute = keys
-                    .get(&parameter)
-                    .cloned()
-                    .or_else(|| by_name(&parameter, attributes));
-                bound.extend(attribute.map(|attribute| (parameter, attribute)));
-            }
-        }
-        self.correct_displaced(call, &mut bound);
-        self.bind_other_objects(call, attributes, &mut bound);
-        let mut written = written::namesakes(self.subject, (call, step), self.read, attributes);
-        // A read in a list has no parameter for the object itself, which is then known from the other paths.
-        written.retain(|name| !self.bound.contains_key(name));
-        bound.extend(written.into_iter().map(|name| (name.clone(), name)));
-        bound
-    }
-
-    /// Corrects the parameters of `call` whose position or name is that of another object's key in the read's path:
-    /// `{id}` in `/boats/{id}/launch` beside `/piers/{id}/boats/{boat}`.
-    pub(super) fn correct_displaced(&self, call: &Operation, bound: &mut BTreeMap<String, String>) {
-        let api = self.subject.context.api;
-        for (parameter, counterpart) in stated_path::displaced(api, &call.path, &self.read.path) {
-            if let Some(attribute) = counterpart.and_then(|name| self.bound.get(&name)) {
-                bound.insert(parameter, attribute.clone());
-            } else if self.read.parameter(&parameter).is_some() {
-                bound.remove(&parameter);
-            }
-        }
-    }
-
-    /// Gives a parameter for another object the attribute of its name: `pier_id` to `/piers/{pierId}/refresh` beside
-    /// `/boats/{id}`.
-    fn bind_other_objects(
-        &self,
-        call: &Operation,
-        attributes: &AttributeMap,
-        bound: &mut BTreeMap<String, String>,
-    ) {
-        let of_read = path_alignment::slots(&self.read.path);
-        let shared = infer::shared_parameters(&call.path, &self.read.path);
-        for slot in path_alignment::slots(&call.path).into_iter().skip(shared) {
-            let is_key = slot.is_specific() && self.bound.contains_key(&slot.name);
-            if is_key || of_read.iter().any(|key| slot.mentions(key)) {
-                continue;
-            }
-            let Some(name) = aliases::attribute_of(&slot, attributes) else {
-                continue;
-            };
-            let is_open = bound.get(&slot.name).is_none_or(|by_position| {
-                slot.is_specific() && self.bound.values().any(|key| key == by_position)
-            });
-            if is_open {
-                bound.insert(slot.name, name);
-            }
-        }
-    }
-
     /// The arguments that `then` sets by its parameters: those after the keys in its path, and those that the mapping puts
     /// into the query, headers or cookies of a request without other values. Whatever a main request has as a parameter
     /// only locates the object.

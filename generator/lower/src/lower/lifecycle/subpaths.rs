@@ -194,7 +194,7 @@ impl<'a> FollowUps<'a> {
         if !attribute.kind.is_primitive() {
             return None;
         }
-        let bound = self.shared_parameters(operation);
+        let bound = self.origins.keys(operation);
         let mut call = request::lower(context.api, context.servers, operation, &bound, None);
         if call.path_parameters.len() < infer::parameters(&operation.path).len() {
             return None;
@@ -247,7 +247,7 @@ impl<'a> FollowUps<'a> {
         attributes: &mut AttributeMap,
     ) -> Option<Then> {
         let context = self.subject.context;
-        let bound = self.shared_parameters(operation);
+        let bound = self.origins.keys(operation);
         let is_bound = infer::parameters(&operation.path)
             .iter()
             .all(|one| bound.contains_key(one));

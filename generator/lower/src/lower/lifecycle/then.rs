@@ -11,6 +11,7 @@ use crate::lower::body::template;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::key_changes::Keys;
+use crate::lower::identity::origins::{Origins, Purpose};
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
@@ -43,6 +44,7 @@ pub struct FollowUps<'a> {
     pub names: &'a Names,
     /// The attribute name for each path parameter.
     pub bound: &'a BTreeMap<String, String>,
+    pub origins: Origins<'a>,
     pub keys: &'a Keys,
 }
 
@@ -169,12 +171,7 @@ impl<'a> FollowUps<'a> {
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Then {
-        let mut bound = self.shared_parameters(part.call);
-        for parameter in infer::parameters(&part.call.path) {
-            if let Some(name) = by_name(&parameter, attributes) {
-                bound.entry(parameter).or_insert(name);
-            }
-        }
+        let bound = (self.origins).bind((part.call, None), Purpose::Other, attributes);
         for name in &supplied {
             let because = format!("`{}` returns it", part.call.call());
             if let Some(attribute) = attributes.get_mut(name) {
@@ -187,32 +184,6 @@ impl<'a> FollowUps<'a> {
         self.parameters
             .bind(part.call, &mut then.call, attributes, self.names);
         then
-    }
-
-    /// Binds the path parameters of `call` that the read has too, even under another name: `{id}` in
-    /// `/teams/{id}/users/{user}` gets the attribute of `{team_id}` in `/teams/{team_id}`.
-    pub(super) fn shared_parameters(&self, call: &Operation) -> BTreeMap<String, String> {
-        let (known, own) = (after_nouns(&self.read.path), after_nouns(&call.path));
-        let mut bound = BTreeMap::new();
-        for (noun, name) in &known {
-            let free = || own.iter().filter(|one| !bound.contains_key(&one.1));
-            let found = free()
-                .find(|one| one.0 == *noun)
-                .or_else(|| free().find(|one| one.1 == *name));
-            if let Some((found, attribute)) = found.zip(self.bound.get(name)) {
-                bound.insert(found.1.clone(), attribute.clone());
-            }
-        }
-        for (_, parameter) in own {
-            // A read in a list has no parameter for the object itself.
-            if let Some(attribute) = self.bound.get(&parameter)
-                && !bound.values().any(|taken| taken == attribute)
-            {
-                bound.entry(parameter).or_insert_with(|| attribute.clone());
-            }
-        }
-        self.correct_displaced(call, &mut bound);
-        bound
     }
 
     /// Builds the request for one entry of `then`. The attributes in its body become arguments, and leave the main
@@ -334,7 +305,7 @@ impl<'a> FollowUps<'a> {
                 }
             }
         }
-        let bound = self.path_attributes((call, step), attributes);
+        let bound = (self.origins).bind((call, Some(step)), Purpose::Other, attributes);
         let mut lowered = request::lower(api, servers, call, &bound, Some(step));
         if step.template().is_some_and(placeholder::has_others) {
             lowered.wraps.clear();
@@ -380,19 +351,6 @@ impl<'a> FollowUps<'a> {
         all.retain(|_, attribute| schema.property(&attribute.request_property()).is_some());
         all
     }
-}
-
-/// Each parameter of a path, after the last fixed segment before it.
-pub(super) fn after_nouns(path: &str) -> Vec<(String, String)> {
-    let (mut noun, mut all) = ("", Vec::new());
-    for segment in path.split('/') {
-        let parameters = infer::parameters(segment);
-        if parameters.is_empty() {
-            noun = segment;
-        }
-        all.extend(parameters.into_iter().map(|name| (noun.to_owned(), name)));
-    }
-    all
 }
 
 /// Makes the attribute `name` configurable, taking it from `accepted` if it is missing or computed.

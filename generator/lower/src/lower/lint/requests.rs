@@ -105,15 +105,14 @@ impl Lint<'_> {
         }
     }
 
-    /// The last attribute of the import ID, unless it only names a parent.
+    /// The key, unless it only names a parent.
     fn key(&self) -> Option<&str> {
         let parents = &self.resource.operations.create.path_parameters;
         let is_own = |key: &&String| {
             stated_keys::is_in_path(self.crud) || !parents.values().any(|parent| parent == *key)
         };
         self.resource
-            .import
-            .last()
+            .key()
             .filter(is_own)
             .map(String::as_str)
     }

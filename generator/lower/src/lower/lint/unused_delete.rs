@@ -40,7 +40,7 @@ fn of_all_kinds(context: Context<'_>, resource: &Resource) -> Option<Value> {
 /// The only delete of the same collection, if it takes one key or a list of keys.
 fn of_collection(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Value> {
     let api = context.api;
-    let (create, key) = (&api.operations[proposal.create?], resource.import.last()?);
+    let (create, key) = (&api.operations[proposal.create?], resource.key()?);
     let [delete] = context.collection_deletes.beside(api, create)[..] else {
         return None;
     };
@@ -76,7 +76,7 @@ pub fn names_key(entry: &Value, resource: &Resource) -> bool {
         Value::Object(inputs) => &inputs[..],
         _ => &[],
     });
-    let Some(key) = resource.import.last() else {
+    let Some(key) = resource.key() else {
         return false;
     };
     // A key in the path of the create may be that of the parent.

@@ -8,7 +8,7 @@ use crate::model::{AttributeMap, PlanRule, Presence, Resource};
 use crate::naming;
 use std::collections::BTreeMap;
 
-/// Applies to the read and the `find`, if they search a list.
+/// Applies to the read and the `find`, if they search a list. The arguments in its path become required.
 pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
     if subject.user_entry().is_none() {
         return;
@@ -20,8 +20,12 @@ pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
         .chain(&mut resource.find);
     let is_parent = resource.element.is_some();
     for list in calls.filter(|call| !call.among.is_empty() && !is_parent) {
-        for name in rebind(&mut list.path_parameters, &resource.attributes) {
-            if let Some(argument) = resource.attributes.get_mut(&name) {
+        rebind(&mut list.path_parameters, &resource.attributes);
+        let scopes = list.path_parameters.values();
+        for name in scopes.filter(|name| !resource.import.contains(name)) {
+            if let Some(argument) = resource.attributes.get_mut(name)
+                && argument.presence.is_argument()
+            {
                 (argument.presence, argument.plan) = (Presence::Required, PlanRule::AsConfigured);
                 (argument.default, argument.reset) = (None, None);
             }
@@ -29,16 +33,12 @@ pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
     }
 }
 
-/// Returns the arguments that now fill a parameter.
-pub fn rebind(parameters: &mut BTreeMap<String, String>, attributes: &AttributeMap) -> Vec<String> {
-    let mut bound = Vec::new();
+pub fn rebind(parameters: &mut BTreeMap<String, String>, attributes: &AttributeMap) {
     for (parameter, filling) in parameters {
         if let Some(name) = namesake(parameter, filling, attributes) {
-            filling.clone_from(&name);
-            bound.push(name);
+            *filling = name;
         }
     }
-    bound
 }
 
 /// The argument that is named like `parameter`, if the server assigns the attribute `filling` that is bound to it.

@@ -235,7 +235,7 @@ pub fn add_import_formats(provider: &mut Provider, before: Option<&Provider>) {
                     .any(|one| one.starts_with(&format!("{{{scope}}}/")))
             });
         }
-        let id = resource.import.last().and_then(|id| attributes.find(id));
+        let id = resource.key().and_then(|id| attributes.find(id));
         if let [scope] = scopes[..]
             && let [plain] = &resource.import_formats()[..]
             && id.is_some_and(|id| id.presence == Presence::Computed)

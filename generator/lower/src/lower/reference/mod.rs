@@ -4,6 +4,5 @@
 pub mod lookup;
 pub mod methods;
 pub mod operation_index;
-pub mod path_alignment;
 pub mod response_property;
 pub mod stated_path;

@@ -4,9 +4,9 @@
 //! A path with constants becomes a *narrowed* copy of its operation, which is withheld from inference.
 //! `selection::constants` gives it to the resource.
 
-use super::path_alignment;
 use crate::infer;
 use crate::mapping::{Mapping, OperationMapping};
+use crate::model::Slot;
 use crate::openapi::{
     Api, Location, MediaType, Method, Operation, Parameter, RequestBody, Schema, Written,
 };
@@ -80,7 +80,7 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
         };
         let narrowed = |is_confirmed| {
             let mut all = api.operations.iter();
-            all.find_map(|one| Some((with_constants(call, one, is_confirmed)?, one.path.clone())))
+            all.find_map(|one| Some((with_constants(api, call, one, is_confirmed)?, one.path.clone())))
         };
         let confirmed = || {
             let (operation, origin) = narrowed(entry.undocumented)?;
@@ -104,7 +104,7 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
 /// Adds `call`, which has constants for parameters of the operation at `origin`, unless it exists.
 pub fn narrow(api: &mut Api, origin: usize, call: &str) {
     let origin = &api.operations[origin];
-    if let Some(operation) = with_constants(call, origin, false)
+    if let Some(operation) = with_constants(api, call, origin, false)
         && super::lookup::index(api, call).is_none()
     {
         withhold(api, operation, &origin.path.clone());
@@ -136,58 +136,23 @@ pub fn origin(api: &Api, index: usize) -> Option<usize> {
     all.position(|one| one.method == own.method && one.path == *path)
 }
 
-/// The parameters of `path` that mean another parameter of `other` than the one at their position, or none.
-pub fn displaced(api: &Api, path: &str, other: &str) -> BTreeMap<String, Option<String>> {
-    let mut all = path_alignment::displaced(&documented(api, path), &documented(api, other));
-    let (own, others) = (infer::parameters(path), infer::parameters(other));
-    all.retain(|parameter, _| own.contains(parameter));
-    for counterpart in all.values_mut() {
-        counterpart.take_if(|name| !others.contains(name));
-    }
-    all
-}
-
-/// Each parameter of `path`, with the one of `other` that has its value: that at its position, unless it is
-/// [`displaced`]. Constants of the mapping keep their positions.
+/// Each parameter of `path`, with the one of `other` that it means. The constants of the mapping take part as the
+/// document's parameters, and are then left out.
 pub fn counterparts(api: &Api, path: &str, other: &str) -> Vec<(String, Option<String>)> {
-    let mut displaced = displaced(api, path, other);
-    let mut all = by_position(api, path, other);
-    for (own, counterpart) in &mut all {
-        if let Some(meant) = displaced.remove(own) {
-            *counterpart = meant;
-        }
-    }
-    all
+    let [slots, others] = [path, other].map(|path| Slot::all(&documented(api, path)));
+    let [own, of_other] = [path, other].map(infer::parameters);
+    let meant = Slot::align(&slots, &others).into_iter().map(|to| {
+        let name = &others[to?].name;
+        of_other.contains(name).then(|| name.clone())
+    });
+    let names = slots.into_iter().map(|slot| slot.name);
+    names.zip(meant).filter(|(name, _)| own.contains(name)).collect()
 }
 
-/// Like [`counterparts`], for the path of a list. That selects by parents, so the collection alone does not make
-/// `{location}` in `/boxes/{location}` the id of `/sites/{site}/boxes/{name}`.
-pub fn counterparts_of_list(api: &Api, list: &str, item: &str) -> Vec<(String, Option<String>)> {
-    let all = counterparts(api, list, item);
-    let id = path_alignment::slots(item).pop();
-    let Some(id) = id.filter(|_| infer::key(item).ends_with("{}")) else {
-        return all;
-    };
-    let mut slots = path_alignment::slots(list).into_iter().zip(&all);
-    let is_mistaken =
-        slots.any(|(slot, (_, other))| other.as_ref() == Some(&id.name) && !slot.is_named_as(&id));
-    match is_mistaken {
-        true => by_position(api, list, item),
-        false => all,
-    }
-}
-
-fn by_position(api: &Api, path: &str, other: &str) -> Vec<(String, Option<String>)> {
-    let slots = |path: &str| {
-        let left = infer::parameters(path);
-        let all = infer::parameters(&documented(api, path)).into_iter();
-        Vec::from_iter(all.map(|one| left.contains(&one).then_some(one)))
-    };
-    let others = slots(other).into_iter().chain(std::iter::repeat(None));
-    let pairs = slots(path).into_iter().zip(others);
-    pairs
-        .filter_map(|(own, other)| Some((own?, other)))
-        .collect()
+/// Whether a parameter of a list's path is the `key` of its objects. A list selects by parents, so the collection alone
+/// does not make `{location}` in `/boxes/{location}` the key of `/sites/{site}/boxes/{name}`.
+pub fn lists_by_key(slot: &Slot, key: &Slot) -> bool {
+    slot.prefix == key.prefix || slot.is_named_as(key)
 }
 
 /// Whether one of the paths has a constant of the mapping where the other has a parameter.
@@ -199,8 +164,8 @@ pub fn are_mixed(api: &Api, one: &str, other: &str) -> bool {
 }
 
 /// A copy of `operation` with the constants of `call`. A misspelled last segment would address another object, so a
-/// constant there needs `is_confirmed`.
-fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Option<Operation> {
+/// word there needs `is_confirmed`, unless the parameter lists it.
+fn with_constants(api: &Api, call: &str, operation: &Operation, is_confirmed: bool) -> Option<Operation> {
     let mut constants = replacements(call, operation)?;
     constants.retain(|(_, stated)| !stated.starts_with('{'));
     let mut narrowed = Operation {
@@ -209,7 +174,8 @@ fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Opti
     };
     for (parameter, constant) in constants {
         let segment = format!("{{{parameter}}}");
-        if operation.path.trim_end_matches('/').ends_with(&segment) && !is_confirmed {
+        let is_last = operation.path.trim_end_matches('/').ends_with(&segment);
+        if is_last && !is_confirmed && !is_value(api, operation, parameter, constant) {
             return None;
         }
         narrowed.path = narrowed.path.replace(&segment, constant);
@@ -218,6 +184,17 @@ fn with_constants(call: &str, operation: &Operation, is_confirmed: bool) -> Opti
             .retain(|one| one.location != Location::Path || one.name != parameter);
     }
     Some(narrowed)
+}
+
+/// Whether `constant` cannot be a misspelled segment: it is a number, a UUID, or in the `enum` of `parameter`.
+fn is_value(api: &Api, operation: &Operation, parameter: &str, constant: &str) -> bool {
+    let schema = operation.parameter(parameter).and_then(|one| one.schema.as_ref());
+    let listed = schema.map_or_else(Vec::new, |one| infer::keywords::enum_values(api, one));
+    if !listed.is_empty() {
+        return listed.iter().any(|value| value == constant);
+    }
+    let is_uuid = constant.split('-').map(str::len).eq([8, 4, 4, 4, 12]);
+    is_uuid || constant.parse::<i64>().is_ok()
 }
 
 /// An operation that takes any object, with the server and security of the nearest path.

@@ -6,6 +6,7 @@ use crate::infer::{self, id_names};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::origins::Purpose;
 use crate::lower::identity::list_match;
 use crate::lower::identity::path_parameters::Paths;
 use crate::lower::lifecycle::{self, destroy, hooks};
@@ -14,7 +15,7 @@ use crate::lower::operation::{pagination, request, stated_arguments};
 use crate::lower::overrides::inapplicable;
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
-use crate::mapping::ResourceMapping;
+use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{AttributeMap, Operations, Resource};
 use crate::openapi::{self, Api, Schema};
 use crate::source::Position;
@@ -85,11 +86,22 @@ fn bind(
     if attributes.is_empty() && subject.user_entry().is_none() {
         return Err(NO_KEYS.to_owned());
     }
-    let bound = &identity.bound;
-    let lowered = |call, entry| request::lower(context.api, context.servers, call, bound, entry);
+    let origins = paths.origins(&identity);
+    let lowered = |call: &openapi::Operation, entry: Option<&OperationMapping>| {
+        let purpose = match std::ptr::eq(call, create) {
+            true => Purpose::Create,
+            false => Purpose::Write,
+        };
+        let bound = origins.bind((call, entry), purpose, &attributes);
+        request::lower(context.api, context.servers, call, &bound, entry)
+    };
     let read = match get {
         Some(get) => Some(lowered(get, subject.step(|entry| &entry.read))),
-        None => list.and_then(|list| in_list(context, (list, delete), entry, bound)),
+        None => list.and_then(|list| {
+            let mut bound = identity.bound.clone();
+            bound.extend(origins.bind((list, None), Purpose::List, &attributes));
+            in_list(context, (list, delete), entry, &bound)
+        }),
     };
     let mut reasons = proposal.reasons.clone();
     match &read {

@@ -12,7 +12,7 @@ use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
+use crate::model::{self, Slot, Argument, Attribute, Fact, Kind, Resource, Returned};
 use crate::naming;
 use crate::openapi::{self, Api, Location};
 use crate::source::Position;
@@ -196,27 +196,34 @@ pub fn set_search_body(
     }
 }
 
-/// Binds the list's path parameters to the attributes at the same positions in the resource's own path.
+/// Binds each path parameter of the list to the attribute of the parent that it means, in the resource's own path or in
+/// that of its create, or else to the argument of its name.
 fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
     let (item, create) = (resource_path(resource)?, &resource.operations.create);
-    // In `/orgs/{org}/teams` beside `/teams/{id}`, the parameter is not the id that the server assigns.
-    let is_assigned = resource
-        .import
-        .last()
-        .and_then(|id| resource.attributes.get(id))
-        .is_some_and(|id| id.presence == model::Presence::Computed);
-    let is_below_other = is_assigned
-        && create.path == path
-        && create.path_parameters.len() >= item.path_parameters.len();
-    let read = if is_below_other { create } else { item };
-    let parameters = stated_path::counterparts_of_list(api, path, &read.path).into_iter();
-    let bound = parameters.map(|(parameter, own)| {
-        let name = read.path_parameters.get(&own?)?.clone();
-        resource
-            .attributes
-            .find(&name)
-            .filter(|attribute| is_visible_scalar(attribute))?;
-        Some((parameter, name))
+    let key = Slot::all(&item.path).pop().filter(|_| infer::key(&item.path).ends_with("{}"));
+    let in_path_of = |other: &model::Operation, slot: &Slot| {
+        let mut all = stated_path::counterparts(api, path, &other.path).into_iter();
+        let meant = all.find(|(own, _)| *own == slot.name)?.1?;
+        let name = other.path_parameters.get(&meant)?;
+        let key = key.as_ref().filter(|key| item.path_parameters.get(&key.name) == Some(name));
+        key.is_none_or(|key| stated_path::lists_by_key(slot, key)).then(|| name.clone())
+    };
+    // In the object's own collection, `/boats/{location}`, a parameter that names no other object is a parent's.
+    let by_position = |position: usize, slot: &Slot| {
+        let is_own = key.as_ref()?.noun == slot.noun && !slot.names_object();
+        let parents = infer::parameters(&item.path);
+        let parent = parents.split_last()?.1.get(position).filter(|_| is_own)?;
+        item.path_parameters.get(parent).cloned()
+    };
+    let bound = Slot::all(path).into_iter().enumerate().map(|(position, slot)| {
+        let in_create = in_path_of(create, &slot);
+        let name = in_create.clone().filter(|_| create.path == path)
+            .or_else(|| in_path_of(item, &slot))
+            .or(in_create)
+            .or_else(|| by_position(position, &slot))
+            .or_else(|| slot.namesake())?;
+        resource.attributes.find(&name).filter(|attribute| is_visible_scalar(attribute))?;
+        Some((slot.name, name))
     });
     bound.collect()
 }

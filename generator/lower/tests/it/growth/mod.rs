@@ -4,6 +4,7 @@ mod bar;
 mod changes;
 mod mapping;
 mod meaning;
+mod origins;
 mod paths;
 mod reports;
 mod respell;

@@ -142,7 +142,7 @@ fn a_locked_request_whose_parameter_is_named_as_another_key_is_corrected() {
 #[test]
 fn a_locked_delete_that_may_reach_another_object_stops_until_the_mapping_decides() {
     let requests = [
-        Request::new("delete", "POST /wrecks/{wreckId}/scrap"),
+        Request::new("delete", "POST /wrecks/{key}/scrap"),
         Request::new("delete", "DELETE /boats/{location}"),
     ];
     for request in requests {

@@ -15,6 +15,7 @@ use tfsdk_conventions::{Safeguard, is_listed};
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let later = subject.steps.iter().filter(|one| one.role != Role::Create);
     let mut found = Vec::from_iter(later.clone().filter_map(|step| reused_key(*step)));
+    found.extend(later.clone().filter_map(|step| key_in_other_collection(subject, *step)));
     found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
     found.extend(foreign_key(subject));
     found.extend(key_of_task(subject));
@@ -48,6 +49,29 @@ fn reused_key(step: Step<'_>) -> Option<Finding> {
         &step.documented.position,
         message,
     ))
+}
+
+/// A key fills a parameter of another collection only because both are called `id`: `POST /makers/{id}/notify` beside
+/// `/crates/{id}`. The last parameter of an update or a delete addresses the object, wherever it is.
+fn key_in_other_collection(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
+    let item = subject.resource.item()?;
+    let is_write = matches!(step.role, Role::Update | Role::Delete);
+    let mut all = subject.resource.unexplained(subject.type_name, step.call).into_iter();
+    let guess = all.find(|one| {
+        let name = &one.slot.name;
+        let is_by_name = name == one.address || item.path_parameters.contains_key(name);
+        let is_last = one.position + 1 == step.call.path_parameters.len();
+        is_by_name && !one.slot.is_specific() && one.slot.follows_plural && !(is_write && is_last)
+    })?;
+    let message = format!(
+        "`{}` fills `{{{}}}` of `{}`, which may take the key of a `{}`; if so, write the attribute that has it into the path",
+        guess.address,
+        guess.slot.name,
+        step.documented.call(),
+        guess.slot.noun
+    );
+    let finding = Finding::new(Kind::KeyMissing, guess.address, &step.documented.position, message);
+    Some(finding)
 }
 
 /// The object's own key is filled with the id of an object that it refers to.

@@ -9,7 +9,7 @@
 //! The adoption fails if the object differs from the plan in a value that no update can change.
 
 use crate::convergence::{Against, compare, hide_unconfigured};
-use crate::declaration::Resource;
+use crate::declaration::{OnConflict, Resource};
 use crate::exchange::{Exchange, check_types};
 use crate::failure::Failure;
 use crate::resource::members::adoption;
@@ -123,6 +123,9 @@ pub(super) async fn existing(
         return absence::fetch_before_create(resource, exchange, plan).await;
     }
     match binding.find {
+        Some(list) if binding.on_conflict != OnConflict::AsAnswered => {
+            lookup::find::duplicate(declaration, exchange, list, plan).await
+        }
         Some(list) => lookup::find::find(declaration, exchange, list, plan).await,
         None => Ok(None),
     }

@@ -17,7 +17,7 @@
 use super::conflict::{self, Before};
 use super::creation::{Creation, NewObject};
 use super::id_errors::{self, Unusable};
-use super::{body, changed_id, confirm, find, observations, response};
+use super::{body, changed_id, confirm, find, observations, orphans, response};
 use crate::convergence::{Against, compare};
 use crate::declaration::Step;
 use crate::failure::Failure;
@@ -57,12 +57,8 @@ pub(super) async fn identify_created(
         return Ok(object);
     }
     let elsewhere = Box::pin(observations::id_elsewhere(creation, &object.state)).await;
-    Err(id_errors::missing_id(
-        creation,
-        &object.state,
-        unusable,
-        elsewhere,
-    ))
+    let failure = id_errors::missing_id(creation, &object.state, unusable, elsewhere);
+    Err(Box::pin(orphans::naming_created(creation, failure)).await)
 }
 
 /// Decodes the object and its id from the declared places in the response.

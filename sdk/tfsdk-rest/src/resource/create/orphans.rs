@@ -50,6 +50,19 @@ pub(super) async fn with_orphans(create: Write<'_>, before: &Before, failure: Fa
     }
 }
 
+/// The same for a create that the API has accepted, if its response is cut off or lacks the id.
+pub(super) async fn naming_created(creation: &Creation<'_>, failure: Failure) -> Failure {
+    let Creation { resource, exchange, operation, plan, decision, .. } = *creation;
+    if exchange.context.is_cancelled() {
+        return failure;
+    }
+    let create = Write::new(resource, exchange, operation, plan, decision);
+    match &find_orphans(create, &creation.before).await[..] {
+        [] => failure,
+        found => with_import_advice(create, failure, found),
+    }
+}
+
 pub(super) fn with_import_advice(
     create: Write<'_>,
     failure: Failure,

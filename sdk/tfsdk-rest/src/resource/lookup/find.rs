@@ -8,7 +8,7 @@
 //! | None | It is absent, or an error if part of the list could not be read |
 //! | Several | An error that names them |
 
-use crate::declaration::{Attribute, Equality, Kind, Operation, Resource};
+use crate::declaration::{Attribute, Equality, Kind, Operation, Presence, Resource};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
@@ -36,6 +36,36 @@ pub(crate) async fn find(
         .found())
 }
 
+/// The element that a new object would duplicate. An optional argument that `plan` leaves unset matches the elements that
+/// lack it too, and an object with none of the values duplicates nothing.
+pub(crate) async fn duplicate(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    list: &'static Operation,
+    plan: &Value,
+) -> Result<Option<Decoded>, Failure> {
+    let criteria = list.among.iter().map(|pair| {
+        let attribute = declared(declaration.attributes, pair.1);
+        let is_optional = attribute.is_some_and(|one| !matches!(one.presence, Presence::Required | Presence::Computed));
+        criterion(declaration.attributes, pair, plan).or_else(|failure| match is_optional {
+            true => Ok(Criterion::new(declaration.attributes, pair, &Value::Null)),
+            false => Err(failure),
+        })
+    });
+    let criteria: Vec<_> = criteria.collect::<Result<_, _>>()?;
+    if criteria.iter().all(|one| one.value.is_null()) {
+        return Ok(None);
+    }
+    let search = Search {
+        declaration,
+        exchange,
+        list,
+        criteria,
+        except: None,
+    };
+    Ok(only_match(search, plan).await?.found())
+}
+
 /// Reads all pages of `list` for the one element that matches `known`. Fails if several match. `except` is an object to
 /// ignore, such as one that had the name before a create.
 pub(crate) async fn search(
@@ -53,6 +83,11 @@ pub(crate) async fn search(
         criteria,
         except,
     };
+    only_match(search, known).await
+}
+
+async fn only_match(search: Search<'_>, known: &Value) -> Result<Lookup, Failure> {
+    let (declaration, exchange, list) = (search.declaration, search.exchange, search.list);
     let mut elements = Elements::new(exchange, list, known, None)?;
     let mut matches = Matches::default();
     let mut is_second_pass = false;
@@ -199,7 +234,16 @@ pub(crate) struct Criterion<'a> {
     value: &'a Value,
 }
 
-impl Criterion<'_> {
+impl<'a> Criterion<'a> {
+    fn new(attributes: &'static [Attribute], &(property, name): &(&str, &'static str), value: &'a Value) -> Self {
+        Self {
+            name,
+            pointer: pointer::of(property),
+            attribute: declared(attributes, name),
+            value,
+        }
+    }
+
     /// Whether `element` meets the criterion. If the pointer selects several values, or an array, one equal value is
     /// enough.
     pub(crate) fn is_in(&self, element: &Json) -> bool {
@@ -221,7 +265,7 @@ impl Criterion<'_> {
             found = wire_form::decode(attribute, found);
         }
         let Some(found) = found.as_deref().filter(|json| !json.is_null()) else {
-            return false;
+            return self.value.is_null();
         };
         let kind = self
             .attribute
@@ -241,25 +285,26 @@ pub(crate) fn criteria<'a>(
     list: &'static Operation,
     known: &'a Value,
 ) -> Result<Vec<Criterion<'a>>, Failure> {
-    let criteria = list.among.iter().map(|(property, name)| {
-        let value = look_up(known, name).filter(|value| value.is_wholly_known());
-        let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
-            Failure::of_attribute(
-                name,
-                format!(
-                    "The provider needs `{name}` to find the object, but it has no value. Set \
-                     it, or import the object again if the state lacks it."
-                ),
-            )
-        })?;
-        Ok(Criterion {
+    let pairs = list.among.iter();
+    pairs.map(|pair| criterion(attributes, pair, known)).collect()
+}
+
+fn criterion<'a>(
+    attributes: &'static [Attribute],
+    pair @ (_, name): &(&str, &'static str),
+    known: &'a Value,
+) -> Result<Criterion<'a>, Failure> {
+    let value = look_up(known, name).filter(|value| value.is_wholly_known());
+    let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
+        Failure::of_attribute(
             name,
-            pointer: pointer::of(property),
-            attribute: declared(attributes, name),
-            value,
-        })
-    });
-    criteria.collect()
+            format!(
+                "The provider needs `{name}` to find the object, but it has no value. Set \
+                 it, or import the object again if the state lacks it."
+            ),
+        )
+    })?;
+    Ok(Criterion::new(attributes, pair, value))
 }
 
 pub(crate) fn describe_criteria(exchange: &Exchange<'_>, criteria: &[Criterion<'_>]) -> String {

@@ -10,7 +10,7 @@
 //! | `200 {"error": "…"}`, an empty body, any other status | An error |
 
 use super::Lookup;
-use crate::declaration::{Method, Operation, Resource};
+use crate::declaration::{Method, Operation, Resource, SoftDelete};
 use crate::exchange::{Accepted, Exchange, Reply, further_reads};
 use crate::failure::Failure;
 use crate::resource::lookup;
@@ -57,10 +57,10 @@ fn interpret_success(
     accepted: &Accepted,
 ) -> Result<Lookup, Failure> {
     let attributes = declaration.attributes;
-    if let Some(soft_delete) = declaration.binding.soft_delete
+    if let Some(mark) = declaration.binding.soft_delete
         && let Some(json) = exchange.json(read, accepted, attributes)?
-        && response::unwrap(&json, read.unwraps)
-            .is_some_and(|object| response::is_deleted(soft_delete, object))
+        && let Some(object) = response::unwrap(&json, read.unwraps)
+        && (response::is_deleted(mark, object) || derives_mark(declaration, exchange, mark, object))
     {
         return Ok(Lookup::Absent);
     }
@@ -98,6 +98,18 @@ fn interpret_success(
         Err(_) if has_null_for_object(declaration, read, accepted) => Ok(Lookup::NotFound(None)),
         Err(failure) => Err(failure),
     }
+}
+
+/// Whether the resource's `from` expression gives `object` the `mark`. With further reads, its result counts only after them.
+fn derives_mark(
+    declaration: &'static Resource,
+    exchange: &Exchange<'_>,
+    mark: &SoftDelete,
+    object: &Json,
+) -> bool {
+    let is_final = further_reads::has_expression(exchange) && !super::has_further_reads(declaration);
+    let derived = exchange.transforms.filter(|_| is_final).and_then(|all| all.object(object.clone()).ok());
+    derived.is_some_and(|derived| response::is_deleted(mark, &derived))
 }
 
 /// Whether the response has a message or a code and nothing for the object, as `{"errno": 119, "data": null}` has, and the

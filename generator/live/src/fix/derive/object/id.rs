@@ -44,8 +44,7 @@ fn refused_id(facts: &Facts) -> Option<Fix> {
 
 /// Makes a required id computed if the server replaced the sent value with an unrelated one.
 fn replaced_id(facts: &Facts) -> Option<Fix> {
-    // The last attribute of the import ID is the object's own id.
-    let name = facts.resource.import.last()?;
+    let name = facts.resource.key()?;
     let is_in_overrides_file = facts.test_plan.is_overridden(name);
     if facts.attribute(name)?.presence != Presence::Required || is_in_overrides_file {
         return None;
@@ -128,7 +127,7 @@ impl NewObject<'_> {
         if self.is_left_to_task() || self.is_id(response) {
             return true;
         }
-        if let Some(name) = resource.import.last() {
+        if let Some(name) = resource.key() {
             let envelope = as_pointer(&resource.operations.create.unwraps);
             let object = response.pointer(&envelope).unwrap_or(response);
             let values = self.facts.decoded_object(object);
@@ -181,7 +180,7 @@ impl NewObject<'_> {
                 fixes.push(self.id_from(name, &place));
             }
             let by_pointer = self.id_from(&property.pointer(), &place);
-            if let Some((name, key)) = resource.import.last().zip(property.keys.last()) {
+            if let Some((name, key)) = resource.key().zip(property.keys.last()) {
                 last_resorts.push(Fix::attribute(name, "from", *key, &by_pointer.evidence));
             }
             let (create, response) = (&resource.operations.create, &self.created.response.body);

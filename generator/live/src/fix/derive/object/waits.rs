@@ -171,7 +171,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
     }
     let id_key = facts
         .test_plan
-        .wire_keys(facts.resource.import.last()?)
+        .wire_keys(facts.resource.key()?)
         .pop()?;
     members(&task.last).iter().find_map(|member| {
         let (key, outer) = member.keys.split_last()?;

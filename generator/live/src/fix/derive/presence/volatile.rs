@@ -21,7 +21,7 @@ pub fn needs(facts: &Facts) -> Vec<Need> {
         changed.retain(|path| !is_inside_list(facts, path));
     }
     // Only the experiment's own finding (`moves_id`) says whether an update gives the object another id.
-    let id = facts.resource.import.last();
+    let id = facts.resource.key();
     match id {
         Some(id) if facts.table.moves_id => _ = changed.insert(id.clone()),
         Some(id) => _ = changed.remove(id),

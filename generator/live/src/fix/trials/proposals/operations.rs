@@ -35,7 +35,7 @@ impl Proposals<'_> {
         let mut calls = self.unused(|family| &family.updates);
         // If the name is the id, a second create can only fail or change the object. So the create may be an upsert.
         let name = self.test_plan.name.as_ref();
-        if name.is_some_and(|name| resource.import.last() == Some(name)) {
+        if name.is_some_and(|name| resource.key() == Some(name)) {
             calls.push(resource.operations.create.call());
         }
         let fix = |call: String| {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 /// `known` has a required one, or takes a child for the object.
 pub fn are_worse(paired: &Resource, known: Option<&Resource>) -> bool {
     let key =
-        |resource: &Resource| Some(resource.attributes.find(resource.import.last()?)?.presence);
+        |resource: &Resource| Some(resource.attributes.find(resource.key()?)?.presence);
     let is_confused = BTreeSet::from_iter(&paired.import).len() < paired.import.len();
     let is_weaker = paired.operations.direct_read().is_none()
         && key(paired) == Some(Presence::OptionalComputed)

@@ -27,8 +27,7 @@ impl Score {
         };
         let create = &resource.operations.create;
         let id = resource
-            .import
-            .last()
+            .key()
             .and_then(|name| resource.attributes.find(name));
         let is_shown = id.is_none_or(|one| {
             one.presence != Presence::Computed || one.returned != Returned::Never

@@ -1,7 +1,7 @@
 //! Binds the path, query and body of a request for one object of a list to that object's members, with placeholders such as
 //! `pools.to-remove.id`. What the mapping does not place is found by its name.
 
-use super::super::then::{FollowUps, after_nouns, by_name};
+use super::super::then::{FollowUps, by_name};
 use super::bodies::{ElementCall, Names, object_in, snake};
 use super::list::{ObjectList, keep_prior, require};
 use crate::diagnostic::Sink;
@@ -11,7 +11,7 @@ use crate::lower::body::template;
 use crate::lower::operation::further_reads::refuse;
 use crate::lower::reference::lookup::unmatched;
 use crate::model::{
-    Argument, AttributeMap, Body, Mask, Operation, PlanRule, Presence, Sent, Then, Topic, When,
+    Argument, AttributeMap, Body, Mask, Operation, PlanRule, Presence, Sent, Slot, Then, Topic, When,
 };
 use crate::openapi::{Api, Location, Property, Shape};
 use serde_json::{Map, Value as Json, json};
@@ -249,24 +249,24 @@ impl Binder<'_, '_> {
         attributes: &AttributeMap,
     ) -> Option<String> {
         let operation = self.request.operation;
-        let mut bound = parent.shared_parameters(operation);
-        let parameters = after_nouns(&operation.path);
+        let mut bound = parent.origins.keys(operation);
+        let slots = Slot::all(&operation.path);
         // `{id}` in `/pools/{id}` is the element's, although the parent's read has a parameter of that name.
-        if let Some((noun, name)) = parameters.last().filter(|_| !self.is_add()) {
-            let mut others = after_nouns(&parent.read.path)
-                .into_iter()
-                .chain(after_nouns(add));
-            let is_generic = id::IN_PATHS.contains(&snake(name).as_str());
-            if is_generic && !others.any(|(other, _)| other == *noun) {
-                bound.remove(name);
+        if let Some(last) = slots.last().filter(|_| !self.is_add()) {
+            let mut others = [parent.read.path.as_str(), add].into_iter().flat_map(Slot::all);
+            let is_generic = id::IN_PATHS.contains(&snake(&last.name).as_str());
+            if is_generic && !others.any(|other| other.noun == last.noun) {
+                bound.remove(&last.name);
             }
         }
         bound.append(&mut self.call.path_parameters);
-        let mut free = Vec::from_iter(parameters.into_iter().map(|(_, name)| name));
+        let mut free = Vec::from_iter(slots.into_iter().map(|slot| slot.name));
         free.retain(|name| !bound.contains_key(name));
         let mut open = None;
         for (index, name) in free.iter().enumerate() {
-            let is_elements = index + 1 == free.len() && !self.is_identified();
+            let is_elements = index + 1 == free.len()
+ && !self.is_identified()
+ && super::may_be_element(operation, name, self.names.list, &bound);
             let of_parent = self.names.parent(name).cloned();
             let member = self
                 .path_member(name, is_elements)

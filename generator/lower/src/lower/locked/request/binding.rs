@@ -7,16 +7,14 @@
 //! | `POST /boats/{location}/publish`, locked with `pier` | `pier` |
 //! | The same, if the mapping writes `POST /boats/{slug}/publish` | `slug` |
 //! | `PUT /boats/{boatId}`, locked with `pier` | `slug`: the locked request reaches another boat |
+//! | `POST /makers/{makerId}/notify`, locked with `slug` | `maker_id`, or else `check` stops the run |
 
 use crate::infer;
 use crate::lower::locked::index::is_same_call;
-use crate::lower::reference::path_alignment::{self, Slot};
-use crate::model::Operation;
+use crate::model::{Operation, Slot};
 
 /// A path parameter of a request.
 pub struct Binding {
-    /// The path up to and including the parameter, without parameter names.
-    prefix: String,
     pub slot: Slot,
     /// `None` if inference has found no attribute for it.
     pub attribute: Option<String>,
@@ -24,10 +22,8 @@ pub struct Binding {
 
 /// One for each path parameter.
 pub fn of(call: &Operation) -> Vec<Binding> {
-    let ends = call.path.match_indices('}');
-    let all = path_alignment::slots(&call.path).into_iter().zip(ends);
-    all.map(|(slot, (end, _))| Binding {
-        prefix: infer::key(&call.path[..=end]),
+    let all = Slot::all(&call.path).into_iter();
+    all.map(|slot| Binding {
         attribute: call.path_parameters.get(&slot.name).cloned(),
         slot,
     })
@@ -43,7 +39,7 @@ pub fn bind_path(
     is_written: impl Fn(&Binding) -> bool,
 ) {
     for inferred in of(call) {
-        let same = locked.iter().find(|other| other.prefix == inferred.prefix);
+        let same = locked.iter().find(|other| other.slot.prefix == inferred.slot.prefix);
         if let Some(attribute) = same.and_then(|same| same.attribute.as_ref())
             && !is_written(&inferred)
             && may_work(attribute, &inferred, keys)
@@ -54,7 +50,7 @@ pub fn bind_path(
 }
 
 /// Whether the `locked` attribute may be right for a parameter. It is not if it is one of the `keys`, and the parameter is
-/// named as another. Releases up to 0.1.6 filled parameters by position alone, and so locked such requests.
+/// named as another key or after another attribute. Releases up to 0.1.6 filled parameters by position alone, and so locked such requests.
 fn may_work(locked: &String, inferred: &Binding, keys: &[Binding]) -> bool {
     let keys_of = |attribute: &String| {
         let own = keys
@@ -67,7 +63,16 @@ fn may_work(locked: &String, inferred: &Binding, keys: &[Binding]) -> bool {
         let mut own = keys_of(attribute).into_iter();
         own.any(|key| slot.name == *attribute || slot.is_named_as(&key.slot))
     };
-    keys_of(locked).is_empty() || is_named_as(locked) || !inferred.attribute.iter().any(is_named_as)
+    if keys_of(locked).is_empty() || is_named_as(locked) {
+        return true;
+    }
+    let (slot, Some(attribute)) = (&inferred.slot, &inferred.attribute) else {
+        return true;
+    };
+    let is_of_other_object = slot.namesake().as_ref() == Some(attribute)
+        && (slot.names_object() || !slot.is_specific())
+        && !keys_of(locked).iter().any(|key| slot.may_be(&key.slot));
+    !is_named_as(attribute) && !is_of_other_object
 }
 
 /// Fills the query of a new operation like the locked operations with the same path.

@@ -135,9 +135,9 @@ pub fn refuse_delete(
     inferred: &Resource,
     merged: &Resource,
 ) -> Option<Diagnostic> {
-    let (delete, id) = (merged.operations.delete.as_ref()?, merged.import.last()?);
+    let (delete, id) = (merged.operations.delete.as_ref()?, merged.key()?);
     let mut unlocked = inferred.operations.delete.as_ref()?.path_parameters.iter();
-    let (parameter, key) = unlocked.find(|(_, address)| inferred.import.last() == Some(address))?;
+    let (parameter, key) = unlocked.find(|(_, address)| inferred.key() == Some(address))?;
     let locked = delete.path_parameters.get(parameter)?;
     // The import id of `GET /boats/{id}?pier=` ends with the parent, so its order alone does not show the key.
     let is_path_of_read = (merged.operations.read.iter())

@@ -95,8 +95,7 @@ fn find<'a>(
                     .iter()
                     .all(|key| key.locked_attribute != locked_attribute)
             {
-                // The import ID has the parents' keys first, and the object's own key last.
-                let is_own_key = locked.import.last() == Some(locked_attribute);
+                let is_own_key = locked.key() == Some(locked_attribute);
                 keys.push(OtherKey {
                     path: &call.path,
                     locked_parameter,

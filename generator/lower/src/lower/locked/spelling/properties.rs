@@ -112,9 +112,9 @@ fn successor<'d>(
 
 /// Reads the computed key of a resource from `gear_id` or the like, if responses have that in place of `id`.
 pub fn respell_key(api: &Api, index: &Index, locked: &mut Resource) {
-    if let Some(name) = locked.import.last()
-        && let Some(property) = successor_of_key(api, index, locked, name)
-        && let Some(key) = locked.attributes.get_mut(name)
+    if let Some(name) = locked.key().cloned()
+        && let Some(property) = successor_of_key(api, index, locked, &name)
+        && let Some(key) = locked.attributes.get_mut(&name)
     {
         key.wire = property;
     }

@@ -3,9 +3,10 @@
 use super::Settings;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::decided;
+use crate::lower::overrides::entry;
 use crate::mapping::AttributeMapping;
 use crate::mapping::Order;
-use crate::model::AttributeMap;
+use crate::model::{Attribute, AttributeMap};
 use crate::source::Tree;
 use std::rc::Rc;
 
@@ -46,6 +47,12 @@ impl Settings<'_> {
         self.entries(attributes)
             .get(name)
             .is_some_and(decided::counts_as_mention)
+    }
+
+    /// The attribute at `address` as the entries and rules will leave it.
+    pub fn preview(&self, attributes: &AttributeMap, address: &str) -> Option<Attribute> {
+        let entries = self.entries(attributes);
+        Some(entry::preview(attributes.find(address)?, entries.get(address)))
     }
 
     /// The addresses in braces anywhere in the type's entry, as in paths, queries and body templates.

@@ -1,14 +1,14 @@
 //! Applies the keys of rules that act before attributes exist (`from`, `to`, `read`, `variants`, `max_depth`), add an
 //! attribute (`extra`), or concern the whole resource (`rename`, `own`, `version`).
 
-use super::{Entries, Owner, Reach, Settings, condition, fit};
+use super::{Entries, Owner, Reach, Settings, condition};
 use crate::diagnostic::Sink;
 use crate::lower::attribute::address;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::attribute::tree_overrides::TreeOverrides;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::{AttributeMapping, ResourceMapping, Rule, combine};
+use crate::mapping::{AttributeMapping, ResourceMapping, combine};
 use crate::model::AttributeMap;
 
 fn shapes_the_tree(entry: &AttributeMapping) -> bool {
@@ -23,11 +23,9 @@ fn concerns_the_resource(entry: &AttributeMapping) -> bool {
     entry.rename.is_some() || entry.own_listed || entry.block.is_some() || entry.version.is_some()
 }
 
-/// Whether `lifecycle::stated_update` needs the rule as an entry.
-fn concerns_the_update(rule: &Rule) -> bool {
-    let keys = &rule.settings;
-    fit::is_exact(rule)
-        && (keys.replace == Some(false) || keys.clear.is_some() || keys.to.is_some())
+/// Whether `lifecycle::stated_update` needs the keys as an entry.
+fn concerns_the_update(entry: &AttributeMapping) -> bool {
+    entry.replace == Some(false) || entry.clear.is_some() || entry.to.is_some()
 }
 
 impl Settings<'_> {
@@ -83,19 +81,15 @@ impl Settings<'_> {
 
     /// The resource's entry with what rules add for the later passes; `None` if they add nothing.
     pub fn completed(&self, attributes: &AttributeMap) -> Option<ResourceMapping> {
+        let is_needed = |keys: &AttributeMapping| concerns_the_resource(keys) || concerns_the_update(keys);
         let mut rules = self.rules.iter().map(|one| one.rule);
-        let of_update = rules.clone().filter(|rule| concerns_the_update(rule));
-        let updated = Vec::from_iter(of_update.flat_map(Rule::literal_addresses));
-        let first = rules
-            .find(|rule| concerns_the_resource(&rule.settings) || concerns_the_update(rule))?;
+        let first = rules.find(|rule| is_needed(&rule.settings))?;
         let empty = || ResourceMapping::at(&first.position);
         let mut type_entry = self.entry.cloned().unwrap_or_else(empty);
-        let entries = self.entries(attributes).into_iter();
-        type_entry.attributes.extend(
-            entries.filter(|(address, entry)| {
-                concerns_the_resource(entry) || updated.contains(&address)
-            }),
-        );
-        Some(type_entry)
+        let mut entries = self.entries(attributes);
+        entries.retain(|_, entry| is_needed(entry));
+        let is_changed = !entries.is_empty();
+        type_entry.attributes.extend(entries);
+        is_changed.then_some(type_entry)
     }
 }

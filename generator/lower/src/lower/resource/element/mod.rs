@@ -15,6 +15,7 @@ use crate::lower::body::{envelope, shared_envelope};
 use crate::lower::context::{Context, Subject};
 
 use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::origins::Purpose;
 use crate::lower::identity::{path_parameters::Paths, unbound};
 use crate::lower::lifecycle::{self, destroy};
 use crate::lower::operation::arguments::Parameters;
@@ -196,7 +197,10 @@ impl<'a> Parent<'a> {
         let mut import = identity.import();
         import.push(key.clone());
         let [mut reading, mut writing] =
-            [read, write].map(|call| request::lower(api, servers, call, &identity.bound, None));
+            [read, write].map(|call| {
+                let bound = paths.origins(&identity).bind((call, None), Purpose::Create, &attributes);
+                request::lower(api, servers, call, &bound, None)
+            });
         reading.unwraps = format!("{}{}", self.location.parent, self.location.at);
         reading.among = BTreeMap::from([(element.key.value.clone(), key)]);
         reading.entries.clone_from(&self.entries);

@@ -6,13 +6,14 @@
 use super::addressing::Addressing;
 use crate::diagnostic::Sink;
 use crate::infer::evidence::values::Values;
-use crate::infer::{self, Form, responses};
+use crate::infer::{self, responses};
 use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
 use crate::lower::decided::{self, OperationKey};
 use crate::lower::identity::key_changes::Keys;
-use crate::lower::identity::{Identity, aliases, list_match, unbound, written};
+use crate::lower::identity::origins::Purpose;
+use crate::lower::identity::{Identity, list_match, unbound};
 use crate::lower::lifecycle::{destroy, then, update};
 use crate::lower::operation::arguments::{self, Parameters};
 use crate::lower::operation::bodies::{Bodies, RequestBody};
@@ -57,7 +58,7 @@ impl<'a> Binder<'a> {
             list: None,
             then: Vec::new(),
         };
-        self.bind_written(&mut operations, &attributes);
+        self.bind_paths(&mut operations, &attributes);
         let compares_parameters = stated_arguments::are_compared(subject, &attributes);
         if !compares_parameters {
             self.match_in_list(&mut operations, &mut attributes, sink)?;
@@ -93,37 +94,32 @@ impl<'a> Binder<'a> {
         }
     }
 
+    /// The request, whose path [`Self::bind_paths`] fills.
     fn request(&self, operation: &Operation, entry: Option<&OperationMapping>) -> model::Operation {
         let Context { api, servers, .. } = self.subject.context;
-        let item = self.crud.reading.named;
-        let mut bound = aliases::of_call(api, (operation, item), &self.identity.bound);
-        let mut writes = self.crud.update.into_iter().chain(self.crud.delete);
-        let is_write = writes.any(|write| std::ptr::eq(write, operation))
-            && !std::ptr::eq(operation, self.crud.create);
-        let is_item = self.subject.proposal.form == Form::Item;
-        if is_write && is_item && !entry.is_some_and(sends_attributes) {
-            aliases::address_object(api, (operation, item), &mut bound);
-        }
-        request::lower(api, servers, operation, &bound, entry)
+        request::lower(api, servers, operation, &Default::default(), entry)
     }
 
-    /// Fills a parameter of the update or the delete from the attribute whose name the mapping has written.
-    fn bind_written(&self, operations: &mut Operations, attributes: &AttributeMap) {
+    fn bind_paths(&self, operations: &mut Operations, attributes: &AttributeMap) {
         let Self { subject, crud, .. } = *self;
-        let writes = [
-            (
-                crud.update.zip(subject.step(|entry| &entry.update)),
-                &mut operations.update,
-            ),
-            (
-                crud.delete.zip(subject.step(|entry| &entry.delete)),
-                &mut operations.delete,
-            ),
+        let of_read = match crud.reading.listed {
+            Some(_) => Purpose::List,
+            None => Purpose::Other,
+        };
+        let of_write = |write: Option<&Operation>| match write {
+            Some(write) if std::ptr::eq(write, crud.create) => Purpose::Create,
+            _ => Purpose::Write,
+        };
+        let steps = [
+            (Some(crud.create), subject.step(|entry| &entry.create), Purpose::Create),
+            (Some(crud.reading.call), subject.step(|entry| &entry.read), of_read),
+            (crud.update, subject.step(|entry| &entry.update), of_write(crud.update)),
+            (crud.delete, subject.step(|entry| &entry.delete), of_write(crud.delete)),
         ];
-        for (stated, call) in writes {
-            if let Some((stated, call)) = stated.zip(call.as_mut()) {
-                let names = written::namesakes(subject, stated, crud.reading.named, attributes);
-                (call.path_parameters).extend(names.into_iter().map(|name| (name.clone(), name)));
+        let origins = self.identity.origins(subject, crud);
+        for ((documented, step, purpose), call) in steps.into_iter().zip(operations.steps_mut()) {
+            if let Some((documented, call)) = documented.zip(call) {
+                call.path_parameters = origins.bind((documented, step), purpose, attributes);
             }
         }
     }
@@ -255,13 +251,9 @@ impl<'a> Binder<'a> {
             shapes: &self.bodies.shapes,
             names: &names,
             bound: &self.identity.bound,
+            origins: self.identity.origins(subject, crud),
             keys: &Keys::of(self.identity, operations.read.as_ref()),
         };
         follow_ups.lower(operations, attributes, sink);
     }
-}
-
-/// Whether the mapping puts attributes into the request's body or parameters, one of which may be the id.
-fn sends_attributes(entry: &OperationMapping) -> bool {
-    entry.template().is_some() || entry.placeholders().next().is_some()
 }

@@ -37,7 +37,7 @@ pub fn apply(
     delete_arguments::add(subject, crud.delete, resource);
     required_inputs::add(subject, crud, bodies, resource);
     soft_delete::decide(subject, bodies, resource, sink);
-    id_source::decide(subject, crud, shapes, identity, resource, sink);
+    id_source::decide(subject, crud, shapes, (identity, settings), resource, sink);
     assigned_id::withhold(subject, crud, shapes, settings, resource);
     update::keep_create_only(&resource.operations, &mut resource.attributes);
     namesakes::separate(subject, shapes, resource);

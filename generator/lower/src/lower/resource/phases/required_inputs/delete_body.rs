@@ -205,7 +205,7 @@ impl Template<'_> {
 
     /// The placeholder of the object's key, if `property` is another name for it: `kiln_id` for `id`.
     fn key(&self, property: &str) -> Option<Value> {
-        let name = self.resource.import.last()?;
+        let name = self.resource.key()?;
         let key = self.resource.attributes.get(name)?;
         let is_same = !key.is(Fact::FillsParent)
             && is_same_key(&key.wire, property, &self.subject.proposal.noun);
