@@ -17,8 +17,12 @@ const UNUSED: &[(&str, &str)] = &[
     ("Attribute::kept_by_omission", "see `convergence::stops`"),
     ("Attribute::maybe_returned", "see `api_quirks::evidence`"),
     ("Attribute::sent_back", "see `sweep::inferred`"),
-    ("Extensions::read_only", "see `sweep::inferred`"),
-    ("Extensions::expressions", "see `sweep::expressions`"),
+    ("Binding::read_only", "see `sweep::inferred`"),
+    ("DataSource::expressions", "see `sweep::expressions`"),
+    ("Action::expressions", "see `sweep::expressions`"),
+    ("Ephemeral::expressions", "see `sweep::expressions`"),
+    ("Action::polls", "see `sweep::inferred`"),
+    ("Binding::expressions", "see `sweep::expressions`"),
     ("Extensions::basic_logins", "see `authentication::login`"),
     ("Extensions::logins", "see `authentication::sessions`"),
     ("Login::new", SESSIONS),
@@ -45,22 +49,16 @@ const UNUSED: &[(&str, &str)] = &[
         "Extensions::login_bodies",
         "see `authentication::login_bodies`",
     ),
-    ("Extensions::switches", "see `sweep::whole::pump`"),
+    ("Binding::switches", "see `sweep::whole::pump`"),
     ("switch::switch", "see `sweep::whole::pump`"),
-    ("Extensions::polls", "see `sweep::inferred`"),
+    ("Binding::polls", "see `sweep::inferred`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
+    ("Binding::deactivation", "see `advice::runtime::refusals`"),
+    ("Binding::max_properties", "see `convergence::constraints`"),
+    ("Binding::keeping_omitted", "see `convergence::writes`"),
+    ("Binding::unused_updates", "see `convergence::replacing`"),
     (
-        "Extensions::deactivations",
-        "see `advice::runtime::refusals`",
-    ),
-    (
-        "Extensions::max_properties",
-        "see `convergence::constraints`",
-    ),
-    ("Extensions::keeping_omitted", "see `convergence::writes`"),
-    ("Extensions::unused_updates", "see `convergence::replacing`"),
-    (
-        "Extensions::refreshed_from_list",
+        "Binding::refreshed_from_list",
         "see `convergence::shared_lists`",
     ),
     (
@@ -332,7 +330,7 @@ const LEVELS: &[(usize, usize)] = &[
     (9, 512),
     (10, 516),
     (11, 535),
-    (12, 535),
+    (12, 540),
 ];
 
 #[test]

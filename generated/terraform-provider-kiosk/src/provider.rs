@@ -142,7 +142,6 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
 pub static EXTENSIONS: Extensions = Extensions::new()
     .controls()
     .layouts(&[&crate::resources::fridge::LAYOUT])
-    .exact_writes(&["kiosk_mill"])
     .safeguards(&[(
         "*",
         &[

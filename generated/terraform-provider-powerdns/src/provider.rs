@@ -22,7 +22,6 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
 /// The provider's optional features.
 pub static EXTENSIONS: Extensions = Extensions::new()
     .controls()
-    .keeping_omitted(&["powerdns_tsigkey"])
     .safeguards(&[(
         "*",
         &[

@@ -1,9 +1,9 @@
 //! Converts a resource of the model to the runtime's `Binding`: its HTTP operations, import IDs and destroy behaviour.
 
 use super::attribute::literal;
-use super::operation::{operation, path_parameters};
+use super::operation::{operation, path_parameters, polls};
 use super::{leak, pairs, slice, text, texts, waiting};
-use gen_model::model;
+use gen_model::model::{self, Fact};
 use tfsdk_rest::declaration as declared;
 
 pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
@@ -76,9 +76,31 @@ pub(crate) fn binding(resource: &model::Resource) -> declared::Binding {
             model::OnConflict::Adopt => declared::OnConflict::Adopt,
             model::OnConflict::Error => declared::OnConflict::Refuse,
         },
+        key: resource.key().map_or("", |key| text(key)),
+        expressions: pairs(&resource.expressions()),
+        switches: slice(resource.switches().iter().map(switch)),
+        polls: polls(&resource.reasons),
+        refreshes_from_list: Fact::RefreshesFromList.is_among(&resource.reasons),
+        keeps_omitted: Fact::KeepsOmitted.is_among(&resource.reasons),
+        has_exact_writes: Fact::ExactWrites.is_among(&resource.reasons),
+        max_properties: resource.max_properties(),
+        read_only: slice(resource.read_only_properties().into_iter().map(text)),
         ..declared::Binding::new()
     };
     waiting::waiting(built, &resource.waiting)
+}
+
+fn switch(switch: &model::Switch) -> declared::Switch {
+    let pair = |(address, value): (&String, &model::Switched)| {
+        let value = match value {
+            model::Switched::To(constant) => declared::Switched::To(text(constant)),
+            model::Switched::Null => declared::Switched::Null,
+            model::Switched::Configured => declared::Switched::Configured,
+        };
+        (text(address), value)
+    };
+    let sets = slice(switch.sets.iter().map(pair));
+    declared::switch(switch.then, sets, slice(switch.requirements().map(pair)))
 }
 
 fn change(change: &model::Change) -> declared::Change {

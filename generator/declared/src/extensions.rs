@@ -1,8 +1,8 @@
-//! Converts the parts of the model that the runtime's released structs have no field for to its `Extensions`.
+//! Converts the settings of the provider block, and the layouts, to the runtime's `Extensions`.
 
 use super::settings::{login, source};
 use super::{leak, pairs, slice, text, texts};
-use gen_model::model::{self, Fact, Nesting, Predecessor, Resource};
+use gen_model::model::{self, Nesting, Predecessor, Resource};
 use tfsdk_rest::declaration as declared;
 use tfsdk_rest::observe::Codec;
 
@@ -21,7 +21,6 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     let defaults = model.extensions.default_values.iter();
     let defaults =
         defaults.map(|(name, types)| (text(name), slice(types.iter().map(|one| text(one)))));
-    let unused = model.unused_updates();
     let oidc = schemes.iter().filter_map(|(name, one)| {
         let oidc = one.oidc.as_ref()?;
         let flow = match oidc.flow {
@@ -31,31 +30,8 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         };
         Some((text(name), source(&oidc.token), source(&oidc.file), flow))
     });
-    let limits = model
-        .resources
-        .iter()
-        .filter_map(|(name, one)| one.max_properties().map(|limit| (text(name), limit)));
-    let deactivations = model.deactivations().into_iter();
-    let read_only = model.read_only_properties();
-    let read_only = read_only.map(|(name, all)| (text(name), slice(all.into_iter().map(text))));
-    let polls = model.polls();
-    let polls = polls.map(|(address, all)| {
-        (
-            text(&address),
-            slice(all.iter().map(super::operation::poll)),
-        )
-    });
-    let expressions = model.expressions().into_iter();
-    let expressions = expressions.map(|(address, all)| (text(&address), pairs(&all)));
     with_safeguards(model)
         .controls()
-        .expressions(slice(expressions))
-        .read_only(slice(read_only))
-        .polls(slice(polls))
-        .switches(slice(model.resources.iter().filter_map(switches)))
-        .refreshed_from_list(slice(model.refreshed_from_list().map(text)))
-        .keeping_omitted(slice(model.resources_with(Fact::KeepsOmitted).map(text)))
-        .exact_writes(slice(model.resources_with(Fact::ExactWrites).map(text)))
         .login_bodies(slice(
             model
                 .extensions
@@ -64,11 +40,6 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         ))
         .default_values(slice(defaults))
         .layouts(slice(layouts))
-        .unused_updates(slice(
-            unused
-                .iter()
-                .map(|(name, operations)| (text(name), text(operations))),
-        ))
         .digest(slice(model.extensions.digest().map(text)))
         .basic_logins(slice(model.extensions.basic_logins().map(text)))
         .literal_braces(slice(
@@ -87,10 +58,6 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
         .discovery(slice(discovery))
         .private_key_jwt(slice(keys))
         .oidc(slice(oidc))
-        .max_properties(slice(limits))
-        .deactivations(slice(
-            deactivations.map(|(name, call)| (text(name), text(&call))),
-        ))
         .arguments(slice(model.extensions.arguments.iter().map(argument)))
 }
 
@@ -100,35 +67,10 @@ fn with_safeguards(model: &model::Provider) -> declared::Extensions {
     declared::Extensions::new().safeguards(slice(safeguards))
 }
 
-fn switches(
-    (name, resource): (&String, &Resource),
-) -> Option<(&'static str, &'static [declared::Switch])> {
-    let pair = |(address, value): (&String, &model::Switched)| {
-        let value = match value {
-            model::Switched::To(constant) => declared::Switched::To(text(constant)),
-            model::Switched::Null => declared::Switched::Null,
-            model::Switched::Configured => declared::Switched::Configured,
-        };
-        (text(address), value)
-    };
-    let all = resource.switches();
-    let converted = all.iter().map(|switch| {
-        let sets = slice(switch.sets.iter().map(pair));
-        declared::switch(switch.then, sets, slice(switch.requirements().map(pair)))
-    });
-    (!all.is_empty()).then(|| (text(name), slice(converted)))
-}
-
 /// The codec of one resource, with its expressions.
 #[doc(hidden)]
 pub fn codec(type_name: &str, resource: &Resource) -> Codec {
-    Codec::new(super::resource(type_name, resource)).extended(&expressions(type_name, resource))
-}
-
-/// Extensions with nothing but the expressions of one resource.
-pub(crate) fn expressions(type_name: &str, resource: &Resource) -> declared::Extensions {
-    let own = (text(type_name), pairs(&resource.expressions()));
-    declared::Extensions::new().expressions(slice([own]))
+    Codec::new(super::resource(type_name, resource)).with_expressions()
 }
 
 /// The old provider to which this one forwards the types that it lacks, if the model names one.

@@ -43,8 +43,17 @@ use tfsdk_rest::declaration as declared;
 /// Everything that the crate of `model` declares, except what [`hand_written`] lists.
 pub fn provider(model: &model::Provider) -> &'static declared::Provider {
     let objects = &mut attribute::Objects::default();
+    let (unused_updates, deactivations) = (model.unused_updates(), model.deactivations());
     leak(declared::Provider {
-        resources: each(&model.resources, objects, types::resource),
+        resources: each(&model.resources, objects, |name, resource, objects| {
+            let plain = types::resource(name, resource, objects);
+            let binding = leak(declared::Binding {
+                unused_updates: unused_updates.get(name).map(|all| text(all)),
+                deactivation: deactivations.get(name).map(|call| text(call)),
+                ..*plain.binding
+            });
+            declared::Resource { binding, ..plain }
+        }),
         data_sources: each(&model.data_sources, objects, |name, source, objects| {
             declared::DataSource {
                 hooks: hooks::of_data_source(model, name, &source.hooks_of),

@@ -73,7 +73,12 @@ pub(crate) fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
     slice(all)
 }
 
-pub(crate) fn poll(poll: &model::Poll) -> declared::Operation {
+/// The reads of the tasks of a type with these `reasons`.
+pub(crate) fn polls(reasons: &[model::Reason]) -> &'static [declared::Operation] {
+    super::slice(model::Poll::all(reasons).iter().map(poll))
+}
+
+fn poll(poll: &model::Poll) -> declared::Operation {
     declared::get(text(&poll.path))
         .query(arguments(&poll.query))
         .headers(arguments(&poll.headers))

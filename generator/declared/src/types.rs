@@ -2,7 +2,7 @@
 
 use super::attribute::Objects;
 use super::binding::{binding, soft_delete};
-use super::operation::{operation, path_parameters};
+use super::operation::{operation, path_parameters, polls};
 use super::{leak, pairs, slice, state, text, texts, waiting};
 use gen_model::model;
 use std::iter::once;
@@ -42,6 +42,7 @@ pub(crate) fn data_source(
         search: search.map(|own| leak(declared::search(operation(&own.list), texts(&own.by)))),
         soft_delete: source.soft_delete.as_ref().map(soft_delete),
         hooks: None,
+        expressions: pairs(&source.expressions()),
         doc: text(&source.description),
     }
 }
@@ -59,6 +60,8 @@ pub(crate) fn action(
         from_provider: pairs(&action.arguments.declared_defaults(&action.from_provider)),
         waits: slice(action.waits.iter().map(waiting::wait)),
         limit: action.limit.map(Duration::from_secs),
+        expressions: pairs(&action.expressions()),
+        polls: polls(&action.reasons),
         tells: texts(&action.tells),
         doc: text(&action.description),
         deprecated: text(&action.deprecated),
@@ -78,6 +81,7 @@ pub(crate) fn ephemeral(
         close: one.close.as_ref().map(operation),
         path_parameters: path_parameters(once(&one.open).chain(&one.renew).chain(&one.close)),
         from_provider: pairs(&one.attributes.declared_defaults(&one.from_provider)),
+        expressions: pairs(&one.expressions()),
         expires: one.expires.as_ref().map(|expires| match expires {
             model::Expires::At(name) => declared::expires_at(text(name)),
             model::Expires::In(name) => declared::expires_in(text(name)),

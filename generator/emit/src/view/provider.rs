@@ -24,6 +24,7 @@ pub struct Crate<'a> {
     docs: Documentation<'a>,
     /// The update operations that the provider does not call, by resource type.
     unused_updates: BTreeMap<&'a str, String>,
+    deactivations: BTreeMap<&'a str, String>,
     resources: Names<'a>,
     data_sources: Names<'a>,
     actions: Names<'a>,
@@ -54,6 +55,7 @@ impl<'a> Crate<'a> {
             printer: AttributePrinter::new(model),
             docs: Documentation::new(model),
             unused_updates: model.unused_updates(),
+            deactivations: model.deactivations(),
             resources: Names::new(&model.name, model.resources.keys()),
             data_sources: Names::new(&model.name, model.data_sources.keys()),
             actions: Names::new(&model.name, model.actions.keys()),
@@ -157,7 +159,11 @@ impl<'a> Crate<'a> {
         let mut page = page::resource(&self.docs, name, file);
         page.descriptions
             .extend(page::unused_update(resource, self.unused_updates.get(name)));
-        resource::resource(name, module, page, resource, &self.printer)
+        let unused = super::rust::behaviour::Unused {
+            updates: self.unused_updates.get(name),
+            deactivation: self.deactivations.get(name),
+        };
+        resource::resource(name, module, page, (resource, unused), &self.printer)
     }
 
     /// The pages of list resources.

@@ -88,9 +88,8 @@ fn noun(address: &str) -> String {
 fn belongs_to(resource: &Resource, target: &Resource, noun: &str) -> bool {
     let collection = target.operations.create.path.trim_end_matches('/');
     let create = &resource.operations.create;
-    let refers = |name: &String| {
-        name != "id" && self::noun(name) == noun && resource.key() != Some(name)
-    };
+    let refers =
+        |name: &String| name != "id" && self::noun(name) == noun && resource.key() != Some(name);
     Fact::Association.is_among(&resource.reasons)
         || create.path.starts_with(&format!("{collection}/{{"))
         || resource.attributes.keys().any(refers)

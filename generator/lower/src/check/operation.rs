@@ -33,7 +33,9 @@ pub(super) fn check(
             None => {
                 let what = format!("no attribute supplies `{{{parameter}}}` of `{call}`");
                 let line = call.replace(&format!("{{{parameter}}}"), "{ATTRIBUTE}");
-                let fix = format!("to name one, write the operation as `{line}`; `extra: true` adds an argument");
+                let fix = format!(
+                    "to name one, write the operation as `{line}`; `extra: true` adds an argument"
+                );
                 let fix = findings.file.is_none().then_some(fix);
                 findings.add_with_fix(owner, key, &what, fix.as_deref());
             }

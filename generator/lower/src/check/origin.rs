@@ -15,7 +15,9 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
         return;
     }
     let operations = &resource.operations;
-    let steps = ["create", "read", "update", "delete"].into_iter().zip(operations.steps());
+    let steps = ["create", "read", "update", "delete"]
+        .into_iter()
+        .zip(operations.steps());
     let calls = steps
         .filter_map(|(key, call)| Some((key, call?)))
         .chain(resource.find.iter().map(|call| ("find", call)))
@@ -32,7 +34,10 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
 
 /// Whether the mapping names `call` with a placeholder of its own in place of the parameter.
 fn is_written(findings: &Findings, call: &Operation, filled: &Unexplained<'_>) -> bool {
-    let named = findings.mapping().calls().filter_map(|one| one.named()?.split_once(' '));
+    let named = findings
+        .mapping()
+        .calls()
+        .filter_map(|one| one.named()?.split_once(' '));
     let paths = named.filter(|(method, _)| *method == call.method.as_str());
     let mut slots = paths.filter_map(|(_, path)| Slot::all(path).into_iter().nth(filled.position));
     slots.any(|slot| slot.prefix == filled.slot.prefix && slot.name != filled.slot.name)
@@ -44,13 +49,20 @@ fn report_other_object(
     misfit: &Unexplained<'_>,
     findings: &mut Findings,
 ) {
-    let (parameter, address, call) = (format!("{{{}}}", misfit.slot.name), misfit.address, call.call());
+    let (parameter, address, call) = (
+        format!("{{{}}}", misfit.slot.name),
+        misfit.address,
+        call.call(),
+    );
     let role = match misfit.origin {
         Origin::Key => "the object's own key",
         _ => "the key of a parent",
     };
-    let what = format!("`{parameter}` of `{call}` names another object, but would get `{address}`, {role}");
-    let [other, own] = ["ATTRIBUTE", address].map(|name| call.replace(&parameter, &format!("{{{name}}}")));
+    let what = format!(
+        "`{parameter}` of `{call}` names another object, but would get `{address}`, {role}"
+    );
+    let [other, own] =
+        ["ATTRIBUTE", address].map(|name| call.replace(&parameter, &format!("{{{name}}}")));
     let fix = format!(
         "write the operation as `{other}`, or as `{own}` if it really takes that; if the lock has chosen it, \
          regenerate with `--update {name}`"
@@ -67,7 +79,9 @@ fn check_key_in_create(name: &str, resource: &Resource, findings: &mut Findings)
             .is_some_and(|one| one.presence == Presence::Computed);
         if is_assigned && resource.origin(address) == Origin::Key {
             let call = create.call();
-            let what = format!("`{{{parameter}}}` of `{call}` would get `{address}`, which the server has not assigned yet");
+            let what = format!(
+                "`{{{parameter}}}` of `{call}` would get `{address}`, which the server has not assigned yet"
+            );
             let line = call.replace(&format!("{{{parameter}}}"), "{ARGUMENT}");
             let fix = format!(
                 "write the create as `{line}`, or make `{address}` an argument; if the lock has chosen it, regenerate \

@@ -81,11 +81,17 @@ fn below_best_parent(api: &Api, read: &Operation, posts: &[usize]) -> Option<usi
         return None;
     }
     let is_in_body = |(index, parent): &(&usize, Slot)| {
-        let body = api.operations[**index].body().and_then(|body| body.schema.as_ref());
+        let body = api.operations[**index]
+            .body()
+            .and_then(|body| body.schema.as_ref());
         let name = fold(&parent.namesake().unwrap_or_default());
         body.is_some_and(|body| has_property(api, body, &name, ENVELOPES))
     };
-    posts.iter().zip(parents).min_by_key(is_in_body).map(|(index, _)| *index)
+    posts
+        .iter()
+        .zip(parents)
+        .min_by_key(is_in_body)
+        .map(|(index, _)| *index)
 }
 
 /// JSON:API has the most envelopes around a property: `data.attributes`.
@@ -102,7 +108,10 @@ fn other_parents(api: &Api, chosen: usize, posts: &[usize]) -> Doubt {
     let others = posts.iter().filter(|index| **index != chosen);
     Doubt {
         rule: Fact::CreateElsewhere.rule().to_owned(),
-        because: format!("`{}` is one of several creates, each below another parent", call(&chosen)),
+        because: format!(
+            "`{}` is one of several creates, each below another parent",
+            call(&chosen)
+        ),
         confidence: Confidence::Medium,
         alternatives: others.map(|index| line("create", &call(index))).collect(),
     }

@@ -1,6 +1,6 @@
 //! The jq expressions of a type, which its reasons and those of its attributes store.
 //!
-//! The keys are those of the SDK's `Extensions::expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
+//! The keys are those of the SDK's `Expressions`: `from`, `update.to`, `attributes.size.from`, `then.0.to`.
 
 use super::data::{Converts, Direction, Expression, ExpressionKey};
 use super::{

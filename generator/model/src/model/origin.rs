@@ -93,7 +93,9 @@ impl Resource {
                 origin: self.origin(address),
             })
         });
-        filled.filter(|one| !self.explains(type_name, call, one)).collect()
+        filled
+            .filter(|one| !self.explains(type_name, call, one))
+            .collect()
     }
 
     fn explains(&self, type_name: &str, call: &Operation, filled: &Unexplained<'_>) -> bool {
@@ -107,12 +109,17 @@ impl Resource {
             Origin::Parent if !is_create => {}
             _ => return true,
         }
-        let known = self.item().into_iter().chain((!is_create).then_some(create));
+        let known = self
+            .item()
+            .into_iter()
+            .chain((!is_create).then_some(create));
         let known = Vec::from_iter(known.flat_map(|other| slots_of(other, address)));
         let wire = self.attributes.find(address).map(|one| one.wire.as_str());
         let is_named = |name: &str| slot.namesake().is_some_and(|own| fold(&own) == fold(name));
         known.is_empty()
-            || known.iter().any(|other| slot.may_be(other) || slot.mentions(&other.noun))
+            || known
+                .iter()
+                .any(|other| slot.may_be(other) || slot.mentions(&other.noun))
             || wire.into_iter().chain([address]).any(is_named)
     }
 }
@@ -120,6 +127,10 @@ impl Resource {
 /// The path parameters of `call` that `address` fills.
 fn slots_of(call: &Operation, address: &str) -> Vec<Slot> {
     let mut slots = Slot::all(&call.path);
-    slots.retain(|slot| call.path_parameters.get(&slot.name).is_some_and(|own| own == address));
+    slots.retain(|slot| {
+        call.path_parameters
+            .get(&slot.name)
+            .is_some_and(|own| own == address)
+    });
     slots
 }

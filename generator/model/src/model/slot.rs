@@ -60,7 +60,8 @@ impl Slot {
             Self::has_object_of,
         ] {
             let in_place = (0..slots.len().min(others.len())).map(|at| (at, at));
-            let anywhere = (0..slots.len()).flat_map(|at| (0..others.len()).map(move |to| (at, to)));
+            let anywhere =
+                (0..slots.len()).flat_map(|at| (0..others.len()).map(move |to| (at, to)));
             for (at, to) in in_place.chain(anywhere) {
                 let is_free = meant[at].is_none() && !meant.contains(&Some(to));
                 if is_free && is_same(&slots[at], &others[to]) {
@@ -85,7 +86,10 @@ impl Slot {
     pub fn owner(&self) -> String {
         let name = naming::attribute(&self.name).unwrap_or_default();
         let mut words = Vec::from_iter(name.split('_'));
-        while words.pop_if(|last| is_key_word(last) || *last == "or").is_some() {}
+        while words
+            .pop_if(|last| is_key_word(last) || *last == "or")
+            .is_some()
+        {}
         words.join("_")
     }
 
@@ -198,7 +202,11 @@ mod tests {
             ("/makers/{id}/boats/{serial}", "- boatId"),
             ("/boat-types/{boatTypeId}", "-"),
         ] {
-            assert_eq!(meant(path, "/piers/{pierId}/boats/{boatId}"), wanted, "{path}");
+            assert_eq!(
+                meant(path, "/piers/{pierId}/boats/{boatId}"),
+                wanted,
+                "{path}"
+            );
         }
     }
 

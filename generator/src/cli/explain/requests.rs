@@ -7,9 +7,7 @@ use crate::model::{self, Fact, Provider, Switch};
 use crate::source::Pointer;
 use serde::Serialize;
 use std::fmt;
-use tfsdk_rest::declaration::{
-    Attribute, Body, Extensions, Kind, Lookup, Operation, Resource, Told, When,
-};
+use tfsdk_rest::declaration::{Attribute, Body, Kind, Lookup, Operation, Resource, Told, When};
 use tfsdk_rest::dry_run::{self, Purpose};
 use tfsdk_rest::observe::HttpRequest;
 
@@ -71,7 +69,7 @@ impl Walkthrough {
             let switches = lowered
                 .map(|lowered| lowered.switches())
                 .unwrap_or_default();
-            all.add_resource(resource, &declared::extensions(model), &switches);
+            all.add_resource(resource, &switches);
             lowered
                 .into_iter()
                 .for_each(|lowered| all.excuse_sample(lowered));
@@ -131,11 +129,7 @@ impl Walkthrough {
         let mut all = Self::default();
         if let Some(resource) = model.resources.get(type_name) {
             let declaration = gen_declared::resource(type_name, resource);
-            all.add_resource(
-                declaration,
-                &declared::extensions(model),
-                &resource.switches(),
-            );
+            all.add_resource(declaration, &resource.switches());
             all.excuse_sample(resource);
         }
         all
@@ -180,13 +174,8 @@ impl Walkthrough {
             .push(Step::new(step.to_owned(), operation, request));
     }
 
-    fn add_resource(
-        &mut self,
-        resource: &'static Resource,
-        extensions: &Extensions,
-        switches: &[Switch],
-    ) {
-        let samples = dry_run::of_extended_resource(resource, extensions);
+    fn add_resource(&mut self, resource: &'static Resource, switches: &[Switch]) {
+        let samples = dry_run::of_resource(resource);
         for sample in &samples {
             let mut step = Step::new(
                 title(sample.purpose),
@@ -203,7 +192,7 @@ impl Walkthrough {
         }
         let binding = resource.binding;
         if binding.element.is_none() {
-            let removal = dry_run::of_removal(resource, extensions).into_iter();
+            let removal = dry_run::of_removal(resource).into_iter();
             self.removal.extend(
                 removal.map(|one| Step::new(REMOVAL.to_owned(), one.operation, one.request)),
             );

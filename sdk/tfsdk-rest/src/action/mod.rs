@@ -28,21 +28,12 @@ use tfsdk::timeouts::{self, Operation};
 #[derive(Clone, Copy, Debug)]
 pub struct RestActionType {
     declaration: &'static declaration::Action,
-    polls: &'static [declaration::Operation],
 }
 
 impl RestActionType {
     /// Creates the type that `declaration` describes.
     pub fn new(declaration: &'static declaration::Action) -> Self {
-        Self::extended(declaration, &declaration::Extensions::new())
-    }
-
-    pub(crate) fn extended(
-        declaration: &'static declaration::Action,
-        extensions: &declaration::Extensions,
-    ) -> Self {
-        let polls = extensions.polls_of(&format!("action.{}", declaration.type_name));
-        Self { declaration, polls }
+        Self { declaration }
     }
 }
 
@@ -69,7 +60,6 @@ impl ActionType<Client> for RestActionType {
     fn action(&self, data: Option<Arc<Client>>) -> Box<dyn Action> {
         Box::new(RestAction {
             declaration: self.declaration,
-            polls: self.polls,
             client: data,
         })
     }
@@ -92,7 +82,6 @@ fn remove_computed(attribute: &mut tfsdk::schema::Attribute) {
 #[derive(Clone, Debug)]
 pub struct RestAction {
     declaration: &'static declaration::Action,
-    polls: &'static [declaration::Operation],
     client: Option<Arc<Client>>,
 }
 
@@ -194,7 +183,7 @@ impl RestAction {
             scopes: Scopes {
                 from_provider: declaration.from_provider,
                 create_and_read: None,
-                polls: self.polls,
+                polls: self.declaration.polls,
             },
             arguments,
             needs_result: false,

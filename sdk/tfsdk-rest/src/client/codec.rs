@@ -1,7 +1,7 @@
 //! Builds a resource's requests and decodes its responses without a server or a state, for tools such as the live test.
 
 use super::observe::{HttpRequest, described, sendable};
-use crate::declaration::{Attribute, Extensions, Kind, Operation, Resource};
+use crate::declaration::{Attribute, Kind, Operation, Resource};
 use crate::hooks::{Draft, Expressions, Known, Owner, Transforms};
 use crate::value::{decode_quietly, untyped, with_defaults};
 use crate::wire::request::{Content, Decision, Others, Source};
@@ -42,9 +42,9 @@ impl Codec {
         Self(resource, &[])
     }
 
-    /// Adds the resource's expressions, which `extensions` has.
-    pub fn extended(self, extensions: &Extensions) -> Self {
-        Self(self.0, Owner::Resource(self.0).expressions(extensions))
+    /// Also runs the resource's expressions.
+    pub fn with_expressions(self) -> Self {
+        Self(self.0, self.0.binding.expressions)
     }
 
     /// Its declaration.

@@ -14,6 +14,10 @@ pub struct Action {
     pub call: Operation,
     /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
+    /// The jq expressions and error checks, by their places.
+    pub expressions: super::Expressions,
+    /// The operations that read a task, with their queries and headers.
+    pub polls: &'static [Operation],
     /// Pairs of attribute and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
     /// Asynchronous operations to wait for after the request.
@@ -40,6 +44,8 @@ impl Action {
             arguments,
             call,
             path_parameters: &[],
+            expressions: &[],
+            polls: &[],
             from_provider: &[],
             waits: &[],
             limit: None,
@@ -55,6 +61,19 @@ impl Action {
         parameters: &'static [(&'static str, &'static str)],
     ) -> Self {
         self.path_parameters = parameters;
+        self
+    }
+
+    /// Declares the jq expressions and error checks. Needs the Cargo feature `jq`.
+    #[cfg(feature = "jq")]
+    pub const fn expressions(mut self, expressions: super::Expressions) -> Self {
+        self.expressions = expressions;
+        self
+    }
+
+    /// Declares the query and the headers of the operations that read a task.
+    pub const fn polls(mut self, reads: &'static [Operation]) -> Self {
+        self.polls = reads;
         self
     }
 

@@ -1,7 +1,8 @@
 //! How a resource maps onto the API.
 
 use super::{
-    Change, Consistency, Element, Literal, OnConflict, Operation, SoftDelete, Step, Then, Wait,
+    Change, Consistency, Element, Expressions, Literal, OnConflict, Operation, SoftDelete, Step,
+    Switch, Then, Wait,
 };
 
 /// How a resource is destroyed.
@@ -83,6 +84,28 @@ pub struct Binding {
     /// Lock key template, such as `stand/{stand}`. Writes with the same key run one at a time.
     /// Empty disables locking.
     pub lock: &'static str,
+    /// The attribute that tells the object from the others of its parent; empty for the last one that the read needs.
+    pub key: &'static str,
+    /// The jq expressions and error checks, by their places.
+    pub expressions: Expressions,
+    /// The effects of the additional requests that switch a value.
+    pub switches: &'static [Switch],
+    /// The operations that read a task, with their queries and headers.
+    pub polls: &'static [Operation],
+    /// Whether the reads of all objects share one list request.
+    pub refreshes_from_list: bool,
+    /// Whether the server keeps the properties that a full update omits.
+    pub keeps_omitted: bool,
+    /// Whether requests leave out what the plan does not change.
+    pub has_exact_writes: bool,
+    /// The most properties in one partial update.
+    pub max_properties: Option<usize>,
+    /// The JSON pointers of read-only properties without an attribute.
+    pub read_only: &'static [&'static str],
+    /// The update operations that the provider does not use.
+    pub unused_updates: Option<&'static str>,
+    /// The operation that deactivates an object.
+    pub deactivation: Option<&'static str>,
 }
 
 impl Binding {
@@ -113,6 +136,17 @@ impl Binding {
             on_conflict: OnConflict::AsAnswered,
             element: None,
             lock: "",
+            key: "",
+            expressions: &[],
+            switches: &[],
+            polls: &[],
+            refreshes_from_list: false,
+            keeps_omitted: false,
+            has_exact_writes: false,
+            max_properties: None,
+            read_only: &[],
+            unused_updates: None,
+            deactivation: None,
         }
     }
 
@@ -269,6 +303,78 @@ impl Binding {
     /// time within the provider process.
     pub const fn lock(mut self, key: &'static str) -> Self {
         self.lock = key;
+        self
+    }
+
+    /// Names the attribute that tells the object from the others of its parent.
+    pub const fn key(mut self, attribute: &'static str) -> Self {
+        self.key = attribute;
+        self
+    }
+
+    /// Declares the jq expressions and error checks. Needs the Cargo feature `jq`.
+    #[cfg(feature = "jq")]
+    pub const fn expressions(mut self, expressions: Expressions) -> Self {
+        self.expressions = expressions;
+        self
+    }
+
+    /// Declares the effects of the additional requests that switch a value.
+    pub const fn switches(mut self, switches: &'static [Switch]) -> Self {
+        self.switches = switches;
+        self
+    }
+
+    /// Declares the query and the headers of the operations that read a task. A poll of any other URL has the scopes of
+    /// the request that has started its task.
+    pub const fn polls(mut self, reads: &'static [Operation]) -> Self {
+        self.polls = reads;
+        self
+    }
+
+    /// Lets the reads share the list, whose elements must equal them. Users can turn that off with
+    /// `refresh_from_list = false`.
+    pub const fn refreshed_from_list(mut self) -> Self {
+        self.refreshes_from_list = true;
+        self
+    }
+
+    /// Declares that the update keeps the properties that it omits, although it has a full body.
+    pub const fn keeping_omitted(mut self) -> Self {
+        self.keeps_omitted = true;
+        self
+    }
+
+    /// Makes requests leave out what the plan does not change. A request around the delete must then succeed like any
+    /// other write.
+    pub const fn exact_writes(mut self) -> Self {
+        self.has_exact_writes = true;
+        self
+    }
+
+    /// Limits the properties in the partial body of an update. Further changes get further requests.
+    pub const fn max_properties(mut self, limit: usize) -> Self {
+        self.max_properties = Some(limit);
+        self
+    }
+
+    /// Names the JSON pointers of read-only properties that have no attribute. An update does not send them back with
+    /// the other unmanaged properties. The step `*` is each element of an array or value of a map.
+    pub const fn read_only(mut self, pointers: &'static [&'static str]) -> Self {
+        self.read_only = pointers;
+        self
+    }
+
+    /// Names the operations of the API that may update an object and that the provider does not use. The plan of a
+    /// replacement mentions them in a warning.
+    pub const fn unused_updates(mut self, operations: &'static str) -> Self {
+        self.unused_updates = Some(operations);
+        self
+    }
+
+    /// Names the operation that deactivates an object. The error of a refused delete mentions it.
+    pub const fn deactivation(mut self, operation: &'static str) -> Self {
+        self.deactivation = Some(operation);
         self
     }
 }

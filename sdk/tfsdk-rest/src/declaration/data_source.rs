@@ -30,6 +30,8 @@ pub struct DataSource {
     pub read: Operation,
     /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
+    /// The jq expressions and error checks, by their places.
+    pub expressions: super::Expressions,
     /// Pairs of argument and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
     /// The search used when the object's identifier is not configured.
@@ -57,6 +59,7 @@ impl DataSource {
             arguments,
             read,
             path_parameters: &[],
+            expressions: &[],
             from_provider: &[],
             search: None,
             soft_delete: None,
@@ -86,6 +89,13 @@ impl DataSource {
         parameters: &'static [(&'static str, &'static str)],
     ) -> Self {
         self.path_parameters = parameters;
+        self
+    }
+
+    /// Declares the jq expressions and error checks. Needs the Cargo feature `jq`.
+    #[cfg(feature = "jq")]
+    pub const fn expressions(mut self, expressions: super::Expressions) -> Self {
+        self.expressions = expressions;
         self
     }
 

@@ -36,6 +36,8 @@ pub struct Ephemeral {
     pub close: Option<Operation>,
     /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
+    /// The jq expressions and error checks, by their places.
+    pub expressions: super::Expressions,
     /// Pairs of attribute and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
     /// The attribute that holds its expiry.
@@ -60,6 +62,7 @@ impl Ephemeral {
             renew: None,
             close: None,
             path_parameters: &[],
+            expressions: &[],
             from_provider: &[],
             expires: None,
             doc: "",
@@ -85,6 +88,13 @@ impl Ephemeral {
         parameters: &'static [(&'static str, &'static str)],
     ) -> Self {
         self.path_parameters = parameters;
+        self
+    }
+
+    /// Declares the jq expressions and error checks. Needs the Cargo feature `jq`.
+    #[cfg(feature = "jq")]
+    pub const fn expressions(mut self, expressions: super::Expressions) -> Self {
+        self.expressions = expressions;
         self
     }
 

@@ -1,35 +1,22 @@
 //! Additions to a provider's declaration.
 
-use super::{Layout, Login, Operation, Safeguard, Source, Switch};
+use super::{Layout, Login, Safeguard, Source};
 use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
-///
-/// The fields of [`Provider`](super::Provider) are public, so adding one would break existing code. New features
-/// are declared here instead.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Extensions {
     pub(crate) layouts: &'static [&'static Layout],
-    unused_updates: &'static [(&'static str, &'static str)],
     #[cfg(feature = "digest")]
     pub(crate) digest: &'static [&'static str],
     pub(crate) discovery: &'static [(&'static str, Source, &'static str)],
     pub(crate) private_key_jwt: &'static [(&'static str, Source)],
     oidc: &'static [(&'static str, Source, Source, OidcFlow)],
-    deactivations: &'static [(&'static str, &'static str)],
-    max_properties: &'static [(&'static str, usize)],
-    read_only: &'static [(&'static str, &'static [&'static str])],
-    polls: &'static [(&'static str, &'static [Operation])],
-    switches: &'static [(&'static str, &'static [Switch])],
-    expressions: &'static [(&'static str, &'static [(&'static str, &'static str)])],
     pub(crate) before_request: Option<BeforeRequest>,
     pub(crate) arguments: &'static [HookArgument],
     pub(crate) has_controls: bool,
     pub(crate) basic_logins: &'static [&'static str],
     pub(crate) literal_braces: &'static [&'static str],
-    pub(crate) refreshed_from_list: &'static [&'static str],
-    pub(crate) keeping_omitted: &'static [&'static str],
-    pub(crate) exact_writes: &'static [&'static str],
     safeguards: &'static [(&'static str, &'static [Safeguard])],
     login_bodies: &'static [(&'static str, &'static str)],
     logins: &'static [(&'static str, Login)],
@@ -41,26 +28,16 @@ impl Extensions {
     pub const fn new() -> Self {
         Self {
             layouts: &[],
-            unused_updates: &[],
             #[cfg(feature = "digest")]
             digest: &[],
             discovery: &[],
             private_key_jwt: &[],
             oidc: &[],
-            deactivations: &[],
-            max_properties: &[],
-            read_only: &[],
-            polls: &[],
-            switches: &[],
-            expressions: &[],
             before_request: None,
             arguments: &[],
             has_controls: false,
             basic_logins: &[],
             literal_braces: &[],
-            refreshed_from_list: &[],
-            keeping_omitted: &[],
-            exact_writes: &[],
             safeguards: &[],
             login_bodies: &[],
             logins: &[],
@@ -72,27 +49,6 @@ impl Extensions {
     /// `ignore_not_found` and `exists` to each data source for one object. A declared attribute of the same name wins.
     pub const fn controls(mut self) -> Self {
         self.has_controls = true;
-        self
-    }
-
-    /// Lets the reads of these resource types share their list, whose elements must equal the reads. With
-    /// [`controls`](Self::controls), users can turn that off with `refresh_from_list = false`.
-    pub const fn refreshed_from_list(mut self, type_names: &'static [&'static str]) -> Self {
-        self.refreshed_from_list = type_names;
-        self
-    }
-
-    /// Names the resource types whose update keeps the properties that it omits, although it has a full body. Their plans
-    /// do not warn that a top-level secret may be erased.
-    pub const fn keeping_omitted(mut self, type_names: &'static [&'static str]) -> Self {
-        self.keeping_omitted = type_names;
-        self
-    }
-
-    /// Names the resource types that have `exact_writes` in the mapping: their requests leave out what the plan does not
-    /// change, and a request around their delete must succeed like any other write.
-    pub const fn exact_writes(mut self, type_names: &'static [&'static str]) -> Self {
-        self.exact_writes = type_names;
         self
     }
 
@@ -129,16 +85,6 @@ impl Extensions {
         self
     }
 
-    /// Names, by resource type, the operations of the API that may update an object and that the provider does not use.
-    /// The plan of a replacement mentions them in a warning.
-    pub const fn unused_updates(
-        mut self,
-        operations: &'static [(&'static str, &'static str)],
-    ) -> Self {
-        self.unused_updates = operations;
-        self
-    }
-
     /// Makes these [`basic`](super::basic) schemes, named by their first attribute, use HTTP digest
     /// authentication (RFC 7616) instead. Needs the Cargo feature `digest`.
     #[cfg(feature = "digest")]
@@ -171,62 +117,6 @@ impl Extensions {
         schemes: &'static [(&'static str, Source, Source, OidcFlow)],
     ) -> Self {
         self.oidc = schemes;
-        self
-    }
-
-    /// Names, by resource type, the operation that deactivates an object. The error of a refused delete mentions it.
-    pub const fn deactivations(
-        mut self,
-        operations: &'static [(&'static str, &'static str)],
-    ) -> Self {
-        self.deactivations = operations;
-        self
-    }
-
-    /// Limits, by resource type, the properties in the partial body of an update. Further changes get further requests.
-    pub const fn max_properties(mut self, limits: &'static [(&'static str, usize)]) -> Self {
-        self.max_properties = limits;
-        self
-    }
-
-    /// Names, by resource type, the JSON pointers of read-only properties that have no attribute. An update does not send
-    /// them back with the other unmanaged properties. The step `*` is each element of an array or value of a map.
-    pub const fn read_only(
-        mut self,
-        properties: &'static [(&'static str, &'static [&'static str])],
-    ) -> Self {
-        self.read_only = properties;
-        self
-    }
-
-    /// Declares the query and the headers of the operations that read a task, by resource type or `action.TYPE`. A poll
-    /// of any other URL has the scopes of the request that has started its task.
-    pub const fn polls(mut self, reads: &'static [(&'static str, &'static [Operation])]) -> Self {
-        self.polls = reads;
-        self
-    }
-
-    /// Declares, by resource type, the effects of the additional requests that switch a value.
-    pub const fn switches(
-        mut self,
-        switches: &'static [(&'static str, &'static [Switch])],
-    ) -> Self {
-        self.switches = switches;
-        self
-    }
-
-    /// Declares jq expressions by resource type, `data.TYPE`, `action.TYPE` or `ephemeral.TYPE`. Needs the Cargo feature `jq`.
-    ///
-    /// The key of each ends in `from` for responses or `to` for requests. Alone, that is the object. After
-    /// `attributes.ADDRESS.` it is a value, and after `create.`, `read.`, `update.`, `delete.`, `list.`, `find.` or
-    /// `then.INDEX.` the whole body. `error` after one of those, or after `invoke.`, `open.`, `renew.` or `close.`, gives the
-    /// message of an error in a successful response, or `false`.
-    #[cfg(feature = "jq")]
-    pub const fn expressions(
-        mut self,
-        expressions: &'static [(&'static str, &'static [(&'static str, &'static str)])],
-    ) -> Self {
-        self.expressions = expressions;
         self
     }
 
@@ -286,34 +176,6 @@ impl Extensions {
 
     pub(crate) fn login_body_of(&self, scheme: &str) -> Option<&'static str> {
         entry(self.login_bodies, scheme)
-    }
-
-    pub(crate) fn unused_updates_of(&self, type_name: &str) -> Option<&'static str> {
-        entry(self.unused_updates, type_name)
-    }
-
-    pub(crate) fn deactivation_of(&self, type_name: &str) -> Option<&'static str> {
-        entry(self.deactivations, type_name)
-    }
-
-    pub(crate) fn max_properties_of(&self, type_name: &str) -> Option<usize> {
-        entry(self.max_properties, type_name)
-    }
-
-    pub(crate) fn read_only_of(&self, type_name: &str) -> &'static [&'static str] {
-        entry(self.read_only, type_name).unwrap_or_default()
-    }
-
-    pub(crate) fn polls_of(&self, address: &str) -> &'static [Operation] {
-        entry(self.polls, address).unwrap_or_default()
-    }
-
-    pub(crate) fn switches_of(&self, type_name: &str) -> &'static [Switch] {
-        entry(self.switches, type_name).unwrap_or_default()
-    }
-
-    pub(crate) fn expressions_of(&self, address: &str) -> &'static [(&'static str, &'static str)] {
-        entry(self.expressions, address).unwrap_or_default()
     }
 
     /// The arguments for the identity token of `scheme` and for its file.

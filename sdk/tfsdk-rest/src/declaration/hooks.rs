@@ -2,6 +2,14 @@
 
 use crate::hooks::{AfterDelete, AfterRead, BeforeCall, Convert, Plan};
 
+/// The jq expressions of a type, as pairs of a place and a source.
+///
+/// Each place ends in `from` for responses or `to` for requests. Alone, that is the object. After `attributes.ADDRESS.`
+/// it is a value, and after `create.`, `read.`, `update.`, `delete.`, `list.`, `find.` or `then.INDEX.` the whole body.
+/// `error` after one of those, or after `invoke.`, `open.`, `renew.` or `close.`, gives the message of an error in a
+/// successful response, or `false`.
+pub type Expressions = &'static [(&'static str, &'static str)];
+
 /// The hook functions of a resource. Unset hooks have no overhead.
 ///
 /// # Examples

@@ -96,7 +96,7 @@ pub use grant::{
     Flow, Grant, Source, client_credentials, granted, login, refresh_token, token_command,
     token_file, user_password,
 };
-pub use hooks::{Hooks, hooks};
+pub use hooks::{Expressions, Hooks, hooks};
 pub use identity::{OnConflict, Told, told_by_answer, told_by_header};
 pub use kind::{
     ANY_SCALAR, BOOLEAN, INTEGER, JSON, Kind, NUMBER, NUMBER_OR_BOOLEAN, STRING, Scalar,

@@ -12,7 +12,7 @@ use tfsdk::value::json::Json;
 impl<'a> Exchange<'a> {
     /// Enables the hooks and expressions of a resource or data source.
     pub(crate) fn with_hooks(mut self, owner: Owner, known: Known<'a>) -> Self {
-        let expressions = owner.expressions(&self.client.extensions);
+        let expressions = owner.expressions();
         self.transforms = Transforms::new(owner, expressions, known);
         self.mask_converted_secrets();
         self.with_error_checks(Checked::Owner(owner))
@@ -20,7 +20,7 @@ impl<'a> Exchange<'a> {
 
     /// Enables the mapping's `error` of the requests of a type.
     pub(crate) fn with_error_checks(mut self, checked: Checked) -> Self {
-        self.error_checks = ErrorChecks::new(checked, &self.client.extensions);
+        self.error_checks = ErrorChecks::new(checked);
         self
     }
 

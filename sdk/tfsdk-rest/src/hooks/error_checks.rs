@@ -3,7 +3,7 @@
 use super::expression::{Expression, Variables};
 use super::transforms::{Expressions, Owner};
 use super::{Json, Known};
-use crate::declaration::{Action, Ephemeral, Extensions, Operation};
+use crate::declaration::{Action, Ephemeral, Operation};
 use crate::failure::Failure;
 use tfsdk::Value;
 
@@ -24,13 +24,11 @@ pub(crate) enum Checked {
 }
 
 impl Checked {
-    fn expressions(self, extensions: &Extensions) -> Expressions {
+    fn expressions(self) -> Expressions {
         match self {
-            Self::Owner(owner) => owner.expressions(extensions),
-            Self::Action(one) => extensions.expressions_of(&format!("action.{}", one.type_name)),
-            Self::Ephemeral(one) => {
-                extensions.expressions_of(&format!("ephemeral.{}", one.type_name))
-            }
+            Self::Owner(owner) => owner.expressions(),
+            Self::Action(one) => one.expressions,
+            Self::Ephemeral(one) => one.expressions,
         }
     }
 
@@ -60,8 +58,8 @@ pub(crate) struct ErrorChecks {
 
 impl ErrorChecks {
     /// `None` if the type has none.
-    pub(crate) fn new(checked: Checked, extensions: &Extensions) -> Option<Self> {
-        let expressions = checked.expressions(extensions);
+    pub(crate) fn new(checked: Checked) -> Option<Self> {
+        let expressions = checked.expressions();
         let has_any = expressions.iter().any(|(key, _)| is_check(key));
         has_any.then_some(Self {
             checked,

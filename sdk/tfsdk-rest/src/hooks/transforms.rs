@@ -14,7 +14,7 @@
 use super::error_checks::is_check;
 use super::expression::{Expression, PLAN, PRIOR, Variables};
 use super::{BeforeCall, Convert, Known};
-use crate::declaration::{self, Attribute, DataSource, Extensions, Hooks, Operation, Resource};
+use crate::declaration::{self, Attribute, DataSource, Hooks, Operation, Resource};
 use crate::value::places;
 use tfsdk::Value;
 
@@ -25,8 +25,7 @@ pub(crate) enum Owner {
     DataSource(&'static DataSource),
 }
 
-/// The expressions of one type, by their keys.
-pub(crate) type Expressions = &'static [(&'static str, &'static str)];
+pub(crate) use declaration::Expressions;
 
 /// What an operation is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,12 +72,10 @@ impl Direction {
 }
 
 impl Owner {
-    pub(crate) fn expressions(self, extensions: &Extensions) -> Expressions {
+    pub(crate) fn expressions(self) -> Expressions {
         match self {
-            Self::Resource(resource) => extensions.expressions_of(resource.type_name),
-            Self::DataSource(source) => {
-                extensions.expressions_of(&format!("data.{}", source.type_name))
-            }
+            Self::Resource(resource) => resource.binding.expressions,
+            Self::DataSource(source) => source.expressions,
         }
     }
 

@@ -148,7 +148,8 @@ impl RestProvider {
     /// The built-in arguments (`max_retries` and so on) whose names the API does not use.
     fn controls(&self) -> Vec<Control> {
         let declared = self.declared_attributes();
-        control::of_provider(!self.extensions.refreshed_from_list.is_empty())
+        let mut resources = self.declaration.resources.iter();
+        control::of_provider(resources.any(|one| one.binding.refreshes_from_list))
             .filter(|one| self.extensions.has_controls && !declared.contains_key(one.name))
             .collect()
     }
@@ -343,7 +344,7 @@ impl Provider for RestProvider {
         let resources = self.declaration.resources.iter();
         resources
             .map(|resource| {
-                let plain = RestResourceType::extended(resource, &self.extensions);
+                let plain = RestResourceType::new(resource);
                 let laid_out: Box<dyn ResourceType<Client>> =
                     match self.extensions.layout(resource.type_name) {
                         Some(layout) => Box::new(LaidOutType::new(plain, layout)),
@@ -390,7 +391,7 @@ impl Provider for RestProvider {
     fn action_types(&self) -> Vec<Box<dyn ActionType<Client>>> {
         let actions = self.declaration.actions.iter();
         actions
-            .map(|action| Box::new(RestActionType::extended(action, &self.extensions)) as _)
+            .map(|action| Box::new(RestActionType::new(action)) as _)
             .collect()
     }
 

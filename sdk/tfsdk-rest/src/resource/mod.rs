@@ -8,7 +8,7 @@
 //! | First parameter | The function uses |
 //! | --- | --- |
 //! | `declaration` | only the static [`declaration::Resource`] |
-//! | `resource` | also the client, the options or the private state of the [`RestResource`] |
+//! | `resource` | also the client or the private state of the [`RestResource`] |
 //! | `write`, `creation`, `written` | a request about to be sent, an accepted create, or an accepted create or update. Each has the resource |
 //!
 //! The *memory* is the part of the private state that records how the server rewrites values (see `convergence`). The
@@ -18,7 +18,7 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
-//! | What does the provider register, and with which settings? | `resource_type`, `options` |
+//! | What does the provider register? | `resource_type` |
 //! | How do blocks, derived attributes and provider defaults become declared attributes? | `wrappers` |
 //! | Which steps does each RPC take? | `rpc` |
 //! | What does that operation do? | `plan`, `create`, `read`, `update`, `delete`, `import` |
@@ -81,7 +81,6 @@ mod import;
 pub(crate) mod list_resource;
 mod lookup;
 mod members;
-mod options;
 mod ownership;
 mod plan;
 mod preserve;
@@ -109,7 +108,6 @@ use crate::exchange::{Exchange, Shared};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::private_state::Private;
-use options::Options;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use tfsdk::Context;
 
@@ -121,7 +119,6 @@ pub struct RestResource {
     client: Option<Arc<Client>>,
     /// Whether another provider may have written the state.
     has_predecessor: bool,
-    options: Options,
     /// The private state of the object in this RPC.
     private: Private,
     /// The running write, by which parallel writes of related objects wait for each other (see `concurrency::siblings`).
@@ -136,7 +133,6 @@ impl RestResource {
             declaration,
             client,
             has_predecessor: false,
-            options: Options::default(),
             private: Private::default(),
             writing: Arc::default(),
             unknown_outcome: Shared::default(),

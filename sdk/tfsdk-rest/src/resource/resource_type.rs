@@ -5,7 +5,6 @@
 //! PlanResourceChange     resource(client), then modify_plan on the result (see `rpc`)
 //! ```
 
-use super::options::Options;
 use super::{RestResource, identity};
 use crate::client::Client;
 use crate::declaration;
@@ -19,32 +18,17 @@ use tfsdk::schema::Schema;
 #[derive(Clone, Copy, Debug)]
 pub struct RestResourceType {
     pub(crate) declaration: &'static declaration::Resource,
-    options: Options,
 }
 
 impl RestResourceType {
     /// Creates the resource type from its declaration.
     pub fn new(declaration: &'static declaration::Resource) -> Self {
-        Self::extended(declaration, &declaration::Extensions::new())
-    }
-
-    /// Like `new`, with the options that `extensions` has for this type.
-    pub(crate) fn extended(
-        declaration: &'static declaration::Resource,
-        extensions: &declaration::Extensions,
-    ) -> Self {
-        Self {
-            declaration,
-            options: Options::of(declaration.type_name, extensions),
-        }
+        Self { declaration }
     }
 
     /// The resource for one RPC. `client` is `None` until the provider is configured, as in a validation.
     pub(crate) fn instance(&self, client: Option<Arc<Client>>) -> RestResource {
-        RestResource {
-            options: self.options,
-            ..RestResource::new(self.declaration, client)
-        }
+        RestResource::new(self.declaration, client)
     }
 }
 

@@ -4,7 +4,7 @@ use super::request::{parameter_attribute, path};
 use crate::declaration::Resource;
 
 /// The attributes in the path of the read operation, or else of update or delete; the keys outside it; and those that distinguish
-/// the object from the others of a list, where it is read in one.
+/// the object from the others of a list, where it is read in one. The declared key is the last.
 pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
     let binding = resource.binding;
     let operations = [&binding.read, &binding.update, &binding.delete];
@@ -22,5 +22,7 @@ pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
             identity.push(name);
         }
     }
+    // A parent in the query follows the path, but callers take the last for the object's own key.
+    identity.sort_by_key(|name| *name == binding.key);
     identity
 }

@@ -211,10 +211,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     // The last parameter of a singleton's path is its parent.
     let has_own_key = (operations.read.iter().chain(&operations.delete))
         .any(|call| Template::new(&call.path).ends_in_parameter() || !call.among.is_empty());
-    let id = resource
-        .key()
-        .map(String::as_str)
-        .filter(|_| has_own_key);
+    let id = resource.key().map(String::as_str).filter(|_| has_own_key);
     let names = id::swept().filter(|name| Some(*name) != id && !in_path(name));
     live.names = (id.into_iter().chain(names))
         .filter(|path| attribute(&config, path).is_string() && !live.values.contains_key(*path))

@@ -163,11 +163,7 @@ impl<'a> References<'a> {
         let is_foreign = ["secret", "type"]
             .iter()
             .any(|one| (site.has_sibling)(&format!("{}_{one}", name.stem())));
-        let own_key = self
-            .provider
-            .resources
-            .get(owner)
-            .and_then(|one| one.key());
+        let own_key = self.provider.resources.get(owner).and_then(|one| one.key());
         let is_own_key = site.object.is_empty()
             && attribute.presence == Presence::Computed
             && own_key.is_some_and(|key| key == site.name);

@@ -102,6 +102,7 @@ fn declaration(
     if let Some(sign) = &data_source.soft_delete {
         chain = chain.method("soft_delete", [super::destroy::soft_delete(sign)]);
     }
+    chain = super::behaviour::with_expressions(chain, &data_source.expressions());
     if let Some(module) = hooked {
         let hooks = atom(format!("crate::resources::{module}::HOOKS"));
         chain = chain.method("hooks", [reference(hooks)]);

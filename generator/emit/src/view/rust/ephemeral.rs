@@ -53,5 +53,6 @@ fn declaration(type_name: &str, one: &model::Ephemeral) -> Expression {
         };
         chain = chain.method("expires", [expires]);
     }
+    chain = super::behaviour::with_expressions(chain, &one.expressions());
     described(chain, &one.deprecated, &one.description)
 }

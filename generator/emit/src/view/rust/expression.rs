@@ -49,6 +49,15 @@ pub fn string(text: &str) -> Expression {
     }
 }
 
+/// A literal of source code, in which quotes and backslashes are not escaped. Long code is a `concat!` of its lines.
+pub fn source_code(text: &str) -> Expression {
+    match literal::unescaped(text) {
+        None => string(text),
+        Some(pieces) if pieces.len() == 1 => atom(pieces.concat()),
+        Some(pieces) => call_of("concat!".to_owned(), pieces.into_iter().map(atom).collect()),
+    }
+}
+
 /// `name(arguments)`
 pub fn call<const N: usize>(name: &str, arguments: [Expression; N]) -> Expression {
     call_of(name.to_owned(), Vec::from(arguments))

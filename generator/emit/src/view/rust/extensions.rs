@@ -1,10 +1,10 @@
 //! Prints two statics of the generated crate: a resource's `LAYOUT` (blocks, derived attributes, attribute hooks), and
-//! the provider's `EXTENSIONS` (settings that the released `Provider` struct has no fields for).
+//! the provider's `EXTENSIONS` (the further settings of its provider block).
 
 use super::authentication::{login, source};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{BEFORE_REQUEST, Discovery, Fact, HookArgument, Provider, Resource, Switched};
+use crate::model::{BEFORE_REQUEST, Discovery, HookArgument, Provider, Resource};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -46,7 +46,7 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     let layouts =
         laid_out.map(|module| reference(atom(format!("crate::resources::{module}::LAYOUT"))));
     let layouts = Vec::from_iter(layouts);
-    let (model, unused) = (&provider.extensions, provider.unused_updates());
+    let model = &provider.extensions;
     let discovery = model.schemes.iter().filter_map(|(name, one)| {
         let Discovery { url, default } = one.discovery.as_ref()?;
         Some(tuple([string(name), source(url), string(default)]))
@@ -56,59 +56,11 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
     });
     let mut all = call("Extensions::new", []).method("controls", []);
     all = with_list(all, "layouts", layouts);
-    let listed = provider.refreshed_from_list().map(string).collect();
-    all = with_list(all, "refreshed_from_list", listed);
-    let keeping = provider.resources_with(Fact::KeepsOmitted).map(string);
-    all = with_list(all, "keeping_omitted", keeping.collect());
-    let exact = provider.resources_with(Fact::ExactWrites).map(string);
-    all = with_list(all, "exact_writes", exact.collect());
     let safeguards = provider.declared_safeguards().map(|(type_name, own)| {
         let own = own.iter().map(|one| atom(format!("Safeguard::{one:?}")));
         tuple([string(&type_name), slice(own.collect())])
     });
     all = with_list(all, "safeguards", safeguards.collect());
-    let unused = unused
-        .iter()
-        .map(|(name, operations)| tuple([string(name), string(operations)]));
-    all = with_list(all, "unused_updates", unused.collect());
-    let deactivations = provider
-        .deactivations()
-        .into_iter()
-        .map(|(name, call)| tuple([string(name), string(&call)]));
-    all = with_list(all, "deactivations", deactivations.collect());
-    let limits = provider.resources.iter().filter_map(|(name, one)| {
-        Some(tuple([
-            string(name),
-            atom(one.max_properties()?.to_string()),
-        ]))
-    });
-    all = with_list(all, "max_properties", limits.collect());
-    let read_only = provider.read_only_properties().map(|(name, pointers)| {
-        tuple([
-            string(name),
-            slice(pointers.into_iter().map(string).collect()),
-        ])
-    });
-    all = with_list(all, "read_only", read_only.collect());
-    let polls = provider.polls().map(|(address, polls)| {
-        tuple([
-            string(&address),
-            slice(polls.iter().map(super::operation::poll).collect()),
-        ])
-    });
-    all = with_list(all, "polls", polls.collect());
-    all = with_list(
-        all,
-        "switches",
-        provider.resources.iter().filter_map(switches).collect(),
-    );
-    let expressions = provider.expressions().into_iter().map(|(address, all)| {
-        let all = all
-            .iter()
-            .map(|(key, source)| tuple([string(key), string(source)]));
-        tuple([string(&address), slice(all.collect())])
-    });
-    all = with_list(all, "expressions", expressions.collect());
     let defaults = model.default_values.iter();
     let defaults = defaults.map(|(name, types)| {
         tuple([
@@ -153,23 +105,6 @@ pub fn extensions<'a>(provider: &Provider, laid_out: impl Iterator<Item = &'a St
         model.arguments.iter().map(argument).collect(),
     );
     right_side("pub static EXTENSIONS: Extensions =", &all)
-}
-
-fn switches((name, resource): (&String, &Resource)) -> Option<Expression> {
-    let pair = |(address, value): (&String, &Switched)| {
-        let value = match value {
-            Switched::To(constant) => call("Switched::To", [string(constant)]),
-            Switched::Null => atom("Switched::Null"),
-            Switched::Configured => atom("Switched::Configured"),
-        };
-        tuple([string(address), value])
-    };
-    let all = Vec::from_iter(resource.switches().iter().map(|switch| {
-        let sets = slice(switch.sets.iter().map(pair).collect());
-        let requires = slice(switch.requirements().map(pair).collect());
-        call("switch", [atom(switch.then.to_string()), sets, requires])
-    }));
-    (!all.is_empty()).then(|| tuple([string(name), slice(all)]))
 }
 
 fn argument((name, one): (&String, &HookArgument)) -> Expression {

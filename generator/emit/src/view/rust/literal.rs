@@ -8,6 +8,9 @@ use unicode_width::UnicodeWidthStr;
 /// that no line passes 100.
 const WIDTH: usize = 72;
 
+/// The most characters of one raw string, which leaves room for its delimiters.
+const RAW_WIDTH: usize = WIDTH - 8;
+
 /// The lines of the literal. All but the last end with `\`; indentation is added when they are
 /// laid out, which Rust skips after such a line end.
 pub fn lines(text: &str) -> Vec<String> {
@@ -18,6 +21,37 @@ pub fn lines(text: &str) -> Vec<String> {
         return plain_lines(text);
     }
     escaped_lines(text)
+}
+
+/// Literals that together are `text`, with raw strings wherever it has quotes or backslashes. `None` if it has neither, or
+/// has a character that must be escaped so that a reader sees it.
+pub fn unescaped(text: &str) -> Option<Vec<String>> {
+    let is_printable = text.bytes().all(|byte| matches!(byte, b' '..=b'~' | b'\n'));
+    if !is_printable || !text.contains(['"', '\\']) {
+        return None;
+    }
+    let mut pieces = Vec::new();
+    for line in text.split_inclusive('\n') {
+        let mut rest = line.trim_end_matches('\n');
+        while !rest.is_empty() {
+            let length = match rest.get(..RAW_WIDTH) {
+                Some(start) if start != rest => start.rfind(' ').map_or(RAW_WIDTH, |at| at + 1),
+                _ => rest.len(),
+            };
+            pieces.push(raw(&rest[..length]));
+            rest = &rest[length..];
+        }
+        pieces.extend(line.ends_with('\n').then(|| "\"\\n\"".to_owned()));
+    }
+    Some(pieces)
+}
+
+/// A raw string, with more hashes than follow any quote in `text`.
+fn raw(text: &str) -> String {
+    let after_quotes = text.split('"').skip(1);
+    let runs = after_quotes.map(|rest| rest.len() - rest.trim_start_matches('#').len() + 1);
+    let hashes = "#".repeat(runs.max().unwrap_or(0));
+    format!("r{hashes}\"{text}\"{hashes}")
 }
 
 /// A fast path of [`escaped_lines`] for long text without escapes, as most descriptions are.
@@ -158,5 +192,20 @@ mod tests {
         fn plain_words_are_broken_as_any_text_is(text in "( ?[a-z]{1,9}| ?x{60,80}){0,30} ?") {
             proptest::prop_assert_eq!(super::lines(&text), super::escaped_lines(&text));
         }
+    }
+
+    #[test]
+    fn source_code_keeps_its_quotes_and_cannot_end_its_literal() {
+        assert_eq!(unescaped(".a + 1"), None);
+        assert_eq!(unescaped("\"\u{202e}\""), None);
+        let pieces = unescaped("test(\"\\\\d\")\n| \"#\" + .a").unwrap();
+        assert_eq!(
+            pieces,
+            [
+                r##"r#"test("\\d")"#"##,
+                r#""\n""#,
+                r###"r##"| "#" + .a"##"###
+            ]
+        );
     }
 }

@@ -5,16 +5,17 @@
 //! | Question | Modules |
 //! | --- | --- |
 //! | How is the provider block printed? | `settings`, `authentication`, `connection`, `path_parameter`, `beside` |
-//! | How is a type printed, with its attributes? | `resource`, `data_source`, `action`, `ephemeral`, `attribute` |
+//! | How is a type printed, with its attributes? | `resource`, `behaviour`, `data_source`, `action`, `ephemeral`, `attribute` |
 //! | How are its requests printed? | `operation`, `paging` |
 //! | How are its waits, its deletion and its state printed? | `waiting`, `destroy`, `state` |
 //! | How is hand-written code registered? | `hooks`, `custom` |
-//! | Where does that go which the released declarations lack? | `extensions` |
+//! | Which further settings has the provider block? | `extensions` |
 //! | How does an expression become text? | `expression`, `literal`, `layout` |
 
 pub mod action;
 pub mod attribute;
 mod authentication;
+pub mod behaviour;
 pub mod beside;
 mod connection;
 pub mod custom;

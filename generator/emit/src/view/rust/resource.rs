@@ -3,7 +3,7 @@
 use super::attribute::{AttributePrinter, described, texts};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use super::{hooks, operation, path_parameter, waiting};
+use super::{behaviour, hooks, operation, path_parameter, waiting};
 use crate::model;
 use crate::view::ResourceView;
 
@@ -11,7 +11,7 @@ pub fn resource(
     type_name: &str,
     module: &str,
     page: crate::view::PageView,
-    resource: &model::Resource,
+    (resource, unused): (&model::Resource, behaviour::Unused<'_>),
     printer: &AttributePrinter,
 ) -> ResourceView {
     let tree = printer.tree(
@@ -28,7 +28,10 @@ pub fn resource(
         ),
         attributes: tree.attributes,
         objects: tree.objects,
-        binding: right_side("static BINDING: Binding =", &binding(resource)),
+        binding: right_side(
+            "static BINDING: Binding =",
+            &behaviour::binding(binding(resource), resource, unused),
+        ),
         hooks: hooks::hooks(module, resource).into_iter().collect(),
         layouts: Vec::from_iter(super::extensions::layout(type_name, module, resource)),
         page,
@@ -99,6 +102,9 @@ fn binding(resource: &model::Resource) -> Expression {
             call(builder, [operation::operation(&then.call)])
         });
         chain = chain.method("then", [slice(calls.collect())]);
+    }
+    if let Some(key) = resource.key() {
+        chain = chain.method("key", [string(key)]);
     }
     chain = super::state::imports(chain, resource);
     if !resource.owns_listed.is_empty() {

@@ -76,7 +76,9 @@ impl Paths<'_> {
             (parameter.clone(), spelled)
         };
         let spelled = parent_name::if_free(self, create, &parameter, attributes).unwrap_or(spelled);
-        let last = Slot::all(&create.path).pop().filter(|last| last.name == parameter && self.ends_in_parameter());
+        let last = Slot::all(&create.path)
+            .pop()
+            .filter(|last| last.name == parameter && self.ends_in_parameter());
         let own = last.and_then(|last| self.property_of(&last, attributes));
         let spelled = own.unwrap_or(spelled);
         let root = naming::root_attribute(&spelled, &self.subject.proposal.noun);
@@ -130,17 +132,26 @@ impl Paths<'_> {
         let is_item = self.subject.proposal.form == Form::Item;
         let key = Slot::all(item).pop().filter(|_| is_item);
         let mut others = stated_path::counterparts(api, create, item);
-        let (Some(key), Some(last), Some((_, meant))) = (key, Slot::all(create).pop(), others.pop()) else {
+        let (Some(key), Some(last), Some((_, meant))) =
+            (key, Slot::all(create).pop(), others.pop())
+        else {
             return Vec::new();
         };
-        let has_key = others.iter().any(|(_, meant)| meant.as_ref() == Some(&key.name));
+        let has_key = others
+            .iter()
+            .any(|(_, meant)| meant.as_ref() == Some(&key.name));
         let is_argument = match meant {
             Some(meant) if meant != key.name => false,
             Some(_) => self.differs_from_key(&last, &key, attributes),
-            None => has_key || self.is_of_other_object(&last, &key, attributes) || self.differs_from_key(&last, &key, attributes),
+            None => {
+                has_key
+                    || self.is_of_other_object(&last, &key, attributes)
+                    || self.differs_from_key(&last, &key, attributes)
+            }
         };
         let of_item = infer::parameters(item);
-        others.retain(|(own, meant)| meant.is_none() && (*own == key.name || !of_item.contains(own)));
+        others
+            .retain(|(own, meant)| meant.is_none() && (*own == key.name || !of_item.contains(own)));
         let parents = others.into_iter().map(|(own, _)| own);
         parents.chain(is_argument.then_some(last.name)).collect()
     }
@@ -149,7 +160,10 @@ impl Paths<'_> {
     fn is_of_other_object(&self, last: &Slot, key: &Slot, attributes: &AttributeMap) -> bool {
         let stated = stated_path::bound(self.create_entry(), self.create).remove(&last.name);
         if let Some(stated) = stated {
-            let written = Slot { name: stated, ..last.clone() };
+            let written = Slot {
+                name: stated,
+                ..last.clone()
+            };
             return !self.is_own(&written, key) && written.names_object();
         }
         if self.is_own(last, key) || last.mentions(&key.noun) {
@@ -158,29 +172,44 @@ impl Paths<'_> {
         let is_assigned = self.create.method == Method::Post
             && writes::is_opaque_id(&last.name)
             && writes::is_opaque_id(&key.name);
-        let is_attribute = last.namesake().is_some_and(|name| scalar(attributes, &name));
-        last.names_object() || !last.is_specific() && !last.follows_verb() && (is_assigned || is_attribute)
+        let is_attribute = last
+            .namesake()
+            .is_some_and(|name| scalar(attributes, &name));
+        last.names_object()
+            || !last.is_specific() && !last.follows_verb() && (is_assigned || is_attribute)
     }
 
     /// Whether the `last` parameter has the place of the key, but another value: `{name}` or `{sheet_id}` for `{lens_id}`.
     fn differs_from_key(&self, last: &Slot, key: &Slot, attributes: &AttributeMap) -> bool {
         let as_written = |slot: &Slot, stated: Option<String>| Slot {
-            name: stated.map_or(slot.name.clone(), |name| self.before_rename(&name, attributes)),
+            name: stated.map_or(slot.name.clone(), |name| {
+                self.before_rename(&name, attributes)
+            }),
             ..slot.clone()
         };
         let stated = stated_path::bound(self.create_entry(), self.create).remove(&last.name);
-        let (own, read) = (as_written(last, stated), as_written(key, self.stated(&key.name)));
-        if fold(&last.name) == fold(&key.name) && own.name == last.name || fold(&own.name) == fold(&read.name) {
+        let (own, read) = (
+            as_written(last, stated),
+            as_written(key, self.stated(&key.name)),
+        );
+        if fold(&last.name) == fold(&key.name) && own.name == last.name
+            || fold(&own.name) == fold(&read.name)
+        {
             return false;
         }
-        let mapped = self.subject.entry.and_then(|entry| entry.identity.id.as_ref());
+        let mapped = self
+            .subject
+            .entry
+            .and_then(|entry| entry.identity.id.as_ref());
         let of_key = match mapped.map(|id| &id.value) {
             Some(Id::Attributes(names)) => names.last().cloned(),
             _ => self.property_of(&read, attributes),
         };
         match self.property_of(&own, attributes).zip(of_key) {
             Some((own, of_key)) => own != of_key,
-            None => own.names_object() && writes::is_opaque_id(&own.name) && !self.is_own(&own, key),
+            None => {
+                own.names_object() && writes::is_opaque_id(&own.name) && !self.is_own(&own, key)
+            }
         }
     }
 
@@ -196,8 +225,15 @@ impl Paths<'_> {
         let name = naming::attribute(&slot.name).ok()?;
         let key = Slot::all(&self.item.path).pop()?;
         let is_own = self.is_own(slot, &key) || slot.follows_verb();
-        let bare = name.strip_prefix(&format!("{}_", key.noun)).unwrap_or(&name).to_owned();
-        let mut names = slot.is_specific().then_some(name).into_iter().chain(is_own.then_some(bare));
+        let bare = name
+            .strip_prefix(&format!("{}_", key.noun))
+            .unwrap_or(&name)
+            .to_owned();
+        let mut names = slot
+            .is_specific()
+            .then_some(name)
+            .into_iter()
+            .chain(is_own.then_some(bare));
         names.find(|name| scalar(attributes, name))
     }
 

@@ -109,7 +109,9 @@ pub fn decide(
             missing_id::report(subject, (create, crud.reading.named), sink);
         }
     }
-    let key = identity.id().and_then(|key| settings.preview(&resource.attributes, key));
+    let key = identity
+        .id()
+        .and_then(|key| settings.preview(&resource.attributes, key));
     if key.is_some_and(|key| key.presence != Presence::Required && key.default.is_none()) {
         refuse_on_conflict(subject, suggested_find, sink);
     }

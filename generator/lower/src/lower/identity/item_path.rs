@@ -38,7 +38,12 @@ impl ItemParameter<'_> {
 
 impl Paths<'_> {
     /// `only_in_create` are the parameters of the create's path that the item's lacks.
-    pub(super) fn bind_item(&self, only_in_create: &[String], attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
+    pub(super) fn bind_item(
+        &self,
+        only_in_create: &[String],
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Identity {
         let parameters = infer::parameters(&self.item.path);
         let (mut bound, mut is_id_picked) = (BTreeMap::new(), false);
         for (position, name) in parameters.iter().enumerate() {

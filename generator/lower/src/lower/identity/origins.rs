@@ -86,7 +86,9 @@ impl Origins<'_> {
     }
 
     fn is_of_item(self, parameter: &str) -> bool {
-        infer::parameters(&self.item.path).iter().any(|own| own == parameter)
+        infer::parameters(&self.item.path)
+            .iter()
+            .any(|own| own == parameter)
     }
 }
 
@@ -136,7 +138,9 @@ impl Path<'_> {
     fn as_written(&self, slot: &Slot) -> Option<String> {
         let (item, written) = (self.origins.item, infer::parameters(self.step?.named()?));
         let mut of_item = Slot::all(&item.path);
-        let is_in_item = of_item.iter().any(|own| own.prefix == slot.prefix || own.name == slot.name);
+        let is_in_item = of_item
+            .iter()
+            .any(|own| own.prefix == slot.prefix || own.name == slot.name);
         of_item.pop_if(|_| infer::key(&item.path).ends_with("{}"));
         let is_meant = matches!(self.purpose, Purpose::Write | Purpose::Other)
             && written.contains(&slot.name)
@@ -155,18 +159,32 @@ impl Path<'_> {
             return None;
         }
         // The mapping's `id` changes only the parameters that are named as in the item's path.
-        let own = self.bound(&slot.name).filter(|_| !self.origins.is_of_item(&slot.name));
-        let is_key = self.origins.key().is_some_and(|key| key.name == counterpart);
-        own.filter(|_| is_key && self.purpose != Purpose::List).or_else(|| self.bound(&counterpart))
+        let own = self
+            .bound(&slot.name)
+            .filter(|_| !self.origins.is_of_item(&slot.name));
+        let is_key = self
+            .origins
+            .key()
+            .is_some_and(|key| key.name == counterpart);
+        own.filter(|_| is_key && self.purpose != Purpose::List)
+            .or_else(|| self.bound(&counterpart))
     }
 
     /// A parent that only the create has.
     fn as_in_create(&self, slot: &Slot) -> Option<String> {
-        let Origins { subject, create, .. } = self.origins;
+        let Origins {
+            subject, create, ..
+        } = self.origins;
         let parent = self.counterpart(slot, create)?;
-        let stated = stated_path::bound(subject.step(|entry| &entry.create), create).remove(&parent);
-        let own = || self.bound(&parent).filter(|_| !self.origins.is_of_item(&parent));
-        let attribute = stated.or_else(|| self.bound(&scoped(create, &parent))).or_else(own);
+        let stated =
+            stated_path::bound(subject.step(|entry| &entry.create), create).remove(&parent);
+        let own = || {
+            self.bound(&parent)
+                .filter(|_| !self.origins.is_of_item(&parent))
+        };
+        let attribute = stated
+            .or_else(|| self.bound(&scoped(create, &parent)))
+            .or_else(own);
         self.unused(attribute)
     }
 
@@ -201,7 +219,8 @@ impl Path<'_> {
         }
         let rest = infer::without_format(&self.call.path).rsplit('}').next();
         let rest = rest.unwrap_or_default().trim_matches(['/', ':', '.']);
-        let ends_path = rest.is_empty() || matches!(Verb::of(rest), Some(Verb::Update | Verb::Delete));
+        let ends_path =
+            rest.is_empty() || matches!(Verb::of(rest), Some(Verb::Update | Verb::Delete));
         // `DELETE /fleets/{id}/boats` is at a collection.
         if !ends_path && naming::fold(rest).contains(&naming::fold(&key.noun)) {
             return false;
@@ -209,14 +228,21 @@ impl Path<'_> {
         let writable = fields::writable(api, self.call, &key.noun);
         let takes_key = fields::inputs(api, self.call).iter().any(|input| {
             let is_key = |name: String| fields::is_same_key(&name, &key.name, &key.noun);
-            input.key().is_some_and(is_key) && (input.is_in_query || writable.get(&input.name).is_some())
+            input.key().is_some_and(is_key)
+                && (input.is_in_query || writable.get(&input.name).is_some())
         });
-        let states_inputs = |step: &OperationMapping| step.template().is_some() || step.placeholders().next().is_some();
+        let states_inputs = |step: &OperationMapping| {
+            step.template().is_some() || step.placeholders().next().is_some()
+        };
         let has_other_place = takes_key || self.step.is_some_and(states_inputs);
         // With the key in its body, the path may have either that again or a parent.
-        let has_all_parents = self.filled.len() + 1 >= infer::parameters(&self.origins.item.path).len();
+        let has_all_parents =
+            self.filled.len() + 1 >= infer::parameters(&self.origins.item.path).len();
         let is_update = matches!(self.call.method, Method::Put | Method::Patch);
-        !has_other_place || has_all_parents || last.name == key.name || is_update && !last.is_specific()
+        !has_other_place
+            || has_all_parents
+            || last.name == key.name
+            || is_update && !last.is_specific()
     }
 
     fn attribute_by_name(&self, slot: &Slot) -> Option<String> {
@@ -238,14 +264,20 @@ impl Path<'_> {
         let own_key = self.origins.key().and_then(|key| self.bound(&key.name));
         let namesake = bound.values().find(|key| **key == slot.name).cloned();
         let mut keys = [self.bound(&slot.name), namesake].into_iter().flatten();
-        let is_listed = |key: &String| self.purpose == Purpose::List && Some(key) == own_key.as_ref();
+        let is_listed =
+            |key: &String| self.purpose == Purpose::List && Some(key) == own_key.as_ref();
         let argument = || {
             let name = self.attribute(&naming::attribute(&slot.name).ok()?)?;
-            let is_computed = self.attributes?.get(&name).is_some_and(|one| one.presence == Presence::Computed);
+            let is_computed = self
+                .attributes?
+                .get(&name)
+                .is_some_and(|one| one.presence == Presence::Computed);
             let is_taken = self.unused(Some(name.clone())).is_none();
-            (self.key().is_none() && !(is_computed && is_taken) && !is_listed(&name)).then_some(name)
+            (self.key().is_none() && !(is_computed && is_taken) && !is_listed(&name))
+                .then_some(name)
         };
-        keys.find_map(|key| self.unused(Some(key).filter(|key| !is_listed(key)))).or_else(argument)
+        keys.find_map(|key| self.unused(Some(key).filter(|key| !is_listed(key))))
+            .or_else(argument)
     }
 
     fn bound(&self, parameter: &str) -> Option<String> {
@@ -260,7 +292,10 @@ impl Path<'_> {
 
     /// The object's own key, if the path may have it and does not yet.
     fn key(&self) -> Option<String> {
-        let key = self.origins.key().filter(|_| self.purpose != Purpose::List)?;
+        let key = self
+            .origins
+            .key()
+            .filter(|_| self.purpose != Purpose::List)?;
         self.unused(self.bound(&key.name))
     }
 

@@ -68,7 +68,8 @@ impl Paths<'_> {
         bound: &mut BTreeMap<String, String>,
     ) {
         let api = self.subject.context.api;
-        for (parameter, counterpart) in stated_path::counterparts(api, &other.path, &self.item.path) {
+        for (parameter, counterpart) in stated_path::counterparts(api, &other.path, &self.item.path)
+        {
             let matched = extensions::matched_by(api, other, &parameter).map(|(name, _)| name);
             let counterpart = counterpart.filter(|_| !own.contains(&parameter));
             let name = matched

@@ -258,8 +258,7 @@ impl<'a> FollowUps<'a> {
             let is_attribute = by_name(last, attributes).is_some();
             (!is_placed || !is_attribute) && may_be_element(operation, last, name, &bound)
         };
-        if let Some(last) = others.pop_if(is_elements)
-        {
+        if let Some(last) = others.pop_if(is_elements) {
             bound.insert(last, element.clone());
             is_placed = true;
         }

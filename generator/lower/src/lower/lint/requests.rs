@@ -111,10 +111,7 @@ impl Lint<'_> {
         let is_own = |key: &&String| {
             stated_keys::is_in_path(self.crud) || !parents.values().any(|parent| parent == *key)
         };
-        self.resource
-            .key()
-            .filter(is_own)
-            .map(String::as_str)
+        self.resource.key().filter(is_own).map(String::as_str)
     }
 
     fn likely_key(&self) -> Option<&str> {

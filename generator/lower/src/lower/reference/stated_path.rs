@@ -80,7 +80,12 @@ pub fn add_operations(api: &mut Api, mapping: &Mapping) {
         };
         let narrowed = |is_confirmed| {
             let mut all = api.operations.iter();
-            all.find_map(|one| Some((with_constants(api, call, one, is_confirmed)?, one.path.clone())))
+            all.find_map(|one| {
+                Some((
+                    with_constants(api, call, one, is_confirmed)?,
+                    one.path.clone(),
+                ))
+            })
         };
         let confirmed = || {
             let (operation, origin) = narrowed(entry.undocumented)?;
@@ -146,7 +151,10 @@ pub fn counterparts(api: &Api, path: &str, other: &str) -> Vec<(String, Option<S
         of_other.contains(name).then(|| name.clone())
     });
     let names = slots.into_iter().map(|slot| slot.name);
-    names.zip(meant).filter(|(name, _)| own.contains(name)).collect()
+    names
+        .zip(meant)
+        .filter(|(name, _)| own.contains(name))
+        .collect()
 }
 
 /// Whether a parameter of a list's path is the `key` of its objects. A list selects by parents, so the collection alone
@@ -165,7 +173,12 @@ pub fn are_mixed(api: &Api, one: &str, other: &str) -> bool {
 
 /// A copy of `operation` with the constants of `call`. A misspelled last segment would address another object, so a
 /// word there needs `is_confirmed`, unless the parameter lists it.
-fn with_constants(api: &Api, call: &str, operation: &Operation, is_confirmed: bool) -> Option<Operation> {
+fn with_constants(
+    api: &Api,
+    call: &str,
+    operation: &Operation,
+    is_confirmed: bool,
+) -> Option<Operation> {
     let mut constants = replacements(call, operation)?;
     constants.retain(|(_, stated)| !stated.starts_with('{'));
     let mut narrowed = Operation {
@@ -188,7 +201,9 @@ fn with_constants(api: &Api, call: &str, operation: &Operation, is_confirmed: bo
 
 /// Whether `constant` cannot be a misspelled segment: it is a number, a UUID, or in the `enum` of `parameter`.
 fn is_value(api: &Api, operation: &Operation, parameter: &str, constant: &str) -> bool {
-    let schema = operation.parameter(parameter).and_then(|one| one.schema.as_ref());
+    let schema = operation
+        .parameter(parameter)
+        .and_then(|one| one.schema.as_ref());
     let listed = schema.map_or_else(Vec::new, |one| infer::keywords::enum_values(api, one));
     if !listed.is_empty() {
         return listed.iter().any(|value| value == constant);

@@ -12,7 +12,7 @@ use crate::lower::provider::path_defaults;
 use crate::lower::provider::server::Servers;
 use crate::lower::reference::stated_path;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{self, Slot, Argument, Attribute, Fact, Kind, Resource, Returned};
+use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned, Slot};
 use crate::naming;
 use crate::openapi::{self, Api, Location};
 use crate::source::Position;
@@ -200,13 +200,18 @@ pub fn set_search_body(
 /// that of its create, or else to the argument of its name.
 fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String, String>> {
     let (item, create) = (resource_path(resource)?, &resource.operations.create);
-    let key = Slot::all(&item.path).pop().filter(|_| infer::key(&item.path).ends_with("{}"));
+    let key = Slot::all(&item.path)
+        .pop()
+        .filter(|_| infer::key(&item.path).ends_with("{}"));
     let in_path_of = |other: &model::Operation, slot: &Slot| {
         let mut all = stated_path::counterparts(api, path, &other.path).into_iter();
         let meant = all.find(|(own, _)| *own == slot.name)?.1?;
         let name = other.path_parameters.get(&meant)?;
-        let key = key.as_ref().filter(|key| item.path_parameters.get(&key.name) == Some(name));
-        key.is_none_or(|key| stated_path::lists_by_key(slot, key)).then(|| name.clone())
+        let key = key
+            .as_ref()
+            .filter(|key| item.path_parameters.get(&key.name) == Some(name));
+        key.is_none_or(|key| stated_path::lists_by_key(slot, key))
+            .then(|| name.clone())
     };
     // In the object's own collection, `/boats/{location}`, a parameter that names no other object is a parent's.
     let by_position = |position: usize, slot: &Slot| {
@@ -215,16 +220,24 @@ fn parents(api: &Api, path: &str, resource: &Resource) -> Option<BTreeMap<String
         let parent = parents.split_last()?.1.get(position).filter(|_| is_own)?;
         item.path_parameters.get(parent).cloned()
     };
-    let bound = Slot::all(path).into_iter().enumerate().map(|(position, slot)| {
-        let in_create = in_path_of(create, &slot);
-        let name = in_create.clone().filter(|_| create.path == path)
-            .or_else(|| in_path_of(item, &slot))
-            .or(in_create)
-            .or_else(|| by_position(position, &slot))
-            .or_else(|| slot.namesake())?;
-        resource.attributes.find(&name).filter(|attribute| is_visible_scalar(attribute))?;
-        Some((slot.name, name))
-    });
+    let bound = Slot::all(path)
+        .into_iter()
+        .enumerate()
+        .map(|(position, slot)| {
+            let in_create = in_path_of(create, &slot);
+            let name = in_create
+                .clone()
+                .filter(|_| create.path == path)
+                .or_else(|| in_path_of(item, &slot))
+                .or(in_create)
+                .or_else(|| by_position(position, &slot))
+                .or_else(|| slot.namesake())?;
+            resource
+                .attributes
+                .find(&name)
+                .filter(|attribute| is_visible_scalar(attribute))?;
+            Some((slot.name, name))
+        });
     bound.collect()
 }
 

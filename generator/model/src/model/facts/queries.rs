@@ -5,7 +5,7 @@ use super::data::{
     ImportExample, MappedByRule, MappedEntry, MappedReference, MaxProperties, Noun, PageText,
     ReadAs, ReadOnlyProperties, RefersTo, RequestExample, SentAs, SplitVariant,
 };
-use crate::model::{Attribute, Page, Poll, Provider, Reason, Resource, WireForm};
+use crate::model::{Attribute, Page, Poll, Reason, Resource, WireForm};
 
 impl Reason {
     /// The name of the split mapping entry, if this reason marks its resource as a variant.
@@ -83,25 +83,18 @@ impl Resource {
 }
 
 #[doc(hidden)]
-impl Provider {
-    /// The JSON pointers of the properties that updates do not send back, by resource type.
-    pub fn read_only_properties(&self) -> impl Iterator<Item = (&str, Vec<&str>)> {
-        self.resources.iter().filter_map(|(name, resource)| {
-            let ReadOnlyProperties(pointers) = Reason::find(&resource.reasons)?;
-            Some((name.as_str(), pointers))
-        })
+impl Resource {
+    /// The JSON pointers of the properties that updates do not send back.
+    pub fn read_only_properties(&self) -> Vec<&str> {
+        let found = Reason::find(&self.reasons);
+        found.map_or_else(Vec::new, |ReadOnlyProperties(pointers)| pointers)
     }
+}
 
-    /// The documented reads of tasks, by resource type or `action.TYPE`.
-    pub fn polls(&self) -> impl Iterator<Item = (String, Vec<Poll>)> {
-        let resources = self.resources.iter();
-        let resources = resources.map(|(name, resource)| (name.clone(), &resource.reasons));
-        let actions = self.actions.iter();
-        let actions = actions.map(|(name, action)| (format!("action.{name}"), &action.reasons));
-        resources.chain(actions).filter_map(|(address, reasons)| {
-            let polls = Vec::from_iter(Reason::all::<Poll>(reasons));
-            (!polls.is_empty()).then_some((address, polls))
-        })
+impl Poll {
+    /// The documented reads of the tasks of a type with these `reasons`.
+    pub fn all(reasons: &[Reason]) -> Vec<Self> {
+        Reason::all(reasons).collect()
     }
 }
 

@@ -15,7 +15,11 @@ use tfsdk_conventions::{Safeguard, is_listed};
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let later = subject.steps.iter().filter(|one| one.role != Role::Create);
     let mut found = Vec::from_iter(later.clone().filter_map(|step| reused_key(*step)));
-    found.extend(later.clone().filter_map(|step| key_in_other_collection(subject, *step)));
+    found.extend(
+        later
+            .clone()
+            .filter_map(|step| key_in_other_collection(subject, *step)),
+    );
     found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
     found.extend(foreign_key(subject));
     found.extend(key_of_task(subject));
@@ -56,7 +60,10 @@ fn reused_key(step: Step<'_>) -> Option<Finding> {
 fn key_in_other_collection(subject: &Subject<'_>, step: Step<'_>) -> Option<Finding> {
     let item = subject.resource.item()?;
     let is_write = matches!(step.role, Role::Update | Role::Delete);
-    let mut all = subject.resource.unexplained(subject.type_name, step.call).into_iter();
+    let mut all = subject
+        .resource
+        .unexplained(subject.type_name, step.call)
+        .into_iter();
     let guess = all.find(|one| {
         let name = &one.slot.name;
         let is_by_name = name == one.address || item.path_parameters.contains_key(name);
@@ -70,7 +77,12 @@ fn key_in_other_collection(subject: &Subject<'_>, step: Step<'_>) -> Option<Find
         step.documented.call(),
         guess.slot.noun
     );
-    let finding = Finding::new(Kind::KeyMissing, guess.address, &step.documented.position, message);
+    let finding = Finding::new(
+        Kind::KeyMissing,
+        guess.address,
+        &step.documented.position,
+        message,
+    );
     Some(finding)
 }
 

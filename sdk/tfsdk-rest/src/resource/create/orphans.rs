@@ -52,7 +52,14 @@ pub(super) async fn with_orphans(create: Write<'_>, before: &Before, failure: Fa
 
 /// The same for a create that the API has accepted, if its response is cut off or lacks the id.
 pub(super) async fn naming_created(creation: &Creation<'_>, failure: Failure) -> Failure {
-    let Creation { resource, exchange, operation, plan, decision, .. } = *creation;
+    let Creation {
+        resource,
+        exchange,
+        operation,
+        plan,
+        decision,
+        ..
+    } = *creation;
     if exchange.context.is_cancelled() {
         return failure;
     }

@@ -16,10 +16,8 @@ mod build;
 mod lifecycle;
 
 use super::RestResource;
-use super::options::Options;
 use crate::client::observe::HttpRequest;
-use crate::declaration::{Attribute, Extensions, Operation, Resource, When};
-use crate::hooks::Owner;
+use crate::declaration::{Attribute, Operation, Resource, When};
 use crate::value::sample::{self, Version};
 use crate::wire::request::{Content, Decision, Source};
 use tfsdk::Value;
@@ -65,32 +63,17 @@ pub struct SampleRequest {
     pub request: Result<HttpRequest, String>,
 }
 
-/// The requests of a resource, in the order of its lifecycle.
+/// The requests of a resource, in the order of its lifecycle. In its expressions, `$current` is the sample object.
 pub fn of_resource(declaration: &'static Resource) -> Vec<SampleRequest> {
-    of_extended_resource(declaration, &Extensions::new())
-}
-
-/// Like [`of_resource`], with the expressions that `extensions` has for it. `$current` is the sample object.
-pub fn of_extended_resource(
-    declaration: &'static Resource,
-    extensions: &Extensions,
-) -> Vec<SampleRequest> {
-    let expressions = Owner::Resource(declaration).expressions(extensions);
-    lifecycle::requests(&unconnected(declaration, extensions), expressions)
+    let resource = RestResource::new(declaration, None);
+    lifecycle::requests(&resource, declaration.binding.expressions)
 }
 
 /// The first requests of an update after users have removed every argument that they can remove in place.
 #[doc(hidden)]
-pub fn of_removal(declaration: &'static Resource, extensions: &Extensions) -> Vec<SampleRequest> {
-    let expressions = Owner::Resource(declaration).expressions(extensions);
-    lifecycle::removal(&unconnected(declaration, extensions), expressions)
-}
-
-fn unconnected(declaration: &'static Resource, extensions: &Extensions) -> RestResource {
-    RestResource {
-        options: Options::of(declaration.type_name, extensions),
-        ..RestResource::new(declaration, None)
-    }
+pub fn of_removal(declaration: &'static Resource) -> Vec<SampleRequest> {
+    let resource = RestResource::new(declaration, None);
+    lifecycle::removal(&resource, declaration.binding.expressions)
 }
 
 /// The request of a data source, an action or an ephemeral resource.

@@ -94,7 +94,7 @@ pub(crate) fn without_unlisted_imports(
 /// The addresses of the create-only shared collections. Empty for a mapping without `exact_writes`, which must keep the
 /// behaviour of earlier releases.
 fn create_only_collections(resource: &RestResource) -> Vec<&'static str> {
-    if !resource.options.has_exact_writes {
+    if !resource.declaration.binding.has_exact_writes {
         return Vec::new();
     }
     let declaration = resource.declaration;

@@ -46,7 +46,8 @@ pub(crate) async fn duplicate(
 ) -> Result<Option<Decoded>, Failure> {
     let criteria = list.among.iter().map(|pair| {
         let attribute = declared(declaration.attributes, pair.1);
-        let is_optional = attribute.is_some_and(|one| !matches!(one.presence, Presence::Required | Presence::Computed));
+        let is_optional = attribute
+            .is_some_and(|one| !matches!(one.presence, Presence::Required | Presence::Computed));
         criterion(declaration.attributes, pair, plan).or_else(|failure| match is_optional {
             true => Ok(Criterion::new(declaration.attributes, pair, &Value::Null)),
             false => Err(failure),
@@ -235,7 +236,11 @@ pub(crate) struct Criterion<'a> {
 }
 
 impl<'a> Criterion<'a> {
-    fn new(attributes: &'static [Attribute], &(property, name): &(&str, &'static str), value: &'a Value) -> Self {
+    fn new(
+        attributes: &'static [Attribute],
+        &(property, name): &(&str, &'static str),
+        value: &'a Value,
+    ) -> Self {
         Self {
             name,
             pointer: pointer::of(property),
@@ -286,7 +291,9 @@ pub(crate) fn criteria<'a>(
     known: &'a Value,
 ) -> Result<Vec<Criterion<'a>>, Failure> {
     let pairs = list.among.iter();
-    pairs.map(|pair| criterion(attributes, pair, known)).collect()
+    pairs
+        .map(|pair| criterion(attributes, pair, known))
+        .collect()
 }
 
 fn criterion<'a>(

@@ -152,6 +152,6 @@ pub(crate) fn scopes(resource: &RestResource) -> Scopes {
     Scopes {
         from_provider: binding.from_provider,
         create_and_read: create_and_read.map(Into::into),
-        polls: resource.options.polls,
+        polls: resource.declaration.binding.polls,
     }
 }

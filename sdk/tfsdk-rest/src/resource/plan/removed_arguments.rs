@@ -18,7 +18,7 @@ pub(super) fn plan_resets(
     let (attributes, memory) = (resource.declaration.attributes, &record.memory);
     // A switched value is set by a request of its own, such as `POST /drinks/7/enable`. If such a request clears
     // it, it is planned as null, and not as the unknown value that the reset gives it.
-    let before_resets = switches::switched_values(&resource.options, &response.plan);
+    let before_resets = switches::switched_values(resource.declaration.binding, &response.plan);
     plan::reset_removed(
         attributes,
         memory,

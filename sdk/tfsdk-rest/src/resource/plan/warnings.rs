@@ -51,7 +51,7 @@ pub(crate) fn warn_of_unapplied(
 /// Warns of a replacement if the OpenAPI document has operations that might update the object, but that the provider
 /// does not use.
 pub(super) fn warn_of_unused_updates(resource: &RestResource, response: &mut ModifyPlanResponse) {
-    let Some(operations) = resource.options.unused_updates else {
+    let Some(operations) = resource.declaration.binding.unused_updates else {
         return;
     };
     response.diagnostics.warning(

@@ -79,7 +79,7 @@ pub(crate) fn require_further_reads_for(
 
 /// The further read of the sub-object that `write` replaces.
 fn read_operation(write: Write<'_>) -> Option<&'static Operation> {
-    if !write.resource.options.has_exact_writes || !replaces_sub_object(write) {
+    if !write.resource.declaration.binding.has_exact_writes || !replaces_sub_object(write) {
         return None;
     }
     // The read must have the same path, and no envelope of its own.

@@ -81,7 +81,7 @@ fn attributes_to_spare(write: Write<'_>) -> Vec<&'static str> {
 fn body_can_omit_values(write: Write<'_>) -> bool {
     let (resource, exchange, operation) = (write.resource, write.exchange, write.operation);
     let is_stated_by_mapping = matches!(kind(operation), Body::Only(_) | Body::Fixed(_));
-    if is_stated_by_mapping && !resource.options.has_exact_writes {
+    if is_stated_by_mapping && !resource.declaration.binding.has_exact_writes {
         return false;
     }
     let is_built_by_expression = exchange
@@ -110,7 +110,7 @@ fn is_optional_in_body(
 /// Gives `decision` the newest JSON of the object, so that a JSON Patch can change `/tags/a` in place of all `/tags`.
 pub(crate) async fn narrow_json_patch(write: Write<'_>, decision: &mut Decision) {
     let exchange = write.exchange;
-    if !write.resource.options.has_exact_writes || !is_json_patch(write.operation) {
+    if !write.resource.declaration.binding.has_exact_writes || !is_json_patch(write.operation) {
         return;
     }
     let changes_map_or_object = decision
@@ -141,7 +141,7 @@ pub(crate) fn has_changed_part(
     attribute: &Attribute,
     decision: &Decision,
 ) -> bool {
-    if !resource.options.has_exact_writes
+    if !resource.declaration.binding.has_exact_writes
         || !has_only_some_members(resource.declaration, follow_up, attribute)
     {
         return true;

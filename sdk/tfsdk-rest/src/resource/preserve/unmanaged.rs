@@ -178,7 +178,7 @@ pub(crate) fn keep_unmanaged(write: Write<'_>, json: &Json) {
 /// `json` without the properties that no request can set.
 pub(crate) fn without_read_only(resource: &RestResource, json: &Json) -> Json {
     let mut writable = json.clone();
-    for place in resource.options.read_only {
+    for place in resource.declaration.binding.read_only {
         pointer::remove_each(&mut writable, place);
     }
     writable

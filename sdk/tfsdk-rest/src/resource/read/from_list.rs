@@ -43,7 +43,7 @@ pub(super) async fn read_from_list(
 /// The list operation, if its elements can stand in for this object's read.
 fn list_for_reads(resource: &RestResource, exchange: &Exchange<'_>) -> Option<&'static Operation> {
     let may_keep_lists = exchange.client.list_bytes() > 0;
-    if !resource.options.refreshes_from_list || !may_keep_lists {
+    if !resource.declaration.binding.refreshes_from_list || !may_keep_lists {
         return None;
     }
     let binding = resource.declaration.binding;

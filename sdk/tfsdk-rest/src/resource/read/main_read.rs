@@ -107,8 +107,12 @@ fn derives_mark(
     mark: &SoftDelete,
     object: &Json,
 ) -> bool {
-    let is_final = further_reads::has_expression(exchange) && !super::has_further_reads(declaration);
-    let derived = exchange.transforms.filter(|_| is_final).and_then(|all| all.object(object.clone()).ok());
+    let is_final =
+        further_reads::has_expression(exchange) && !super::has_further_reads(declaration);
+    let derived = exchange
+        .transforms
+        .filter(|_| is_final)
+        .and_then(|all| all.object(object.clone()).ok());
     derived.is_some_and(|derived| response::is_deleted(mark, &derived))
 }
 

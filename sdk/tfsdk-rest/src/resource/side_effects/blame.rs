@@ -62,7 +62,8 @@ impl Writes {
             .iter()
             .filter_map(|address| address.rsplit('.').next());
         let read_only = resource
-            .options
+            .declaration
+            .binding
             .read_only
             .iter()
             .filter_map(|place| place.rsplit('/').next());

@@ -8,8 +8,7 @@
 //! This request is a *switch*: it has a declared effect. `status` is a *switched* attribute, in a create and in an update.
 
 use super::route::{Routes, Values};
-use crate::declaration::{Attribute, Operation, Resource, Switch, When};
-use crate::resource::options::Options;
+use crate::declaration::{Attribute, Binding, Operation, Resource, Switch, When};
 use crate::resource::{RestResource, write};
 use crate::value::{at, planned_at, put_into};
 use crate::wire::request::Phase;
@@ -19,10 +18,15 @@ use tfsdk::Value;
 /// The switches that may be sent at the lifecycle step `when`.
 pub(super) fn routes(resource: &RestResource, when: When) -> Routes {
     let requests = resource.declaration.binding.then;
-    let switches = resource.options.switches.iter().filter(|switch| {
-        let request = requests.get(switch.then);
-        request.is_some_and(|request| request.when.covers(when))
-    });
+    let switches = resource
+        .declaration
+        .binding
+        .switches
+        .iter()
+        .filter(|switch| {
+            let request = requests.get(switch.then);
+            request.is_some_and(|request| request.when.covers(when))
+        });
     Routes {
         attributes: resource.declaration.attributes,
         switches: switches.collect(),
@@ -49,7 +53,7 @@ pub(super) fn position_of(declaration: &'static Resource, operation: &Operation)
 }
 
 pub(crate) fn switch_of(resource: &RestResource, operation: &Operation) -> Option<&'static Switch> {
-    let mut switches = resource.options.switches.iter();
+    let mut switches = resource.declaration.binding.switches.iter();
     switches.find(|switch| Some(switch.then) == position_of(resource.declaration, operation))
 }
 
@@ -60,8 +64,8 @@ pub(super) fn switched_addresses(resource: &RestResource, phase: Phase) -> BTree
 }
 
 /// The value in `object` of each attribute that a switch sets or requires.
-pub(crate) fn switched_values(options: &Options, object: &Value) -> Values {
-    let switches = options.switches.iter();
+pub(crate) fn switched_values(binding: &Binding, object: &Value) -> Values {
+    let switches = binding.switches.iter();
     let named = switches.flat_map(|switch| switch.sets.iter().chain(switch.requires));
     let values = named.map(|(address, _)| (*address, planned_at(object, address).clone()));
     values.collect()

@@ -37,7 +37,7 @@ pub(crate) fn may_switch(resource: &RestResource, config: &Value, due: &[FollowU
     // A follow-up without `names` changes no attribute: it only restores a value if another request resets that.
     let mut changing = due.iter().filter(|follow_up| !follow_up.names.is_empty());
     changing.any(|follow_up| declared::switch_of(resource, follow_up.operation).is_some())
-        || declared::switched_values(&resource.options, config)
+        || declared::switched_values(resource.declaration.binding, config)
             .values()
             .any(Value::is_unknown)
 }

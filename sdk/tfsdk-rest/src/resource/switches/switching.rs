@@ -46,7 +46,10 @@ impl<'a> Switching<'a> {
             exchange,
             decision,
             routes: declared::routes_in(resource, decision.phase),
-            current: declared::switched_values(&resource.options, decision.content().prior),
+            current: declared::switched_values(
+                resource.declaration.binding,
+                decision.content().prior,
+            ),
             writes_at_last_read: None,
             is_before_delete: false,
             touched: Vec::new(),

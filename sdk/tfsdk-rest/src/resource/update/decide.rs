@@ -52,7 +52,7 @@ pub(crate) fn decide(resource: &RestResource, planned: Content<'_>, ignored: Ign
 
     // `exact_writes: false` states that a full update needs them.
     let is_full = |update: &Operation| View::of(update) == View::Whole;
-    decision.repeats_secrets = !resource.options.has_exact_writes
+    decision.repeats_secrets = !resource.declaration.binding.has_exact_writes
         && resource.declaration.binding.update.iter().any(is_full);
     // A write-only value is null in the plan and in the state, so comparing those cannot show its removal.
     for secret in write_only_versions::removed_secrets(resource, planned) {

@@ -161,7 +161,7 @@ fn stored_by_batches(resource: &RestResource, ledger: &Ledger) -> Vec<&'static s
     let Some(update) = &resource.declaration.binding.update else {
         return names;
     };
-    if resource.options.max_properties.is_none() {
+    if resource.declaration.binding.max_properties.is_none() {
         return names;
     }
     for batch in ledger

@@ -23,7 +23,7 @@ pub(super) struct Batch {
 /// The batch of the next request, after earlier ones have `sent` some changes.
 pub(super) fn next(write: Write<'_>, sent: &[&Attribute]) -> Batch {
     let update = write.operation;
-    let Some(limit) = write.resource.options.max_properties else {
+    let Some(limit) = write.resource.declaration.binding.max_properties else {
         return Batch::default();
     };
     // The limit is that of the main update, and only a body of changed values can be split.

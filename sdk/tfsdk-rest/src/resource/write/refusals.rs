@@ -118,7 +118,7 @@ fn asks_for_deactivation(resource: &RestResource, failure: &Failure) -> bool {
         return true;
     }
     // "Invalid state" counts only if the API has an operation that deactivates.
-    resource.options.deactivation.is_some() && mentions_any("state status")
+    resource.declaration.binding.deactivation.is_some() && mentions_any("state status")
 }
 
 struct Deactivation {
@@ -129,7 +129,7 @@ struct Deactivation {
 
 /// The most specific instruction: the API's own operation, else an argument such as `enabled`, else a general one.
 fn way_to_deactivate(resource: &RestResource, prior: &Value) -> Deactivation {
-    if let Some(operation) = resource.options.deactivation {
+    if let Some(operation) = resource.declaration.binding.deactivation {
         const MAX_LENGTH: usize = 300;
         let operation = plain_text::one_line(operation, MAX_LENGTH);
         return Deactivation {

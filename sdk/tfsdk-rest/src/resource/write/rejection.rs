@@ -121,7 +121,7 @@ fn can_copy_from_read(attribute: &Attribute) -> bool {
 
 pub(crate) fn omission<'r>(write: Write<'_>, rejection: &'r Rejection) -> Omission<'r> {
     Omission {
-        keeps_omitted: write.is_main() && write.resource.options.keeps_omitted,
+        keeps_omitted: write.is_main() && write.resource.declaration.binding.keeps_omitted,
         ..Omission::after(rejection, write.exchange)
     }
 }
@@ -182,7 +182,7 @@ fn omitted_arguments(write: Write<'_>) -> Vec<&'static Attribute> {
     let is_partial_update = View::of(update) != View::Whole
         && kind(update) != Body::JsonPatch
         && content.phase == Phase::Update;
-    if !is_partial_update || write.resource.options.max_properties.is_some() {
+    if !is_partial_update || write.resource.declaration.binding.max_properties.is_some() {
         return Vec::new();
     }
     let sent = write.decision.sent_by(update);

@@ -186,7 +186,7 @@ fn is_nested_call(item: &Expression) -> bool {
 
 fn is_simple(item: &Expression) -> bool {
     match &item.form {
-        Form::Atom(text) => text.starts_with('"') || !text.contains("::"),
+        Form::Atom(text) => text.contains('"') || !text.contains("::"),
         Form::Lines(_) => true,
         Form::Reference(value) => is_simple(value),
         _ => false,

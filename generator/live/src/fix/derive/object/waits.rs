@@ -169,10 +169,7 @@ fn result(facts: &Facts, task: &Task) -> Option<String> {
     {
         return None;
     }
-    let id_key = facts
-        .test_plan
-        .wire_keys(facts.resource.key()?)
-        .pop()?;
+    let id_key = facts.test_plan.wire_keys(facts.resource.key()?).pop()?;
     members(&task.last).iter().find_map(|member| {
         let (key, outer) = member.keys.split_last()?;
         // An `id` at the top level is the task's.

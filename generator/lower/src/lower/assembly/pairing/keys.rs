@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 /// Whether `paired` has one attribute for its parent's id and its own, searches a list for an optional key where
 /// `known` has a required one, or takes a child for the object.
 pub fn are_worse(paired: &Resource, known: Option<&Resource>) -> bool {
-    let key =
-        |resource: &Resource| Some(resource.attributes.find(resource.key()?)?.presence);
+    let key = |resource: &Resource| Some(resource.attributes.find(resource.key()?)?.presence);
     let is_confused = BTreeSet::from_iter(&paired.import).len() < paired.import.len();
     let is_weaker = paired.operations.direct_read().is_none()
         && key(paired) == Some(Presence::OptionalComputed)

@@ -11,7 +11,8 @@ use crate::lower::body::template;
 use crate::lower::operation::further_reads::refuse;
 use crate::lower::reference::lookup::unmatched;
 use crate::model::{
-    Argument, AttributeMap, Body, Mask, Operation, PlanRule, Presence, Sent, Slot, Then, Topic, When,
+    Argument, AttributeMap, Body, Mask, Operation, PlanRule, Presence, Sent, Slot, Then, Topic,
+    When,
 };
 use crate::openapi::{Api, Location, Property, Shape};
 use serde_json::{Map, Value as Json, json};
@@ -253,7 +254,9 @@ impl Binder<'_, '_> {
         let slots = Slot::all(&operation.path);
         // `{id}` in `/pools/{id}` is the element's, although the parent's read has a parameter of that name.
         if let Some(last) = slots.last().filter(|_| !self.is_add()) {
-            let mut others = [parent.read.path.as_str(), add].into_iter().flat_map(Slot::all);
+            let mut others = [parent.read.path.as_str(), add]
+                .into_iter()
+                .flat_map(Slot::all);
             let is_generic = id::IN_PATHS.contains(&snake(&last.name).as_str());
             if is_generic && !others.any(|other| other.noun == last.noun) {
                 bound.remove(&last.name);
@@ -265,8 +268,8 @@ impl Binder<'_, '_> {
         let mut open = None;
         for (index, name) in free.iter().enumerate() {
             let is_elements = index + 1 == free.len()
- && !self.is_identified()
- && super::may_be_element(operation, name, self.names.list, &bound);
+                && !self.is_identified()
+                && super::may_be_element(operation, name, self.names.list, &bound);
             let of_parent = self.names.parent(name).cloned();
             let member = self
                 .path_member(name, is_elements)

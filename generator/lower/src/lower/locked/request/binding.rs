@@ -39,7 +39,9 @@ pub fn bind_path(
     is_written: impl Fn(&Binding) -> bool,
 ) {
     for inferred in of(call) {
-        let same = locked.iter().find(|other| other.slot.prefix == inferred.slot.prefix);
+        let same = locked
+            .iter()
+            .find(|other| other.slot.prefix == inferred.slot.prefix);
         if let Some(attribute) = same.and_then(|same| same.attribute.as_ref())
             && !is_written(&inferred)
             && may_work(attribute, &inferred, keys)

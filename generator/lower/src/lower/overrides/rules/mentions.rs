@@ -52,7 +52,10 @@ impl Settings<'_> {
     /// The attribute at `address` as the entries and rules will leave it.
     pub fn preview(&self, attributes: &AttributeMap, address: &str) -> Option<Attribute> {
         let entries = self.entries(attributes);
-        Some(entry::preview(attributes.find(address)?, entries.get(address)))
+        Some(entry::preview(
+            attributes.find(address)?,
+            entries.get(address),
+        ))
     }
 
     /// The addresses in braces anywhere in the type's entry, as in paths, queries and body templates.

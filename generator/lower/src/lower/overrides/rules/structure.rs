@@ -81,7 +81,8 @@ impl Settings<'_> {
 
     /// The resource's entry with what rules add for the later passes; `None` if they add nothing.
     pub fn completed(&self, attributes: &AttributeMap) -> Option<ResourceMapping> {
-        let is_needed = |keys: &AttributeMapping| concerns_the_resource(keys) || concerns_the_update(keys);
+        let is_needed =
+            |keys: &AttributeMapping| concerns_the_resource(keys) || concerns_the_update(keys);
         let mut rules = self.rules.iter().map(|one| one.rule);
         let first = rules.find(|rule| is_needed(&rule.settings))?;
         let empty = || ResourceMapping::at(&first.position);

@@ -196,11 +196,12 @@ impl<'a> Parent<'a> {
         let identity = paths.bind(&mut attributes, sink);
         let mut import = identity.import();
         import.push(key.clone());
-        let [mut reading, mut writing] =
-            [read, write].map(|call| {
-                let bound = paths.origins(&identity).bind((call, None), Purpose::Create, &attributes);
-                request::lower(api, servers, call, &bound, None)
-            });
+        let [mut reading, mut writing] = [read, write].map(|call| {
+            let bound = paths
+                .origins(&identity)
+                .bind((call, None), Purpose::Create, &attributes);
+            request::lower(api, servers, call, &bound, None)
+        });
         reading.unwraps = format!("{}{}", self.location.parent, self.location.at);
         reading.among = BTreeMap::from([(element.key.value.clone(), key)]);
         reading.entries.clone_from(&self.entries);

@@ -111,10 +111,26 @@ impl<'a> Binder<'a> {
             _ => Purpose::Write,
         };
         let steps = [
-            (Some(crud.create), subject.step(|entry| &entry.create), Purpose::Create),
-            (Some(crud.reading.call), subject.step(|entry| &entry.read), of_read),
-            (crud.update, subject.step(|entry| &entry.update), of_write(crud.update)),
-            (crud.delete, subject.step(|entry| &entry.delete), of_write(crud.delete)),
+            (
+                Some(crud.create),
+                subject.step(|entry| &entry.create),
+                Purpose::Create,
+            ),
+            (
+                Some(crud.reading.call),
+                subject.step(|entry| &entry.read),
+                of_read,
+            ),
+            (
+                crud.update,
+                subject.step(|entry| &entry.update),
+                of_write(crud.update),
+            ),
+            (
+                crud.delete,
+                subject.step(|entry| &entry.delete),
+                of_write(crud.delete),
+            ),
         ];
         let origins = self.identity.origins(subject, crud);
         for ((documented, step, purpose), call) in steps.into_iter().zip(operations.steps_mut()) {

@@ -119,7 +119,9 @@ fn view_of_server(write: Write<'_>) -> View {
     // A repair omits no more than the request that has shown the server to reset values.
     let is_repair = write.exchange.ledger().has_accepted(write.operation);
     match View::of(write.operation) {
-        View::Whole if write.is_main() && write.resource.options.keeps_omitted => View::Top,
+        View::Whole if write.is_main() && write.resource.declaration.binding.keeps_omitted => {
+            View::Top
+        }
         View::Top if write.is_main() && write.resource.memory().blanks_omitted() && !is_repair => {
             View::Whole
         }

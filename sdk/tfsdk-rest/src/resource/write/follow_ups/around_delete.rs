@@ -72,7 +72,7 @@ pub(crate) async fn after_delete(
 async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
     let (resource, exchange, known) = (write.resource, write.exchange, write.arguments);
     let mut reply = current::send_with_current(write).await?;
-    if resource.options.has_exact_writes {
+    if resource.declaration.binding.has_exact_writes {
         // A 200 with an error in its body is a refusal, unless reads of the object have that error too. No read can
         // show that such a request was applied. Older mappings rely on that error being ignored.
         let is_applied = |_: &Value| false;
@@ -98,7 +98,7 @@ async fn send_and_wait(write: Write<'_>, when: When) -> Result<(), Failure> {
 ///
 /// With such a list, a response is `Reply::Gone` only if the list has it, as `gone: [404]` has the 404.
 fn is_404_success(write: Write<'_>, when: When) -> bool {
-    !write.resource.options.has_exact_writes
+    !write.resource.declaration.binding.has_exact_writes
         || when == When::Delete
         || write.operation.method == Method::Delete
         || !write.operation.gone.is_empty()

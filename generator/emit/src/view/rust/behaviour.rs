@@ -1,0 +1,73 @@
+//! Prints what a type does beyond sending its requests: its expressions and error checks, its switches, the reads of its
+//! tasks, and how it writes.
+
+use super::expression::{Expression, atom, call, slice, source_code, string, tuple};
+use super::extensions::with_list;
+use crate::model::{Expressions, Fact, Poll, Reason, Resource, Switch, Switched};
+
+/// The operations of the API that a resource does not use, and that its messages mention.
+#[derive(Clone, Copy, Default)]
+pub struct Unused<'a> {
+    pub updates: Option<&'a String>,
+    pub deactivation: Option<&'a String>,
+}
+
+/// Appends all of that to the `Binding` of `resource`.
+pub fn binding(mut chain: Expression, resource: &Resource, unused: Unused<'_>) -> Expression {
+    let switches = resource.switches().iter().map(switch).collect();
+    chain = with_list(chain, "switches", switches);
+    chain = with_polls(chain, &resource.reasons);
+    chain = with_expressions(chain, &resource.expressions());
+    for (fact, method) in [
+        (Fact::RefreshesFromList, "refreshed_from_list"),
+        (Fact::KeepsOmitted, "keeping_omitted"),
+        (Fact::ExactWrites, "exact_writes"),
+    ] {
+        if fact.is_among(&resource.reasons) {
+            chain = chain.method(method, []);
+        }
+    }
+    if let Some(limit) = resource.max_properties() {
+        chain = chain.method("max_properties", [atom(limit.to_string())]);
+    }
+    let read_only = resource.read_only_properties().into_iter().map(string);
+    chain = with_list(chain, "read_only", read_only.collect());
+    for (method, operations) in [
+        ("unused_updates", unused.updates),
+        ("deactivation", unused.deactivation),
+    ] {
+        if let Some(operations) = operations {
+            chain = chain.method(method, [string(operations)]);
+        }
+    }
+    chain
+}
+
+pub fn with_expressions(chain: Expression, expressions: &Expressions) -> Expression {
+    let all = expressions.iter();
+    let all = all.map(|(place, source)| tuple([string(place), source_code(source)]));
+    with_list(chain, "expressions", all.collect())
+}
+
+pub fn with_polls(chain: Expression, reasons: &[Reason]) -> Expression {
+    let polls = Poll::all(reasons);
+    with_list(
+        chain,
+        "polls",
+        polls.iter().map(super::operation::poll).collect(),
+    )
+}
+
+fn switch(switch: &Switch) -> Expression {
+    let pair = |(address, value): (&String, &Switched)| {
+        let value = match value {
+            Switched::To(constant) => call("Switched::To", [string(constant)]),
+            Switched::Null => atom("Switched::Null"),
+            Switched::Configured => atom("Switched::Configured"),
+        };
+        tuple([string(address), value])
+    };
+    let sets = slice(switch.sets.iter().map(pair).collect());
+    let requires = slice(switch.requirements().map(pair).collect());
+    call("switch", [atom(switch.then.to_string()), sets, requires])
+}
