@@ -461,5 +461,5 @@ fn a_create_that_returns_a_part_is_found_in_the_list() {
         json!({}),
     );
     let find = resource(&document).unwrap().find.unwrap();
-    assert_eq!(find.among["name"], "widget.name");
+    assert_eq!(find.among["name"], "name");
 }
