@@ -8,6 +8,7 @@ use crate::server::Lookup;
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_testing::Action;
+use tfsdk_testing::changes::Summary;
 
 /// How long to wait for an object to disappear after its destroy, before it counts as not deleted at all.
 const SLOW_DELETE: Duration = Duration::from_secs(10);
@@ -74,15 +75,33 @@ impl Lifecycle<'_> {
         // To an older state, this delete is one that happened outside Terraform.
         if is_destroyed && self.try_begin(Step::Disappears) {
             self.fixture.terraform.set_state(&address, state);
-            let result = self.plan().await.and_then(|plan| match plan.action {
-                Action::Create => Ok(()),
-                _ => Err(self.unexpected_plan(&plan, "after a deletion on the server")),
-            });
+            let result = self
+                .plan_after_deletion()
+                .await
+                .and_then(|plan| match plan.action {
+                    Action::Create => Ok(()),
+                    _ => Err(self.unexpected_plan(&plan, "after a deletion on the server")),
+                });
             self.outcome.is_absence_guessed =
                 result.is_ok() && self.fixture.terraform.has_last_read_warned();
             self.fixture.terraform.forget(&address);
             self.record(Step::Disappears, "", result.map_err(with_reads));
         }
+    }
+
+    async fn plan_after_deletion(&mut self) -> Checked<Summary> {
+        let server = &self.context.server;
+        let name = self
+            .test_plan
+            .name
+            .as_ref()
+            .and_then(|path| body::text(body::get(&self.subject.config, path)));
+        if let (Some(index), Some(name)) = (server.latest(&self.subject.marker), name) {
+            server.narrow_list(&server.object(index), &name).await;
+        }
+        let plan = self.plan().await;
+        server.widen_list();
+        plan
     }
 
     /// Returns the read that shows that the subject is gone.

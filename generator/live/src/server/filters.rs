@@ -13,6 +13,7 @@ use crate::body;
 use crate::plan::renamed;
 use gen_model::model::Operation;
 use serde_json::Value as Json;
+use tfsdk_rest::observe::{HttpRequest, HttpResponse};
 
 /// The query parameters of `list`, by the attribute that each takes.
 pub(super) fn of(list: &Operation) -> Parameters {
@@ -85,6 +86,29 @@ impl Server {
             .working_filters
             .contains(&object.type_name)
             .then_some(namesakes)
+    }
+
+    /// Before the provider believes a 404, it looks for the object on every page of the list. Until [`Self::widen_list`], it
+    /// gets the server's page for the object's `name` in place of a long list.
+    pub async fn narrow_list(&self, object: &Object, name: &str) -> Option<()> {
+        object.long_list()?;
+        let (parameter, _) = object.name_filter()?;
+        let is_proven = self.state().working_filters.contains(&object.type_name);
+        is_proven.then_some(())?;
+        self.forget_reads();
+        self.list_with(object, Some((parameter, name)), 1).await?;
+        let mut worker = self.worker();
+        worker.narrowed_list = Some((object.list.clone()?, worker.repeats.latest_response()?));
+        Some(())
+    }
+
+    pub fn widen_list(&self) {
+        self.worker().narrowed_list = None;
+    }
+
+    pub(super) fn narrowed_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
+        let (list, page) = self.worker().narrowed_list.clone()?;
+        list.matches(request).map(|_| page)
     }
 
     /// The first page of the objects of a long list that have the flag set. `None` unless the list has that filter.

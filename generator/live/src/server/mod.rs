@@ -67,7 +67,7 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk_rest::Client;
-use tfsdk_rest::observe::{Adaptation, HttpRequest, Observer};
+use tfsdk_rest::observe::{Adaptation, HttpRequest, HttpResponse, Observer};
 use tokio::sync::RwLock;
 
 /// The server as one worker sees it. A worker runs one test at a time, concurrently with other workers.
@@ -136,6 +136,8 @@ struct Worker {
     adaptations: Vec<(String, Adaptation)>,
     /// The argument for whose value the latest create was not sent.
     collision: Option<String>,
+    /// A list, and the filtered page that the provider gets in its place.
+    narrowed_list: Option<(Route, HttpResponse)>,
     /// The latest exchange, which outlasts `traffic`.
     latest: Option<Exchange>,
     /// Whether `latest` may serve as the response to the next raw read.

@@ -43,7 +43,10 @@ impl Observer for WorkerObserver {
     }
 
     fn known_response(&self, request: &HttpRequest) -> Option<HttpResponse> {
-        self.0.upgrade()?.repeated_response(request)
+        let server = self.0.upgrade()?;
+        server
+            .narrowed_response(request)
+            .or_else(|| server.repeated_response(request))
     }
 
     fn lag_pause(&self, usual: Duration) -> Duration {

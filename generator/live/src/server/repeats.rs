@@ -101,6 +101,10 @@ impl Repeats {
         });
     }
 
+    pub fn latest_response(&self) -> Option<HttpResponse> {
+        Some(self.reads.last()?.response.clone())
+    }
+
     pub fn note_wait_without_change(&mut self) {
         self.unchanged.extend(self.written.iter().cloned());
     }
