@@ -12,6 +12,7 @@ mod matrix;
 mod mill;
 mod orchard;
 mod pottery;
+mod quay;
 mod regenerated;
 mod retired;
 mod shop;

@@ -77,7 +77,7 @@ pub fn lower(
     let kept = keeping.kept_in(&ways);
     let mut access = Access::new(api, mapping, ways);
     access.kept = kept;
-    unmet::never_sent(api, &access, sink);
+    unmet::never_sent(api, &access, locked, sink);
     access
 }
 

@@ -4,6 +4,7 @@
 use super::{Access, Way, mechanism};
 use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::mapping::Mapping;
+use crate::model::Authentication;
 use crate::naming;
 use crate::openapi::{Api, Mechanism, SecurityScheme};
 use crate::source::{Position, Tree};
@@ -131,7 +132,7 @@ fn undefined(api: &Api, name: &str, place: &Position) -> Diagnostic {
 }
 
 /// Warns of the entries whose credential no operation asks for. The provider refuses it when it is configured.
-pub fn never_sent(api: &Api, access: &Access, sink: &mut Sink) {
+pub fn never_sent(api: &Api, access: &Access, locked: &[Authentication], sink: &mut Sink) {
     for way in &access.ways {
         let Some(entry) = way.entry.as_ref().filter(|_| !access.sends(api, way)) else {
             continue;
@@ -141,9 +142,12 @@ pub fn never_sent(api: &Api, access: &Access, sink: &mut Sink) {
             way.authentication.name()
         );
         // An entry that an earlier release has accepted stays a warning.
+        let is_released = locked
+            .iter()
+            .any(|one| one.name() == way.authentication.name());
         let diagnostic = match way.extension.login {
-            Some(_) => Diagnostic::error(Code::MappingContradiction, message),
-            None => Diagnostic::warning(Code::MappingContradiction, message),
+            Some(_) if !is_released => Diagnostic::error(Code::MappingContradiction, message),
+            _ => Diagnostic::warning(Code::MappingContradiction, message),
         };
         sink.push(
             diagnostic

@@ -1,0 +1,76 @@
+format_version: 4
+gen_version: 0.1.8
+mapping_version: 6
+name: quay
+registry: acme/quay
+version: 0.1.0
+title: Quay
+endpoint:
+  default: https://quay.invalid
+  environment: QUAY_ENDPOINT
+authentication:
+- scheme: bearer
+  attribute: token
+  environment: QUAY_TOKEN
+- scheme: granted
+  flow: login
+  first:
+    attribute: username
+    environment: QUAY_USERNAME
+  second:
+    attribute: password
+    environment: QUAY_PASSWORD
+  default_address: /sessions
+  names:
+    username: ''
+    password: ''
+  token: /token
+extensions:
+  schemes:
+    username:
+      basic_login: true
+      login_body: '{"key":"{secret}"}'
+  arguments:
+    secret:
+      environment: QUAY_SECRET
+      sensitive: true
+  example_scheme: username
+  safeguards:
+    '*':
+    - empty_lists
+    - duplicates
+    - renewed_secrets
+data_sources:
+  quay_tide:
+    lookup: one
+    arguments: {}
+    attributes:
+      level:
+        wire: level
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+    read:
+      method: GET
+      path: /tide
+      body: by_method
+    reasons:
+    - rule: data_source.get
+      because: the path can only be read
+    - rule: name.noun
+      because: '`tide` is the last noun of its path'
+skipped:
+- subject: /tide
+  reason: 'only a data source: no operation creates it'
+  deliberate: true
+- subject: POST /sessions
+  reason: it is used for authentication
+  deliberate: true

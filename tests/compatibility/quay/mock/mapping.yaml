@@ -1,0 +1,2 @@
+version: 5
+provider: {name: quay}
