@@ -20,20 +20,18 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
 /// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new()
-    .controls()
-    .safeguards(&[(
-        "*",
-        &[
-            Safeguard::EmptyLists,
-            Safeguard::Duplicates,
-            Safeguard::RenewedSecrets,
-            Safeguard::UnmanagedValues,
-            Safeguard::ExistingObjects,
-            Safeguard::Absence,
-            Safeguard::KnownOutcomes,
-        ],
-    )]);
+pub static EXTENSIONS: Extensions = Extensions::new().controls().safeguards(&[(
+    "*",
+    &[
+        Safeguard::EmptyLists,
+        Safeguard::Duplicates,
+        Safeguard::RenewedSecrets,
+        Safeguard::UnmanagedValues,
+        Safeguard::ExistingObjects,
+        Safeguard::Absence,
+        Safeguard::KnownOutcomes,
+    ],
+)]);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",

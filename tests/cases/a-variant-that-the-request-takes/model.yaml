@@ -108,6 +108,8 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+    - rule: update.read_only
+      because: updates do not send back the read-only `/details/origin`
 data_sources:
   acme_widget:
     lookup: one

@@ -78,6 +78,12 @@ resources:
     import:
     - id
     on_destroy: delete
+    waiting:
+      timeouts:
+        create: 1200
+        read: 1200
+        update: 1200
+        delete: 1200
     schema_version: 0
     doubts:
     - rule: wait.undecided

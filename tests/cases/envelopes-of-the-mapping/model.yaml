@@ -1,3 +1,10 @@
+# note[G300]: `shed` cannot be a resource: no operation creates it
+#  --> mapping.yaml:7:3
+#   |
+# 7 |   shed:
+#   |   ^^^^ requested here
+#   |
+#   = help: name the missing operation under `create` or `read`, or remove the entry
 name: garden
 registry: acme/garden
 version: 0.1.0

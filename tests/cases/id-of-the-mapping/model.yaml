@@ -64,6 +64,11 @@ resources:
     import:
     - ref
     on_destroy: delete
+    waiting:
+      timeouts:
+        create: 1200
+        read: 1200
+        delete: 1200
     schema_version: 0
     doubts:
     - rule: create.paired

@@ -179,11 +179,14 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        sensitive: true
         reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: sensitive.suspected
+          because: 'its name is that of a secret; `sensitive: false` shows it'
       script:
         wire: script
         kind: string

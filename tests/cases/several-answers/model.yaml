@@ -65,6 +65,12 @@ resources:
     import:
     - id
     on_destroy: delete
+    waiting:
+      timeouts:
+        create: 1200
+        read: 1200
+        update: 1200
+        delete: 1200
     find:
       method: GET
       path: /beds

@@ -16,11 +16,14 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        sensitive: true
         reset: empty
         equality: exact
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
+        - rule: sensitive.suspected
+          because: 'its name is that of a secret; `sensitive: false` shows it'
       back:
         wire: back
         kind:
@@ -302,12 +305,15 @@ data_sources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        sensitive: true
         equality: exact
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: sensitive.suspected
+          because: 'its name is that of a secret; `sensitive: false` shows it'
       back:
         wire: back
         kind:

@@ -29,6 +29,7 @@ static BINDING: Binding = Binding::new()
     .delete(delete("/cards/{cardId}"))
     .list(get("/cards").pages(&offset_from("startIndex", 1).size("count", 20)))
     .path_parameters(&[("cardId", "id")])
+    .key("id")
     .import_id("{id}")
     .find(
         &get("/cards")

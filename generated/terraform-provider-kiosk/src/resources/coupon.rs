@@ -37,4 +37,5 @@ static BINDING: Binding = Binding::new()
             .pages(&cursor("page_token", "/next_page_token").size("limit", 100)),
     )
     .path_parameters(&[("couponId", "id")])
+    .key("id")
     .import_id("{id}");

@@ -53,4 +53,5 @@ static BINDING: Binding = Binding::new()
             .pages(&offset("offset").size("limit", 50).total("/total")),
     )
     .path_parameters(&[("customerId", "id")])
+    .key("id")
     .import_id("{id}");

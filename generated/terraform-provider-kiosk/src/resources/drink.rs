@@ -193,6 +193,7 @@ static BINDING: Binding = Binding::new()
     )
     .path_parameters(&[("drinkId", "id"), ("standCode", "stand_code")])
     .from_provider(&[("stand_code", "stand_code")])
+    .key("id")
     .import_id("{stand_code}/{id}")
     .versions(&[("pin", "pin_version")])
     .lock("stand/{stand_code}");

@@ -223,6 +223,7 @@ static BINDING: Binding = Binding::new()
             .pages(&next_url("/links/next").at_most(500)),
     )
     .path_parameters(&[("fridgeId", "id")])
+    .key("id")
     .import_id("{id}")
     .owns_listed(&["labels"]);
 

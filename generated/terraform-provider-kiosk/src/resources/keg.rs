@@ -31,6 +31,7 @@ static BINDING: Binding = Binding::new()
     .update(patch("/kegs/{kegId}").always(&["drink"]))
     .delete(delete("/kegs/{kegId}"))
     .path_parameters(&[("kegId", "id")])
+    .key("id")
     .import_id("{id}")
     .waits(&[
         status("state")

@@ -64,6 +64,7 @@ static BINDING: Binding = Binding::new()
     )
     .delete(delete("/kettles/{kettleId}").gone(&[gone(404), gone(409)]))
     .path_parameters(&[("kettleId", "id")])
+    .key("id")
     .import_id("{id}")
     .replaced_when(&[
         ("litres", Change::Shrinks),

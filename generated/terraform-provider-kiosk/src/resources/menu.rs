@@ -42,5 +42,6 @@ static BINDING: Binding = Binding::new()
     .update(put("/stands/{standCode}/menu"))
     .path_parameters(&[("standCode", "stand_code")])
     .from_provider(&[("stand_code", "stand_code")])
+    .key("stand_code")
     .import_id("{stand_code}")
     .on_destroy(OnDestroy::Forget);

@@ -43,7 +43,9 @@ static BINDING: Binding = Binding::new()
         before_delete(post("/mills/{millId}/stop").body(Body::None)),
         after_delete(delete("/mills/{millId}/drawer").body(Body::None)),
     ])
-    .import_id("{id}");
+    .key("id")
+    .import_id("{id}")
+    .exact_writes();
 
 /// The hand-written hooks of this resource.
 #[rustfmt::skip]

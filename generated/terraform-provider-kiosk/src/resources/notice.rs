@@ -43,5 +43,6 @@ static BINDING: Binding = Binding::new()
     )
     .delete(delete("/notices/{noticeId}").server("files_endpoint"))
     .path_parameters(&[("noticeId", "notice_id")])
+    .key("notice_id")
     .import_id("{notice_id}")
     .on_conflict(OnConflict::Refuse);

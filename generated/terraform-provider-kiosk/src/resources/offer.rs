@@ -38,5 +38,6 @@ static BINDING: Binding = Binding::new()
     .update(put("/boards/{boardId}").wraps("board"))
     .delete(put("/boards/{boardId}").wraps("board"))
     .path_parameters(&[("boardId", "board_id")])
+    .key("what")
     .import_id("{board_id}/{what}")
     .element(&element("/offers").parent("/board"));

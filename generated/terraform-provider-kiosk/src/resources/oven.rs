@@ -62,4 +62,5 @@ static BINDING: Binding = Binding::new()
     .then(&[after_either(
         put("/ovens/{ovenId}/heat").body(Body::Only(&["degrees"])),
     )])
+    .key("id")
     .import_id("{id}");

@@ -78,4 +78,5 @@ static BINDING: Binding = Binding::new()
     .delete(delete("/pictures/{pictureId}"))
     .list(get("/pictures").pages(&link_header()))
     .path_parameters(&[("pictureId", "id")])
+    .key("id")
     .import_id("{id}");

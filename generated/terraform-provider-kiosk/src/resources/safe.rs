@@ -53,6 +53,7 @@ static BINDING: Binding = Binding::new()
     .then(&[after_update(
         post("/safes/{safeId}/rename").body(Body::Fixed("{\"to\":\"{label}\"}")),
     )])
+    .key("id")
     .import_id("{id}")
     .other_import_ids(&["safes/{id}"])
     .identity(&["id"])

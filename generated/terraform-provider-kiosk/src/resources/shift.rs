@@ -24,4 +24,5 @@ static BINDING: Binding = Binding::new()
     .update(patch("/shifts/{shiftId}").always(&["worker"]))
     .delete(delete("/shifts/{shiftId}"))
     .path_parameters(&[("shiftId", "id")])
+    .key("id")
     .import_id("{id}");

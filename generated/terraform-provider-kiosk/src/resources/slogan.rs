@@ -35,5 +35,6 @@ static BINDING: Binding = Binding::new()
     .update(put("/boards/{boardId}").wraps("board"))
     .delete(put("/boards/{boardId}").wraps("board"))
     .path_parameters(&[("boardId", "board_id")])
+    .key("language")
     .import_id("{board_id}/{language}")
     .element(&element("/slogans").parent("/board"));

@@ -39,4 +39,5 @@ static BINDING: Binding = Binding::new()
     )
     .delete(delete("/stamps/{stampId}"))
     .path_parameters(&[("stampId", "stamp_id")])
+    .key("stamp_id")
     .import_id("{stamp_id}");

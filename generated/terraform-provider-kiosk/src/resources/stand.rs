@@ -260,4 +260,5 @@ static BINDING: Binding = Binding::new()
             .pages(&page_number("page", 1)),
     )
     .path_parameters(&[("standCode", "code")])
+    .key("code")
     .import_id("{code}");

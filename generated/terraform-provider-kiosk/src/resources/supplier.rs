@@ -50,4 +50,5 @@ static BINDING: Binding = Binding::new()
     .update(put("/suppliers/{supplierId}"))
     .delete(delete("/suppliers/{supplierId}"))
     .path_parameters(&[("supplierId", "supplier_id")])
+    .key("supplier_id")
     .import_id("{supplier_id}");

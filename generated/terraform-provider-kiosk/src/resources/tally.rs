@@ -24,4 +24,5 @@ static BINDING: Binding = Binding::new()
     .update(patch("/tallies/{tallyId}").always(&["subject"]))
     .delete(delete("/tallies/{tallyId}"))
     .path_parameters(&[("tallyId", "id")])
+    .key("id")
     .import_id("{id}");

@@ -37,6 +37,7 @@ static BINDING: Binding = Binding::new()
             .always(&["beer"]),
     )
     .path_parameters(&[("tapId", "id")])
+    .key("id")
     .import_id("{id}")
     .on_destroy(OnDestroy::Reset(&[
         ("open", boolean_value(false)),

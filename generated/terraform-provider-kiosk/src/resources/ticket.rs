@@ -43,4 +43,5 @@ static BINDING: Binding = Binding::new()
             .pages(&after_last("starting_after", "/id").more("/has_more")),
     )
     .path_parameters(&[("ticketId", "id")])
+    .key("id")
     .import_id("{id}");

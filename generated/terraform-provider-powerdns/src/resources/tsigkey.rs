@@ -51,4 +51,6 @@ static BINDING: Binding = Binding::new()
     .delete(delete("/servers/{server_id}/tsigkeys/{tsigkey_id}"))
     .list(get("/servers/{server_id}/tsigkeys"))
     .path_parameters(&[("tsigkey_id", "id")])
-    .import_id("{server_id}/{id}");
+    .key("id")
+    .import_id("{server_id}/{id}")
+    .keeping_omitted();

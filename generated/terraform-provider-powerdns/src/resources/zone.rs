@@ -85,4 +85,5 @@ static BINDING: Binding = Binding::new()
     .delete(delete("/servers/{server_id}/zones/{zone_id}"))
     .list(get("/servers/{server_id}/zones"))
     .path_parameters(&[("zone_id", "id")])
+    .key("id")
     .import_id("{server_id}/{id}");

@@ -56,4 +56,5 @@ static BINDING: Binding = Binding::new()
     .update(patch("/v2/concurrency_limits/{id_or_name}"))
     .delete(delete("/v2/concurrency_limits/{id_or_name}"))
     .path_parameters(&[("id_or_name", "id")])
+    .key("id")
     .import_id("{id}");

@@ -39,4 +39,5 @@ static BINDING: Binding = Binding::new()
     .update(patch("/variables/{variable_id}"))
     .delete(delete("/variables/{variable_id}"))
     .path_parameters(&[("variable_id", "id")])
+    .key("id")
     .import_id("{id}");

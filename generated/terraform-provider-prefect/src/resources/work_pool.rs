@@ -68,4 +68,5 @@ static BINDING: Binding = Binding::new()
     .read(get("/work_pools/{name}"))
     .update(patch("/work_pools/{name}"))
     .delete(delete("/work_pools/{name}"))
+    .key("name")
     .import_id("{name}");

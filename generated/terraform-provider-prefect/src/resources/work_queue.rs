@@ -71,4 +71,5 @@ static BINDING: Binding = Binding::new()
     .read(get("/work_pools/{work_pool_name}/queues/{name}"))
     .update(patch("/work_pools/{work_pool_name}/queues/{name}"))
     .delete(delete("/work_pools/{work_pool_name}/queues/{name}"))
+    .key("name")
     .import_id("{work_pool_name}/{name}");
