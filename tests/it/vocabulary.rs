@@ -5,6 +5,7 @@ use crate::golden::{inputs, model_of, root, sdk};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
+const OLD_LOGINS: &str = "only the logins of earlier models have it";
 const SESSIONS: &str = "see `authentication::sessions`";
 
 /// Words that the kiosk does not use, and why.
@@ -24,21 +25,16 @@ const UNUSED: &[(&str, &str)] = &[
     ("Action::polls", "see `sweep::inferred`"),
     ("Binding::expressions", "see `sweep::expressions`"),
     ("Extensions::basic_logins", "see `authentication::login`"),
-    ("Extensions::logins", "see `authentication::sessions`"),
-    ("Login::new", SESSIONS),
+    ("Grant::names", OLD_LOGINS),
+    ("Grant::as_form", OLD_LOGINS),
+    ("Grant::token", OLD_LOGINS),
     ("Login::needs", SESSIONS),
-    ("Login::sends", SESSIONS),
     ("Login::returns_cookies", SESSIONS),
     ("Login::expires", SESSIONS),
     ("Login::expired", SESSIONS),
     ("Login::logout", SESSIONS),
-    ("LoginRequest::new", SESSIONS),
     ("LoginRequest::at_host", SESSIONS),
     ("LoginRequest::parameters", SESSIONS),
-    ("LoginRequest::with_body", SESSIONS),
-    ("LoginRequest::form_encoded", SESSIONS),
-    ("LoginRequest::outputs", SESSIONS),
-    ("LoginOutput::new", SESSIONS),
     ("LoginOutput::matching", SESSIONS),
     ("LoginOutput::url_decoded", SESSIONS),
     (

@@ -88,6 +88,13 @@ fn the_generator_spells_no_line_by_hand() {
         ("stainless/config.rs", "`create: post /pets`"),
         ("replay/nesting.rs", "`kind: json`"),
         ("checks/effects.rs", "has `replace: false`"),
+        ("check/operation.rs", "`extra: true` adds"),
+        ("resource/missing_create.rs", "with `wrap: "),
+        ("evolve/first_contact.rs", "`sensitive: false` on"),
+        ("evolve/retired.rs", "`behaves_as: "),
+        ("evolve/retired.rs", "`hook_points: "),
+        ("replay/mod.rs", "`behaves_as: "),
+        ("replay/mod.rs", "`hook_points: "),
         ("checks/effects.rs", "has `read: never`"),
         ("checks/effects.rs", "such as `error: "),
     ];

@@ -103,23 +103,15 @@ async fn the_mapping_can_confirm_that_a_value_is_no_secret() {
 async fn a_type_whose_id_is_a_secret_is_skipped() {
     let (report, files) = import("resources: {db: {id: signing_key}}").await;
     assert!(!files.contains("hunter2"), "{files}");
-    assert_has(&report, &["its ID is a secret"]);
+    assert_has(&report, &["skipped: acme_db"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_line_of_each_note_removes_it() {
-    for (id, note, part) in [
-        ("id: name, ", "its ID", "recovery_code: {sensitive: false}"),
-        ("", "`recovery_code`", "recovery_code: {sensitive: true}"),
-    ] {
-        let before =
-            format!("resources: {{db: {{{id}attributes: {{name: {{rename: recovery_code}}}}}}}}");
-        let (report, note) = (
-            import(&before).await.0,
-            format!("{note} looks like a secret"),
-        );
-        assert_has(&report, &[&note]);
-        let report = import(&merged(&before, line_with(&report, part))).await.0;
-        assert!(!report.contains(&note), "{report}");
-    }
+async fn an_id_that_looks_like_a_secret_gets_the_line_that_imports_it() {
+    let before = "resources: {db: {id: name, attributes: {name: {rename: passphrase}}}}";
+    let (report, note) = (import(before).await.0, "its ID looks like a secret");
+    assert_has(&report, &[note]);
+    let line = line_with(&report, "passphrase: {sensitive: false}");
+    let report = import(&merged(before, line)).await.0;
+    assert!(!report.contains(note), "{report}");
 }

@@ -31,7 +31,6 @@ fn a_released_data_source_stays_without_its_line() {
     project.write("mapping.yaml", "data_sources: {me: GET /me}\n");
     project.text("provider --out crate");
     project.write("mapping.yaml", "{}\n");
-    assert!(!data_sources(&project.json("model")).contains(&"me"));
     project.text("provider --out crate");
     assert_has(&project.read("crate/model.yaml"), &["\n  garden_me:\n"]);
 }

@@ -38,7 +38,6 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ("lower/schema/description.rs", "ENTITIES"),
             ("lower/schema/formats.rs", "TEXTS NUMBERS CASELESS"),
             ("lower/schema/suggested.rs", "FORMATS"),
-            ("replay/conflicts.rs", "CALLS"),
         ],
     ),
     (

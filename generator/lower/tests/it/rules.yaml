@@ -40,6 +40,10 @@ rows:
     shows: [field.noise]
     properties: {href: *own}
     mapping: {resources: {kiln: {attributes: {href: {ignore: false}}}}}
+  kept-secrets:
+    shows: [sent.kept_by_omission, sent.kept_by_mask]
+    properties: {password: *text, client_secret: *text}
+    mapping: {resources: {kiln: {attributes: {password: {kept_by: omission}, client_secret: {kept_by: mask}}}}}
   embedded:
     shows: [field.embedded]
     properties: {_embedded: {type: object, readOnly: true, properties: {smoke: *text}}}
