@@ -31,6 +31,16 @@ faults:
   - patch: {paths: {/kilns: {post: {responses: {"201": {content: null, headers: {Location: {schema: *text}}}}}}}}
   - id: key.missing/id
     patch: {paths: {/kilns: {post: {responses: {"201": {content: {application/json: {schema: {$ref: null, type: object}}}}}}}}}
+  - id: key.missing/id
+    mapping: {resources: {kiln: {then: [{when: create, call: "POST /makers/{id}/notify"}]}}}
+    patch: &maker
+      paths:
+        /makers/{id}/notify:
+          parameters: [{name: id, in: path, required: true, schema: *text}]
+          post: {responses: {"204": {description: Done}}}
+  - mapping: {resources: {kiln: {then: [{when: create, call: "POST /makers/{id}/notify"}]}}}
+    patch: *maker
+    properties: {maker_id: {type: string, readOnly: true}}
   - id: key.missing/yard_id
     mapping: {resources: {kiln: {id: yard_id}}}
     properties: {yard_id: *text}

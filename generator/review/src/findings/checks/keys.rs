@@ -15,11 +15,8 @@ use tfsdk_conventions::{Safeguard, is_listed};
 pub fn check(subject: &Subject<'_>) -> Vec<Finding> {
     let later = subject.steps.iter().filter(|one| one.role != Role::Create);
     let mut found = Vec::from_iter(later.clone().filter_map(|step| reused_key(*step)));
-    found.extend(
-        later
-            .clone()
-            .filter_map(|step| key_in_other_collection(subject, *step)),
-    );
+    let requests = later.clone().copied().chain(further_steps(subject));
+    found.extend(requests.filter_map(|step| key_in_other_collection(subject, step)));
     found.extend(later.filter_map(|step| unlike_parameter(subject, *step)));
     found.extend(foreign_key(subject));
     found.extend(key_of_task(subject));
@@ -53,6 +50,26 @@ fn reused_key(step: Step<'_>) -> Option<Finding> {
         &step.documented.position,
         message,
     ))
+}
+
+/// The follow-up requests, further reads, requests for members, and `find`.
+fn further_steps<'a>(subject: &Subject<'a>) -> Vec<Step<'a>> {
+    let resource = subject.resource;
+    let follow_ups = resource
+        .operations
+        .then
+        .iter()
+        .map(|then| (Role::Then, &then.call));
+    let calls = follow_ups.chain(resource.find.iter().map(|call| (Role::Find, call)));
+    let steps = calls.filter_map(|(role, call)| {
+        let documented = *subject.audit.operations.get(&call.call())?;
+        Some(Step {
+            role,
+            call,
+            documented,
+        })
+    });
+    steps.collect()
 }
 
 /// A key fills a parameter of another collection only because both are called `id`: `POST /makers/{id}/notify` beside
