@@ -102,7 +102,7 @@ fn the_copy_of_the_sdk_is_counted_apart() {
         .and_then(|line| line.split_whitespace().next()?.parse().ok())
         .expect(&text);
     assert!(own < 60, "{text}");
-    assert_has(&text, &["the SDK's copy in vendored-sdk/"]);
+    assert_has(&text, &["files of the SDK written to vendored-sdk/"]);
     assert_has(&text, &["`gen test", "runs the provider on a mock"]);
 }
 

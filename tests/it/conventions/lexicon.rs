@@ -19,6 +19,10 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
                 "lower/assembly/ineffective_keys.rs",
                 "UNCHECKED GROUPS OPERATIONS",
             ),
+            (
+                "lower/assembly/used_keys.rs",
+                "OF_ARGUMENTS OF_OPTIONAL_ARGUMENTS",
+            ),
             ("lower/lifecycle/hooks.rs", "ATTRIBUTE_HOOKS"),
             ("lower/locked/entry/changed.rs", "RESHAPING REQUEST_KEYS"),
             (

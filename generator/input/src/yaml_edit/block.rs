@@ -1,6 +1,6 @@
 //! Writes members and elements in block style. A value is in flow style while it fits its line.
 //!
-//! ```yaml
+//! ```text
 //! pet:
 //!   update: {call: PUT /pets, body: full}  # the reason
 //! ```

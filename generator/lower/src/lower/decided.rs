@@ -291,6 +291,11 @@ pub fn by_mention(attribute: &Attribute, aspect: Aspect) -> bool {
     is_undone(attribute) || on_attribute(attribute, aspect)
 }
 
+/// Whether its entry or a rule has the key.
+pub fn has_key(attribute: &Attribute, key: &str) -> bool {
+    attribute.has_mapped(key)
+}
+
 /// Whether its entry or a rule has `inferred: undo` or `ignore: false`.
 pub fn is_undone(attribute: &Attribute) -> bool {
     !attribute.is(Fact::KeepsInferred)

@@ -1,8 +1,8 @@
 //! Warns of mapping keys that cannot take effect. The finished model shows that most keys were used. For each other one
-//! the entry is lowered again without it, and the results are compared.
-//! A key that changes nothing is tried with `other_values`: it may only restate what is inferred, which pins
-//! that decision. Runs after all types are lowered.
+//! the entry is lowered again without it, and the results are compared. A key that changes nothing is tried with
+//! `other_values`: it may only restate what is inferred, which pins that decision. Runs after all types are lowered.
 
+use super::used_keys::{is_subject, was_used};
 use super::{other_values, proposals};
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -17,7 +17,7 @@ use crate::lower::invocation::{action, ephemeral};
 use crate::lower::locked::Lock;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
-use crate::mapping::{Mapping, ResourceMapping};
+use crate::mapping::Mapping;
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
@@ -53,22 +53,6 @@ const GROUPS: [&str; 4] = ["then", "read", "attributes", "members"];
 const OPERATIONS: [&str; 11] = [
     "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
 ];
-
-/// Keys that take effect on any argument that has recorded them.
-const OF_ARGUMENTS: [&str; 9] = [
-    "deprecated",
-    "description",
-    "from",
-    "read",
-    "rename",
-    "replace",
-    "sensitive",
-    "to",
-    "validate",
-];
-
-/// The same for an optional argument.
-const OF_OPTIONAL_ARGUMENTS: [&str; 2] = ["clear", "default"];
 
 /// The most attributes that are lowered again to check the `attributes` of one entry. An entry that is drafted from
 /// another provider can have keys for a thousand attributes, which would take minutes.
@@ -169,35 +153,6 @@ pub fn report(
         }
         // Schemas derived from the entry are cached by position, and later reports read them: restore them.
         variations.outcome(entry).ok();
-    }
-}
-
-/// Whether the command is about the entry, which `pet`, `acme_pet.name` and `data.pet` all name.
-fn is_subject(mapping: &Mapping, name: &str) -> bool {
-    let names = |subject: &String| subject.split('.').any(|part| part.ends_with(name));
-    mapping
-        .subjects
-        .as_ref()
-        .is_none_or(|all| all.iter().any(names))
-}
-
-/// Whether the finished resource shows that the key at `pointer` of its entry was used.
-fn was_used(pointer: &Pointer, entry: &ResourceMapping, resource: &model::Resource) -> bool {
-    let steps = Vec::from_iter(pointer.segments());
-    match &steps[..] {
-        [key] if key == "refresh" => Fact::RefreshesFromList.is_among(&resource.reasons),
-        [group, address, key] if group == "attributes" => {
-            let attribute = resource
-                .attributes
-                .find(&renaming::followed(address, entry));
-            let argument =
-                attribute.filter(|one| one.presence.is_argument() && one.has_mapped(key));
-            argument.is_some_and(|one| match presence::is_optional(one.presence) {
-                true if OF_OPTIONAL_ARGUMENTS.contains(&key.as_str()) => true,
-                _ => OF_ARGUMENTS.contains(&key.as_str()),
-            })
-        }
-        _ => false,
     }
 }
 

@@ -12,7 +12,7 @@
 //! | Does a resource keep the lock's operations against inference? | `overruled` |
 //! | What is added to the finished types? | `expressions`, `import_lists`, `custom` |
 //! | Is a text in braces a misspelled placeholder? | `braces` |
-//! | Does a mapping key have no effect? | `ineffective_keys`, `other_values` |
+//! | Does a mapping key have no effect? | `ineffective_keys`, `used_keys`, `other_values` |
 //! | Which lines work only without the conventions? | `needed_undos` |
 
 mod braces;
@@ -27,6 +27,7 @@ mod pairing;
 mod proposals;
 mod split;
 mod unworkable;
+mod used_keys;
 
 pub(crate) use proposals::why_held_back;
 
