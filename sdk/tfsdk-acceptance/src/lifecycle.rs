@@ -333,11 +333,19 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             self.apply().await?;
         }
         let (state, present) = (self.driver.state(), self.objects());
-        self.driver.destroy().await?;
-        self.written = D::State::default();
-        if self.mock.is_some() && self.objects() == present {
+        let earlier = self.mock.map_or(0, |mock| mock.requests().len());
+        let destroyed = self.driver.destroy().await;
+        if destroyed.is_ok() {
+            self.written = D::State::default();
+        }
+        let requests = self.mock.map(Mock::requests).unwrap_or_default();
+        let mut sent = requests.iter().skip(earlier).peekable();
+        // The provider fails too if an accepted delete deletes nothing, but the mock knows the cause.
+        let was_accepted = sent.peek().is_some() && sent.all(|one| one.status < 400);
+        if self.mock.is_some() && self.objects() == present && (destroyed.is_ok() || was_accepted) {
             return Err(Cause::NotDestroyed.with("nothing changed on the server"));
         }
+        destroyed?;
         // Where reads cannot show that an object is gone, that change is all the evidence there is.
         if self.case.not_applicable.contains_key(&Step::Disappears) {
             return Ok(());

@@ -6,6 +6,7 @@ use serde_json::{Value as Json, json};
 use std::sync::{Arc, Mutex};
 use tfsdk_rest::findings::{Finding, Mismatch};
 use tfsdk_testing::{Action, Core};
+use tokio::task::{JoinSet, LocalSet};
 
 pub(super) struct Widget {
     pub(super) core: Core,
@@ -120,6 +121,8 @@ async fn a_refused_write_fails_and_stays_visible() {
     }
     let properties = json!({"title": text(), "open": {"type": "boolean"}, "size": {"type": "integer"},
         "tier": {"type": "string", "enum": ["a", "b"]}, "tags": texts()});
+    // Each apply reads for some seconds before it fails.
+    let (runs, mut checks) = (LocalSet::new(), JoinSet::new());
     for (name, value) in [
         ("title", json!("new")),
         ("title", json!(null)),
@@ -131,28 +134,32 @@ async fn a_refused_write_fails_and_stays_visible() {
         ("tags", json!(["x", "y", "z"])),
     ] {
         let mut w = widget("patch", properties.clone(), "", |one| *one = fixed()).await;
-        let mut config = fixed();
-        config["id"] = Json::Null;
-        w.converges(config.clone()).await;
-        config[name] = value;
-        for _ in 0..2 {
-            w.api.take();
-            let error = w.core.apply(WIDGET, config.clone()).await.unwrap_err();
-            assert!(error.to_string().contains(&format!("`{name}")), "{error}");
-            assert!(
-                w.api
-                    .take()
-                    .iter()
-                    .filter(|(line, _)| line.starts_with("PATCH"))
-                    .count()
-                    <= 2
-            );
-            assert_eq!(w.next(&config).await, Action::Update, "{config}");
-        }
-        let finding = Finding::load(&w.private()).remove(0);
-        assert_eq!(finding.attribute, name);
-        assert_ne!(finding.mismatch, Mismatch::Missing);
+        let check = async move {
+            let mut config = fixed();
+            config["id"] = Json::Null;
+            w.converges(config.clone()).await;
+            config[name] = value;
+            for _ in 0..2 {
+                w.api.take();
+                let error = w.core.apply(WIDGET, config.clone()).await.unwrap_err();
+                assert!(error.to_string().contains(&format!("`{name}")), "{error}");
+                assert!(
+                    w.api
+                        .take()
+                        .iter()
+                        .filter(|(line, _)| line.starts_with("PATCH"))
+                        .count()
+                        <= 2
+                );
+                assert_eq!(w.next(&config).await, Action::Update, "{config}");
+            }
+            let finding = Finding::load(&w.private()).remove(0);
+            assert_eq!(finding.attribute, name);
+            assert_ne!(finding.mismatch, Mismatch::Missing);
+        };
+        checks.spawn_local_on(check, &runs);
     }
+    runs.run_until(checks.join_all()).await;
 }
 
 #[tokio::test]

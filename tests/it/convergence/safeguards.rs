@@ -152,7 +152,7 @@ async fn takes_over(document: &Json, mapping: &str, theirs: Json, safeguard: &st
     if let Err(error) = api.try_apply(&json!({"name": "a"})).await {
         assert!(error.contains("import"), "{error}");
         assert!(
-            error.contains("on_conflict: error") && !error.contains(safeguard),
+            error.contains("on_conflict") && !error.contains(safeguard),
             "{error}"
         );
     }

@@ -38,7 +38,7 @@ impl<D: Driver> Lifecycle<'_, D> {
         self.before_removal = Some(std::mem::replace(&mut self.config, without));
         self.expect(Action::Update, &format!("without {names}"))
             .await?;
-        self.apply().await?;
+        let applied = self.apply().await;
         // The provider tries several ways to clear a value, of which the document may forbid some.
         let requests = self.mock.map(Mock::requests).unwrap_or_default();
         let first = std::mem::replace(&mut self.checked, requests.len());
@@ -46,7 +46,10 @@ impl<D: Driver> Lifecycle<'_, D> {
             .iter()
             .skip(first)
             .any(|one| !one.violations.is_empty());
-        if self.is_still_stored(arguments, &before).await? {
+        // The provider fails too if the value stays after an accepted update, but the mock knows the cause.
+        let was_accepted =
+            (requests.iter().skip(first)).any(|one| one.method != "GET" && one.status < 300);
+        if (applied.is_ok() || was_accepted) && self.is_still_stored(arguments, &before).await? {
             return match was_refused {
                 true => not_applicable("the document allows no request that removes the value"),
                 false => {
@@ -54,6 +57,7 @@ impl<D: Driver> Lifecycle<'_, D> {
                 }
             };
         }
+        applied?;
         self.expect(Action::NoOp, &format!("after removing {names}"))
             .await?;
         Ok(Verdict::Passed)

@@ -125,7 +125,7 @@ async fn empty_when_unlisted_lookalike_is_still_in_the_list() {
 }
 
 #[tokio::test]
-async fn a_denial_gets_a_line_only_under_a_condition() {
+async fn refused_when_missing_only_under_a_condition() {
     let server = missing((403, json!({"message": "forbidden"})));
     let problem = cures(
         (&plain(), ""),
@@ -136,6 +136,16 @@ async fn a_denial_gets_a_line_only_under_a_condition() {
     .await;
     assert_no_line(&problem);
     assert!(problem.contains("stays in the state"), "{problem}");
+}
+
+#[tokio::test]
+async fn refused_when_missing_lookalike_is_still_in_the_list() {
+    let server = |store: &mut Store, line: &str, body: &Json| match line {
+        "GET /widgets" if store.widgets.is_empty() => (200, json!([{"id": "w1", "name": "a"}])),
+        _ => missing((403, json!({"message": "forbidden"})))(store, line, body),
+    };
+    let problem = no_line((&plain(), ""), server, deleted_outside).await;
+    assert!(!problem.contains("gone: "), "{problem}");
 }
 
 /// The list keeps a missing widget, with `value` in `mark`.

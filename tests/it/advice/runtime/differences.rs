@@ -121,18 +121,52 @@ async fn a_value_that_someone_else_may_have_set_gets_no_line() {
     .await;
 }
 
+/// The server stores `stored` for `main`.
+async fn cures_main(stored: &str, line: &str) {
+    let (document, configs) = (with("patch", of_type("string")), with_it([json!("main")]));
+    cures_applies((&document, ""), storing(json!(stored)), &configs, line).await;
+}
+
+/// The message for a server that stores `stored` for `main`.
+async fn problem_with_main(stored: &str) -> String {
+    let (document, configs) = (with("patch", of_type("string")), with_it([json!("main")]));
+    no_line_for((&document, ""), storing(json!(stored)), &configs).await
+}
+
 #[tokio::test]
-async fn a_contradiction_ends_with_the_fact_that_its_error_asks_for() {
+async fn respelled_with_a_prefix() {
+    cures_main("refs/heads/main", "equal: similar").await;
+}
+
+#[tokio::test]
+async fn respelled_lookalike_is_another_word() {
+    let problem = problem_with_main("trunk").await;
+    assert!(!problem.contains("equal: similar"), "{problem}");
+}
+
+#[tokio::test]
+async fn never_shown_behind_a_placeholder() {
+    cures_main("hidden", "read: never").await;
+}
+
+#[tokio::test]
+async fn never_shown_lookalike_is_shown_in_another_spelling() {
+    let problem = problem_with_main("refs/heads/main").await;
+    assert!(!problem.contains("read: never"), "{problem}");
+}
+
+#[tokio::test]
+async fn never_cleared_by_null_or_an_empty_string() {
     let document = with("patch", of_type("string"));
-    let main = with_it([json!("main")]);
-    for (stored, line) in [
-        ("refs/heads/main", "equal: similar"),
-        ("hidden", "read: never"),
-    ] {
-        let server = storing(json!(stored));
-        cures_applies((&document, ""), server, &main, line).await;
-    }
     let server = choosy(|_, value| !value.is_null() && *value != "");
     let configs = with_it([json!("x"), Json::Null]);
     cures_applies((&document, ""), server, &configs, "default: server").await;
+}
+
+#[tokio::test]
+async fn never_cleared_lookalike_is_an_ignored_change() {
+    let document = with("patch", of_type("string"));
+    let configs = with_it([json!("x"), json!("y")]);
+    let problem = no_line_for((&document, ""), choosy(|name, _| name != "it"), &configs).await;
+    assert!(!problem.contains("default: server"), "{problem}");
 }

@@ -39,8 +39,8 @@ pub(super) fn is_suspect(resource: &RestResource, missing: &NotFound) -> bool {
 }
 
 /// The line by which the mapping states that a 404 is the API's own.
-pub(super) const OWN_404_ADVICE: &str = "if the API itself returns this for a missing object, add it to the \
-    resource's `gone` with a phrase of its body, as in `gone: [{status: 404, body: No such site}]`.";
+pub(super) const OWN_404_ADVICE: &str = "if the API itself returns this for a missing object, add an entry \
+    with its `status` and a phrase of its `body` to the resource's `gone`.";
 
 /// Checks that the API itself responds near the path that returned 404.
 ///

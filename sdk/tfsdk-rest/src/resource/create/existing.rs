@@ -94,8 +94,8 @@ pub(super) fn unsaved(
             Some(Observation::MayHaveExisted(lookup)),
         ),
         None => failure.for_maintainer(
-            "with the resource's `find` and `on_conflict: error`, the provider searches for the object before it \
-             sends the create.",
+            "if a list can find the object, give the resource `find`, and set its `on_conflict` to `error`. The \
+             provider then searches before it sends the create.",
         ),
     }
 }

@@ -8,7 +8,7 @@
 use crate::declaration::{Attribute, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Accepted, Exchange, check_types};
-use crate::failure::Failure;
+use crate::failure::{Failure, Observation};
 use crate::resource::RestResource;
 use crate::resource::waiting::{self, consistency};
 use crate::wire::request::{Content, Decision, Phase};
@@ -73,13 +73,15 @@ pub(super) fn explain_edit(
 }
 
 /// The error that keeps the old elements of `collection`, because reads lack one that was to take their place.
-pub(super) fn unshown_addition(collection: &'static Attribute) -> Failure {
+pub(super) fn unshown_addition(declaration: &Resource, collection: &'static Attribute) -> Failure {
     let name = collection.name;
     let text = format!(
         "The API accepted a new element of `{name}`, but does not show it. So the provider has not sent the remaining \
          removals. Check that the API knows each configured element, then apply again."
     );
-    Failure::of_attribute(name, text).for_maintainer(
-        "if the API only shows new elements late, give the resource `consistency: {read_retry: 2m}`.",
+    Failure::of_attribute(name, text).suggest_if(
+        "the API only shows new elements late",
+        declaration.type_name,
+        &Observation::NewObjectNotFound,
     )
 }

@@ -98,7 +98,10 @@ impl Session<'_> {
         for edit in self.sent.values_mut() {
             edit.is_doubtful |= is_missing(edit, &read);
         }
-        Err(unshown_addition(list.attribute))
+        Err(unshown_addition(
+            self.parent.resource.declaration,
+            list.attribute,
+        ))
     }
 
     /// Whether `edit` is a removal that a read may never show, because a remaining element has a similar key.

@@ -101,7 +101,7 @@ async fn write_set(
                 // In a shared set, a refresh would take a late element for someone else's.
                 managed.retain(|element| is_shared || !missing.contains(element));
                 set.state = collection(&attribute.kind, managed);
-                return Err(unshown_addition(attribute));
+                return Err(unshown_addition(parent.resource.declaration, attribute));
             }
         }
         // This is the state if the next request fails.

@@ -17,7 +17,7 @@ use super::deletion_status::{read_deletion, time_left};
 use crate::client::deletions::Deleted;
 use crate::declaration::Resource;
 use crate::exchange::{Exchange, Retries};
-use crate::failure::Failure;
+use crate::failure::{Failure, Observation};
 use crate::resource::lookup::in_list::{self, Listed};
 use crate::resource::lookup::occupant;
 use crate::schema::timeouts::LIMIT;
@@ -131,10 +131,13 @@ async fn poll_until_gone(
     Err(Failure::new(STILL_READ)
         .and(STILL_THERE)
         .advise("If it is deleted all the same, remove it with `terraform state rm`.")
-        .for_maintainer(
-            "if the API marks deleted objects, name the mark in the resource's `soft_delete`, as in \
-             `soft_delete: {field: status, values: [closed]}`. If it only takes longer, give the resource \
-             `consistency: {read_retry: 2m}`.",
+        .suggest_if(
+            "the API only takes longer to delete",
+            declaration.type_name,
+            &Observation::NewObjectNotFound,
+        )
+        .also_for_maintainer(
+            "If it keeps deleted objects, name the value that marks them in the resource's `soft_delete`.",
         ))
 }
 
