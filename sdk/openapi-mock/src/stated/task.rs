@@ -60,7 +60,9 @@ impl Exchange<'_> {
         };
         let finished = self.finished(task, &schema, written, serial);
         store.progress.start(&path, self.states(task, &schema));
-        store.progress.announce(&path, &mut reply);
+        if store.progress.announce(&path, &mut reply) {
+            store.progress.note_seen(&path);
+        }
         store.tasks.insert(path, finished);
         reply
     }

@@ -181,3 +181,18 @@ async fn a_repeated_delete_waits_for_its_own_task() {
     bench.converges(&named("a")).await;
     assert_eq!(bench.destroy().await.as_deref(), Ok(""));
 }
+
+#[tokio::test]
+async fn the_line_for_a_stopped_task_asks_for_its_outcome() {
+    let entry = "timeouts: {create: 2s}";
+    let mut bench = scripted(entry, |request| match request.line.as_str() {
+        "POST /widgets" => accepted("location", "/jobs/9"),
+        "GET /jobs/9" => ok(json!({"status": "stopped", "grade": "F"})),
+        _ => None,
+    })
+    .await;
+    assert_has(
+        &bench.apply(&named("a")).await.unwrap_err(),
+        "done: [stopped], outcome: PROPERTY",
+    );
+}

@@ -449,7 +449,9 @@ fn task(
     poll: &Poll<'_>,
     result: Option<String>,
 ) -> Option<Task> {
-    if !object.properties().is_empty() && is_part_of(&poll.task, object) {
+    // Many objects have an `id` and a `status` too, but a `task_id` is not theirs.
+    let has_named_id = section.is_started && id_of(&section.schema).and_then(noun_in).is_some();
+    if !has_named_id && !object.properties().is_empty() && is_part_of(&poll.task, object) {
         return None;
     }
     let inside = |name: &str| format!("{}{name}", poll.envelope);

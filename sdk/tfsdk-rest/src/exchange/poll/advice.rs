@@ -4,10 +4,15 @@ use super::verdict::Report;
 use crate::declaration::{Sign, Wait};
 use crate::failure::Failure;
 use tfsdk_conventions::Safeguard;
+use tfsdk_conventions::status::is_stopped;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
 
 /// A type's section of the mapping, such as `resources`, and its name.
 pub(crate) type Entry = (&'static str, &'static str);
+
+/// For a time limit that users cannot set.
+pub(super) const WITHOUT_TIMEOUTS: &str = "to let users raise this limit, add `timeouts: {create: 20m, update: 20m, delete: 20m}` \
+    to the resource in the mapping, or `timeout: 20m` to the action.";
 
 fn unknown(cause: &str, fix: &str) -> Failure {
     Failure::new(format!(
@@ -64,13 +69,23 @@ pub(super) fn undecided(
             &format!("name the property with the status in the mapping, as in {line}."),
         );
     };
+    let cause = format!("{call} reports `{status}`.");
+    // A task that has failed stops too.
+    if is_stopped(status) && report.wait.outcome.is_empty() {
+        let wait = report.wait.outcome("PROPERTY", &["VALUE"]);
+        let line = line_of(entry, "wait", spelled(&wait, place, &report.field, status));
+        let fix = format!(
+            "name the property that shows whether a task that is `{status}` has succeeded, as in {line}."
+        );
+        return unknown(&cause, &fix);
+    }
     let fix = format!(
         "if `{status}` means success, add {} to the mapping. Otherwise list the statuses of success \
          under `done`, and those of failure under `fail`. If it only means that the task has ended, also name \
          the property that shows its success, as in `outcome: PROPERTY, success: [VALUE]`.",
         line(&report.field, status)
     );
-    unknown(&format!("{call} reports `{status}`."), &fix)
+    unknown(&cause, &fix)
 }
 
 /// `wait` as a mapping spells it, with `status` among the successes.

@@ -171,10 +171,7 @@ pub(crate) async fn until<T, F: Future<Output = Polled<T>>>(
     };
     let failure = match exchange.context.time_left() {
         Some(_) => failure,
-        None => failure.for_maintainer(
-            "to let users raise this limit, add `timeouts: {create: 20m, update: 20m, delete: 20m}` to the resource in \
-             the mapping, or `timeout: 20m` to the action.",
-        ),
+        None => failure.for_maintainer(advice::WITHOUT_TIMEOUTS),
     };
     Err(WaitFailure::Late(failure.with_summary("Timed out")))
 }
