@@ -251,7 +251,7 @@ async fn a_secret_is_sent_back_and_a_placeholder_stops_the_update() {
                 api.apply(&json!({"name": "b"})).await;
                 assert_eq!(api.first()[name], value);
             } else {
-                api.stops(&json!({"name": "b"}), "password`").await;
+                api.stops(&json!({"name": "b"}), &format!("`{name}`")).await;
             }
         }
     }

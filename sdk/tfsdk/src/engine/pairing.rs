@@ -59,6 +59,13 @@ pub(super) fn of_list_or_position(
 fn list_pairs(members: Members<'_>, keys: &[Text], config: &[Value], prior: &[Value]) -> Pairs {
     let mut pairs = Pairs::new(config.len(), prior.len());
     let comparisons = Comparisons::new(members, keys, config, prior);
+    // If `[{size = 0}, {}]` becomes `[{}]`, the first element has gone, although it fits too if `size` is computed.
+    if config.len() < prior.len() {
+        let known = |element: &Value| element.is_wholly_known().then(|| element.clone());
+        let exact = Vec::from_iter(config.iter().map(known));
+        pairs.by_position(&exact, prior);
+        pairs.by_value(&exact, prior);
+    }
     for (templates, candidates) in comparisons.by_equality() {
         pairs.by_position(templates, candidates);
     }

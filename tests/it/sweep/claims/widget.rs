@@ -69,12 +69,7 @@ pub fn subject(dice: &mut Dice) -> Subject {
         provider["org"] = json!("ours");
     }
     let server = Server::new(&draw);
-    // No check gives that row of a sheet a meaning yet.
-    let mut mapping = mapping(&draw);
-    mapping["resources"]["widget"]
-        .as_object_mut()
-        .unwrap()
-        .remove("exact_writes");
+    let mapping = mapping(&draw);
     Subject {
         name: "widget",
         document: document(&draw),

@@ -156,7 +156,7 @@ impl Run<'_> {
         let theirs = self.api.state().values(&self.unoffered);
         let mut warnings = self.core.apply_plan(&plan, config.clone()).await?;
         // A plan shows the creator as unchanged, so another one is reported.
-        warnings.retain(|warning| !warning.to_string().contains("created_by` was planned as"));
+        warnings.retain(|warning| !warning.to_string().contains("value for `created_by`"));
         self.judge_server()?;
         for (address, value) in self.api.state().values(&self.unoffered) {
             let before = theirs.get(&address).unwrap_or(&Json::Null);

@@ -99,7 +99,13 @@ pub(super) async fn read_unconfigured_values(write: Write<'_>) -> Result<(), Fai
     if write.resource.declaration.binding.element.is_some() {
         return Ok(());
     }
-    let needs_values = read_first::replaces_values(write);
+    let declaration = write.resource.declaration;
+    // A read that needs an id which the create assigns cannot find anything yet.
+    let lacks_id = |read: &Operation| {
+        write::parameters(declaration, read).any(|name| at(write.arguments, name).is_unknown())
+    };
+    let can_be_read = !declaration.binding.read.as_ref().is_some_and(lacks_id);
+    let needs_values = can_be_read && read_first::replaces_values(write);
     // The first write of an echo, or of a shared collection, is built from a read only if one has found the object.
     let mut result = read_first::read_again(write).await;
     let was_tried = write.exchange.pre_read().was_tried();

@@ -32,11 +32,8 @@ pub(super) async fn note_hidden_losses(rpc: AfterWrites<'_>) {
     let mut paths = confirmed_losses(rpc, &writes).await;
     // The plan removes these properties on purpose.
     paths.retain(|path| {
-        !path.split('/').any(|step| {
-            removed
-                .iter()
-                .any(|place| place.ends_with(&pointer::of(step)))
-        })
+        let property = pointer::of(path.rsplit('/').next().unwrap_or_default());
+        !removed.iter().any(|place| place.ends_with(&property))
     });
     rpc.exchange.ledger().add_side_effects(paths);
 }

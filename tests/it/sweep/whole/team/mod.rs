@@ -3,7 +3,7 @@
 mod api;
 
 use super::Episode;
-use super::terraform::{Configuration, Outcome, Setup, Signals, Terraform};
+use super::terraform::{Configuration, Setup, Signals, Terraform};
 use crate::sweep::draw::Dice;
 use crate::sweep::generated::Generated;
 use crate::sweep::judge::{Fault, Kind, require};
@@ -154,30 +154,28 @@ pub async fn play(
     }
     terraform.run(&first.team()).await?.succeeded()?;
     api.state().team["users"] = json!(["foreign"]);
-    terraform
-        .run(&first.with_elements(shape))
-        .await?
-        .succeeded()?;
+    let outcome = terraform.run(&first.with_elements(shape)).await?;
+    // Every write of the team replaces its hooks, whose passwords no read shows.
+    if shape.has_secret && outcome.has_stopped_for_secret() {
+        return require_passwords(shape, &api.state().team);
+    }
+    outcome.succeeded()?;
     first.require_team(&api.state().team)?;
     first.require_elements(&api.state().team)?;
-    for hook in api.state().team["hooks"]
-        .as_array_mut()
-        .into_iter()
-        .flatten()
-    {
-        if shape.has_secret {
-            hook["password"] = json!("stored");
-        }
-    }
+    require_passwords(shape, &api.state().team)?;
     terraform.has_warned = false;
     api.state().lags = true;
     let outcome = terraform.run(&second.with_elements(shape)).await?;
+    require_passwords(shape, &api.state().team)?;
+    if shape.has_secret && outcome.has_stopped_for_secret() {
+        return Ok(());
+    }
     // Only reads that lag for longer than the provider waits may fail the apply. Then no write may be lost either.
-    let outcome = match shape.lag > 3 {
-        true => outcome,
-        false => outcome.succeeded()?,
-    };
-    judge_parallel(second, shape, &outcome, &api.state().team)
+    if shape.lag <= 3 {
+        outcome.succeeded()?;
+    }
+    second.require_team(&api.state().team)?;
+    second.require_elements(&api.state().team)
 }
 
 fn judge_replaced(wanted: &Wanted, shape: Shape, api: &TeamApi) -> Result<(), Fault> {
@@ -189,19 +187,10 @@ fn judge_replaced(wanted: &Wanted, shape: Shape, api: &TeamApi) -> Result<(), Fa
     require_equal("domains", sorted(&api.settings["domains"]), domains)
 }
 
-fn judge_parallel(
-    wanted: &Wanted,
-    shape: Shape,
-    outcome: &Outcome,
-    team: &Json,
-) -> Result<(), Fault> {
-    wanted.require_team(team)?;
-    wanted.require_elements(team)?;
+fn require_passwords(shape: Shape, team: &Json) -> Result<(), Fault> {
     let mut hooks = team["hooks"].as_array().into_iter().flatten();
     let has_lost_secret = shape.has_secret && hooks.any(|hook| hook["password"].is_null());
-    require(
-        !has_lost_secret || outcome.names("password"),
-        Kind::UnchangedValueLost,
-        || format!("a password is gone: {}", team["hooks"]),
-    )
+    require(!has_lost_secret, Kind::UnchangedValueLost, || {
+        format!("a password is gone: {}", team["hooks"])
+    })
 }

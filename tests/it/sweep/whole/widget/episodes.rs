@@ -100,7 +100,9 @@ impl Widget<'_> {
         let after = self.api.state().server.stored.clone();
         let is_contested = is_late && is_theirs && self.must_be_sent(&subject, is_ignored);
         let has_stopped = self.has_stopped_for_secret(&outcome)
-            || is_contested && outcome.has_stopped_for_change();
+            || is_contested && outcome.has_stopped_for_change()
+            // Without a read before the write, their change looks like the server's, which contradicts the plan.
+            || is_late && is_theirs && is_ignored && outcome.text().contains("The request did not include the value");
         if !has_stopped {
             require(outcome.is_success(), Kind::Error, || outcome.text())?;
             self.require_note(&self.api.state().server.widget(), &block)?;

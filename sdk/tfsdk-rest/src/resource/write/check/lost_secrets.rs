@@ -163,7 +163,9 @@ pub(crate) fn check_rewritten(write: Write<'_>, request: &Request) -> Result<(),
                 .split('.')
                 .any(|step| property.ends_with(&pointer::of(step)))
         };
-        !removed.iter().any(|one| is_named(one))
+        // A hidden element goes back without its value, whatever the plan does to the others.
+        let is_hidden_pair = loss.cause == Cause::Unread && loss.name.ends_with(".value");
+        (is_hidden_pair || !removed.iter().any(|one| is_named(one)))
             && !any_attribute(attributes, &|one| {
                 one.is_kept_by_omission() && is_named(one)
             })

@@ -9,7 +9,7 @@
 
 use super::lost_secrets::{check_object, is_tracked};
 use crate::convergence::ignored::Ignored;
-use crate::declaration::{OnDestroy, Operation};
+use crate::declaration::{Attribute, OnDestroy, Operation};
 use crate::failure::{Failure, Stop};
 use crate::hooks::Known;
 use crate::resource::members::adoption;
@@ -21,7 +21,7 @@ use crate::resource::write::echo::{self, Prepared};
 use crate::resource::write::{self, DESCEND, SKIP_MEMBERS, Write};
 use crate::resource::{RestResource, delete, identity, import};
 use crate::value::secrets::mask;
-use crate::value::{embedded, is_empty, untyped};
+use crate::value::{embedded, is_empty, pointer, untyped};
 use crate::wire::request::{Content, Decision, View};
 use tfsdk::Value;
 use tfsdk::resource::ModifyPlanRequest;
@@ -121,15 +121,25 @@ fn may_lack_secret(resource: &RestResource, operation: &Operation, decision: &De
         .iter()
         .any(|(_, one)| is_tracked(one) || one.kind.has(is_tracked));
     let replaced = decision.replaced_by(operation);
+    // A body with `/smtp/host` replaces `/smtp/password` too.
+    let object_of = |one: &Attribute| {
+        let place = pointer::in_request(one);
+        place
+            .rsplit_once('/')
+            .map(|parts| parts.0.to_owned())
+            .filter(|object| !object.is_empty())
+    };
+    let objects = Vec::from_iter(replaced.iter().filter_map(|one| object_of(one)));
     decision
         .without_unchanged_secrets()
         .walk(&mut |attribute, chain, step| {
-            if !replaced.iter().any(|one| one.name == chain[0].name)
+            let is_beside = object_of(chain[0]).is_some_and(|object| objects.contains(&object));
+            if !is_beside && !replaced.iter().any(|one| one.name == chain[0].name)
                 || attribute.is_kept_by_omission()
             {
                 return SKIP_MEMBERS;
             }
-            let is_replaced = View::of(operation) == View::Whole || chain.len() > 1;
+            let is_replaced = View::of(operation) == View::Whole || chain.len() > 1 || is_beside;
             let is_unset = is_empty(step.wanted) || step.wanted.is_unknown();
             let texts = embedded::strings(&untyped::json(step.prior).unwrap_or_default());
             may_lack |= is_replaced

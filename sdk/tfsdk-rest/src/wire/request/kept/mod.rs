@@ -180,11 +180,16 @@ impl Kept {
         })
     }
 
-    /// Whether it is a link to the old target of a changed argument, with which a request would undo the change.
+    /// Whether the server derives it from the old value of a changed argument, as a link or a slug.
     fn follows_change(&self, attributes: &'static [Attribute], content: Content<'_>) -> bool {
         let tie =
             |text| Changes::of(attributes, content.config, content.prior).tie(&self.name(), text);
-        self.may_be_derived() && self.value.as_str().and_then(tie) == Some(Tie::Link)
+        // An undocumented property that looks like a slug may be someone's own value.
+        let is_declared = attributes
+            .iter()
+            .any(|one| pointer::in_request(one) == self.pointer);
+        let weakest = if is_declared { Tie::Slug } else { Tie::Link };
+        self.may_be_derived() && self.value.as_str().and_then(tie) >= Some(weakest)
     }
 
     fn may_be_derived(&self) -> bool {
