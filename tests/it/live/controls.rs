@@ -231,11 +231,16 @@ fn a_required_etag_that_the_document_omits_needs_a_live_test() {
 fn the_property_that_spoils_every_update_is_named_and_left_to_the_user() {
     let shop = vans("plate: {type: string}", &["plate"], |call| {
         match call.method {
-            "PATCH" if call.body["plate"].is_string() || call.body["name"].is_null() => {
+            "PUT" if call.body["plate"].is_string() || call.body["name"].is_null() => {
                 (400, json!("No"))
             }
             _ => call.usual(),
         }
+    });
+    shop.project.edit_document(|document| {
+        let item = document["paths"]["/vans/{id}"].as_object_mut().unwrap();
+        let update = item.remove("patch").unwrap();
+        item.insert("put".to_owned(), update);
     });
     shop.project.write(
         "mapping.yaml",

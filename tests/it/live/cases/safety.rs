@@ -80,8 +80,11 @@ async fn no_line_keeps_the_members_of_a_removed_object_on_the_server() {
     converge(&mut core, &json!({"access": {"viewers": ["guest"]}})).await;
     let plan = core.plan(WIDGET, json!({})).await.unwrap();
     let warnings = core.apply_plan(&plan, json!({})).await.unwrap();
-    let paths = Vec::from_iter(warnings.iter().map(|one| one.path.as_str()));
-    assert_eq!(paths, [STAMP_IN_KEPT_OBJECT]);
+    assert_eq!(warnings.len(), 1, "{warnings:?}");
+    assert!(
+        warnings[0].detail.contains(STAMP_IN_KEPT_OBJECT),
+        "{warnings:?}"
+    );
     core.plan(WIDGET, json!({})).await.unwrap().expect_empty();
     assert_eq!(
         only_widget(&shop).1["access"],
