@@ -31,7 +31,10 @@ use tests::build::{program, root};
 use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Action, Core, Failure, Instance};
 
-const REGENERATE: &str = "provider --spec openapi.yaml --out crate --sdk 0.1";
+const REGENERATE: &str = concat!(
+    "provider --spec openapi.yaml --out crate --sdk ",
+    env!("CARGO_PKG_VERSION")
+);
 
 fn frozen(path: &str) -> PathBuf {
     root().join("tests/compatibility").join(path)
@@ -76,6 +79,29 @@ fn succeed(folder: &Path, arguments: &str) -> String {
     let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
     assert!(output.status.success(), "gen {arguments}: {text}");
     text
+}
+
+/// The output of `gen diff` changes no type. The provider gains safeguards, and optional arguments.
+#[track_caller]
+fn assert_same_types(diff: &str) {
+    assert!(diff.contains(", 0 breaking"), "{diff}");
+    let mut changes = diff.lines().filter(|line| line.starts_with("compatible"));
+    assert!(
+        changes.all(|line| line.starts_with("compatible  provider `")),
+        "{diff}"
+    );
+}
+
+/// Of the accepted sheets, only the provider's has changed, which now has the safeguards. Accepts that.
+#[track_caller]
+fn accept_safeguards(folder: &Path) {
+    let output = gen_in(folder, "review --spec openapi.yaml --check").output();
+    let text = String::from_utf8(output.expect("gen runs").stdout).expect("UTF-8");
+    assert!(
+        text.starts_with("changed since the review: provider\n"),
+        "{text}"
+    );
+    succeed(folder, "review --spec openapi.yaml --accept provider");
 }
 
 fn instances(provider: &str) -> BTreeMap<String, Instance> {
@@ -157,7 +183,7 @@ fn the_crate_regenerates_and_keeps_its_history_and_the_users_files() {
     copy(&frozen("depot"), folder);
     confirm_hooks(folder);
     let output = succeed(folder, REGENERATE);
-    assert!(!output.contains("G402"), "{output}");
+    assert!(!output.contains("breaking change"), "{output}");
     succeed(folder, &format!("{REGENERATE} --check"));
     let both = |file: &str| {
         [&frozen("depot"), folder]

@@ -92,7 +92,8 @@ fn the_file_the_package_and_no_flag_give_the_same_crate() {
 fn other_commands_take_the_file() {
     let project = released_by(INSTALL);
     std::os::unix::fs::symlink(LOCK, project.0.path().join("link.yaml")).unwrap();
-    assert!(!project.text("model").contains("acme_key:"));
+    assert!(project.text("model").contains("acme_key:"));
+    assert!(!project.text("model --no-lock").contains("acme_key:"));
     for command in ["model", "test", "review key", "explain key"] {
         for lock in [LOCK, "link.yaml"] {
             let text = project.text(&format!("{command} --lock {lock}"));

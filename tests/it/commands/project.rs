@@ -124,7 +124,7 @@ fn a_second_draft_leaves_the_project_alone() {
 }
 
 #[test]
-fn a_sheet_describes_the_locked_provider_and_other_commands_report_the_difference() {
+fn a_sheet_describes_the_locked_provider_and_a_fresh_one_reports_the_difference() {
     for (command, lock) in [
         ("provider --sdk 1", "generated/terraform-provider-acme"),
         ("provider --sdk 1 --out .", "."),
@@ -137,14 +137,11 @@ fn a_sheet_describes_the_locked_provider_and_other_commands_report_the_differenc
             assert_eq!(project.text(words), locked);
             assert_eq!(run(&project, "infra", words, 0).out, locked);
         }
-        for words in ["model", "test"] {
+        for words in ["model --no-lock", "test --no-lock"] {
             let notes = run(&project, "", words, 0).err;
             assert_has(
                 &notes,
-                &[
-                    "differs from the project's lock",
-                    &format!("`--lock {lock}`"),
-                ],
+                &["differs from the project's lock", "omit `--no-lock`"],
             );
         }
     }
@@ -163,13 +160,19 @@ fn an_install_continues_the_lock_of_a_root_module() {
 }
 
 #[test]
-fn a_damaged_lock_fails_no_command_line_that_names_its_document() {
+fn a_damaged_lock_fails_every_command_line_without_no_lock() {
     let project = locked_without_delete("provider --sdk 1");
     project.write("generated/terraform-provider-acme/model.yaml", "name: [");
-    let named = run(&project, "", "review tray --spec openapi.yaml", 0);
-    assert_has(&named.out, &[DELETE]);
-    assert_has(&named.err, &["this is not the locked provider"]);
-    assert_has(&run(&project, "", "review tray", 1).err, &["model.yaml"]);
+    for words in ["review tray", "review tray --spec openapi.yaml"] {
+        assert_has(
+            &run(&project, "", words, 1).err,
+            &["model.yaml", "--no-lock"],
+        );
+        assert_has(
+            &run(&project, "", &format!("{words} --no-lock"), 0).out,
+            &[DELETE],
+        );
+    }
 }
 
 #[test]
@@ -408,31 +411,25 @@ fn an_unknown_subject_is_a_usage_error_unless_the_command_line_names_a_file() {
 }
 
 #[test]
-fn a_lock_that_is_not_named_does_not_fail_strict_with_spec() {
+fn an_operation_that_the_lock_keeps_out_fails_strict() {
     let project = locked_without_delete("provider --sdk 1.0.0 --out crate");
     for words in ["review tray", "explain tray", "coverage --format html"] {
         let strict = format!("{words} --strict");
-        assert_eq!(project.text(&strict), project.text(words));
-        project.output(&format!("{strict} --lock crate"), 1);
+        project.output(&strict, 1);
+        project.output(&format!("{strict} --no-lock"), 0);
         run(&project, "", &strict, 1);
     }
 }
 
 #[test]
-fn a_name_that_only_the_lock_lacks_is_found_with_spec() {
+fn a_name_that_only_the_lock_lacks_needs_no_lock() {
     let project = Project::new(DOCUMENT);
     project.write("mapping.yaml", RENAMING);
     project.text("provider --sdk 1.0.0");
     project.write("mapping.yaml", "{}");
-    run(&project, "", "review tray", 1);
-    for words in [
-        "review tray",
-        "explain tray.name",
-        "review --accept tray",
-        "review --check tray",
-    ] {
-        let printed = run(&project, "", &format!("{words} --spec openapi.yaml"), 0);
-        assert_has(&printed.err, &["this is not the locked provider"]);
+    for words in ["review tray", "explain tray.name"] {
+        project.output(words, 1);
+        project.text(&format!("{words} --no-lock"));
     }
     project.text("review platter");
     project.output("review nothing", 1);

@@ -1,6 +1,9 @@
 //! The mapping, the crate, the installed package, the state and the review record in `tests/compatibility/bakery`.
 
-use super::{Api, REGENERATE, Regenerated, gen_in, instances, project, read, succeed};
+use super::{
+    Api, REGENERATE, Regenerated, accept_safeguards, assert_same_types, gen_in, instances, project,
+    read, succeed,
+};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -83,13 +86,18 @@ async fn terraform_plans_no_change() {
 fn the_mapping_gives_the_same_provider() {
     let project = project("bakery");
     let folder = project.path();
-    for command in [REGENERATE, "install --spec openapi.yaml --mirror mirror"] {
+    for command in [
+        REGENERATE,
+        accept_safeguards,
+        assert_same_types,
+        "install --spec openapi.yaml --mirror mirror",
+    ] {
         let output = succeed(folder, command);
-        assert!(!output.contains("breaking"), "{output}");
+        assert!(!output.contains("breaking change"), "{output}");
     }
     for model in ["crate", "example.com_test_bakery.lock.yaml"] {
         let changes = succeed(folder, &format!("diff package/model.yaml {model}"));
-        assert!(changes.starts_with("0 changes"), "{changes}");
+        assert_same_types(&changes);
     }
 }
 
@@ -97,6 +105,7 @@ fn the_mapping_gives_the_same_provider() {
 fn the_sheets_stay_accepted_until_an_expression_changes() {
     let project = project("bakery");
     let (folder, check) = (project.path(), "review --spec openapi.yaml --check");
+    accept_safeguards(folder);
     assert!(succeed(folder, check).contains("3 sheets reviewed"));
     let changed = read("bakery/mapping.yaml").replace("1000", "1024");
     std::fs::write(folder.join("mapping.yaml"), changed).expect("written");

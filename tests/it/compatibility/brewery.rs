@@ -1,6 +1,6 @@
 //! The project, the crate, the installed package, the state and the review record in `tests/compatibility/brewery`.
 
-use super::{Api, Regenerated, instances, project, succeed};
+use super::{Api, Regenerated, accept_safeguards, assert_same_types, instances, project, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use tests::build::program;
@@ -58,9 +58,10 @@ async fn terraform_plans_no_change() {
 fn the_project_gives_the_same_provider_and_its_sheets_stay_accepted() {
     let project = project("brewery");
     let folder = project.path();
+    accept_safeguards(folder);
     for _ in ["before a regeneration", "after it"] {
         let changes = succeed(folder, "diff");
-        assert!(changes.starts_with("0 changes"), "{changes}");
+        assert_same_types(&changes);
         let check = succeed(folder, "review --check");
         assert!(check.starts_with("2 sheets reviewed"), "{check}");
         assert!(!check.contains("differs"), "{check}");

@@ -1,6 +1,6 @@
 //! The crate, the installed package and the state in `tests/compatibility/cellar`.
 
-use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, succeed};
+use super::{Api, REGENERATE, Regenerated, assert_same_types, copy, frozen, instances, succeed};
 use crate::convergence::api::text_of;
 use serde_json::json;
 use std::path::Path;
@@ -102,6 +102,6 @@ fn the_mapping_gives_the_same_provider() {
     succeed(folder.path(), "install --spec openapi.yaml --mirror mirror");
     for model in ["crate", "example.com_test_cellar.lock.yaml"] {
         let changes = succeed(folder.path(), &format!("diff package/model.yaml {model}"));
-        assert_eq!(changes, "0 changes, 0 breaking\n");
+        assert_same_types(&changes);
     }
 }

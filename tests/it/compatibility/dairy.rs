@@ -1,6 +1,6 @@
 //! The installed package, its lock with the digests of the mapping, and the state in `tests/compatibility/dairy`.
 
-use super::{Api, REGENERATE, copy, frozen, instances, succeed};
+use super::{Api, REGENERATE, assert_same_types, copy, frozen, instances, succeed};
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::Path;
@@ -90,5 +90,5 @@ fn the_same_mapping_has_the_same_digests_and_gives_the_same_provider() {
         assert_eq!(digests(&folder.join(lock)), stored, "{lock}");
     }
     let changes = succeed(folder, "diff package/model.yaml crate");
-    assert_eq!(changes, "0 changes, 0 breaking\n");
+    assert_same_types(&changes);
 }

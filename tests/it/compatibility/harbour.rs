@@ -251,7 +251,7 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
     copy(&frozen("harbour"), folder);
     confirm_hooks(folder);
     let output = succeed(folder, REGENERATE);
-    assert!(!output.contains("G402"), "{output}");
+    assert!(!output.contains("breaking change"), "{output}");
     succeed(folder, &format!("{REGENERATE} --check"));
     for file in [
         "crate/src/hooks/before_request.rs",
@@ -288,7 +288,8 @@ fn the_crate_regenerates_with_its_lock_and_its_record_of_files() {
     assert!(!folder.join("crate/src/resources/buoy.rs").exists());
     let manifest = text("crate/Cargo.toml");
     assert!(
-        manifest.contains("Edited") && manifest.contains("tfsdk-rest = \"0.1\""),
+        manifest.contains("Edited")
+            && manifest.contains(concat!("tfsdk-rest = \"", env!("CARGO_PKG_VERSION"))),
         "{manifest}"
     );
 }

@@ -1,6 +1,8 @@
 //! The version 3 crate, the installed package and the state in `tests/compatibility/orchard`.
 
-use super::{Api, REGENERATE, Regenerated, copy, frozen, instances, read, succeed};
+use super::{
+    Api, REGENERATE, Regenerated, assert_same_types, copy, frozen, instances, read, succeed,
+};
 use serde_json::{Value as Json, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -85,7 +87,7 @@ fn mapping_version_3_gives_the_same_provider() {
     succeed(folder.path(), REGENERATE);
     succeed(folder.path(), &format!("{REGENERATE} --check"));
     let changes = succeed(folder.path(), "diff package/model.yaml crate");
-    assert_eq!(changes, "0 changes, 0 breaking\n");
+    assert_same_types(&changes);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The project, the crate, the installed package, the state and the records in `tests/compatibility/tannery`.
 
-use super::{Api, Regenerated, instances, project, succeed};
+use super::{Api, Regenerated, accept_safeguards, assert_same_types, instances, project, succeed};
 use crate::convergence::api::text_of;
 use serde_json::{Value as Json, json};
 use tests::build::program;
@@ -78,13 +78,15 @@ async fn terraform_plans_no_change() {
 }
 
 #[test]
-fn the_project_gives_the_same_provider_and_its_records_stay_fresh() {
+fn the_project_gives_the_same_provider_and_its_resources_stay_reviewed() {
     let project = project("tannery");
     let folder = project.path();
+    accept_safeguards(folder);
     for _ in ["before a regeneration", "after it"] {
-        let changes = succeed(folder, "diff --deny-stale");
-        assert!(changes.starts_with("0 changes"), "{changes}");
-        assert!(changes.contains("2 proven on a real server"), "{changes}");
+        let changes = succeed(folder, "diff");
+        assert_same_types(&changes);
+        // Its live test ran without the safeguards.
+        assert!(changes.contains("stale proof: `tannery_hide`"), "{changes}");
         let check = succeed(folder, "review --check");
         assert!(check.starts_with("3 sheets reviewed"), "{check}");
         assert!(!check.contains("differs"), "{check}");

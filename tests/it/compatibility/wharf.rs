@@ -1,6 +1,6 @@
 //! The lock of 0.1.6 in `tests/compatibility/wharf`, whose working requests 0.1.7 changed or refused.
 
-use super::{REGENERATE, project, succeed};
+use super::{REGENERATE, assert_same_types, project, succeed};
 use serde_json::{Value as Json, json};
 
 #[test]
@@ -14,9 +14,14 @@ fn a_regeneration_changes_no_request() {
             assert!(output.contains(named), "{output}");
         }
         let changes = succeed(folder, "diff model.yaml crate");
-        assert!(changes.starts_with("0 changes"), "{changes}");
+        assert_same_types(&changes);
         let lock = std::fs::read_to_string(folder.join("crate/model.yaml")).expect("a lock");
         let lock: Json = serde_yaml::from_str(&lock).expect("YAML");
+        let login = &lock["extensions"]["schemes"]["username"]["login"]["steps"][0];
+        assert_eq!(
+            login["body"],
+            r#"{"secret":"{password}","user.name":"{username}"}"#
+        );
         let literal = &lock["extensions"]["literal_braces"];
         assert_eq!(*literal, json!(["tenants/{tenant}/write"]));
     }
@@ -34,7 +39,7 @@ fn the_line_in_the_note_settles_the_update() {
     std::fs::write(folder.join("mapping.yaml"), settled).expect("written");
     let output = succeed(folder, diff);
     assert!(
-        output.starts_with("0 changes") && !output.contains(line),
+        output.contains(", 0 breaking") && !output.contains(line),
         "{output}"
     );
 }

@@ -270,5 +270,8 @@ fn refuses(api: &Api, body: &Body, attribute: &Attribute) -> bool {
     offered.chain(default).any(|text| {
         !listed.contains(&Literal::String(text.clone()))
             && !listed.contains(&Literal::Number(text.clone()))
+            && !text
+                .parse()
+                .is_ok_and(|flag| listed.contains(&Literal::Boolean(flag)))
     })
 }

@@ -228,14 +228,13 @@ fn provider_block(model: &Provider) -> Provider {
     block
 }
 
-/// Spells the safeguards of versions 1 to 6 as 0.1.7 did, so that its records stay valid. That needs `empty_lists` to be
-/// left out, since the same record may be used with and without the lock of that release.
+/// Records of 0.1.8 do not list `empty_lists`, so only its absence is spelled.
 fn add_safeguards(model: &Provider, settings: &mut Json) {
-    let mut common = Vec::from_iter(model.safeguards(Safeguard::OTHER_TYPES));
-    common.retain(|one| *one != Safeguard::EmptyLists);
-    if common == Safeguard::OF_0_1_7 {
-        settings["avoids_duplicates"] = json!(true);
-    } else if !common.is_empty() {
+    let mut common = model.safeguards(Safeguard::OTHER_TYPES);
+    if !common.remove(&Safeguard::EmptyLists) {
+        settings[Safeguard::EmptyLists.name()] = json!(false);
+    }
+    if !common.is_empty() {
         settings["safeguards"] = common.iter().map(|one| one.name()).collect();
     }
 }

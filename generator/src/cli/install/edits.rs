@@ -95,19 +95,23 @@ impl<'a> Edits<'a> {
     }
 
     pub fn write(&self) -> Result<(), Problem> {
-        if let Some(lock) = self.lock.as_ref().filter(|_| self.obstacle.is_none()) {
-            let remove = |former: &PathBuf| {
-                std::fs::remove_file(former)
-                    .map_err(|error| format!("`{}` cannot be removed: {error}", former.display()))
-            };
-            lock.write(&self.lock_path)
-                .and_then(|()| self.former_lock.iter().try_for_each(remove))
-                .map_err(|why| Problem {
-                    sentence: format!("the provider is installed, but {why}"),
-                    help: "run `gen install` in a writable folder of the project".to_owned(),
-                })?;
+        let failed = |why: String| Problem {
+            sentence: format!("the provider is installed, but {why}"),
+            help: "run `gen install` in a writable folder of the project".to_owned(),
+        };
+        let lock = self.lock.as_ref().filter(|_| self.obstacle.is_none());
+        if let Some(lock) = lock {
+            lock.write(&self.lock_path).map_err(failed)?;
         }
-        let mut files = self.requirements.iter();
-        files.try_for_each(|(file, entry)| file.write(entry, |other| self.history.has_lock(other)))
+        // The former lock shows that the entry with the former address is ours, so it goes last.
+        if let Some((file, entry)) = &self.requirements {
+            file.write(entry, |other| self.history.has_lock(other))?;
+        }
+        match self.former_lock.as_ref().filter(|_| lock.is_some()) {
+            Some(former) => std::fs::remove_file(former).map_err(|error| {
+                failed(format!("`{}` cannot be removed: {error}", former.display()))
+            }),
+            None => Ok(()),
+        }
     }
 }

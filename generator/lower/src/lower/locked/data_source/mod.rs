@@ -142,10 +142,18 @@ impl LockedSource<'_> {
                 || self.name == naming::plural(resource)
                 || self.name == format!("{resource}_list")
         };
+        // The data source has had its name beside such a resource all along.
+        let is_locked = |resource: &str| {
+            self.lock.previous.is_some_and(|previous| {
+                let type_name = format!("{}_{resource}", previous.model.name);
+                previous.model.resources.contains_key(&type_name)
+            })
+        };
         proposals.iter().any(|proposal| {
             proposal.operations().any(|index| reads.contains(&index))
                 && self.context.mapping.resources.contains_key(&proposal.name)
                 && !is_named_after(&proposal.name)
+                && !is_locked(&proposal.name)
         })
     }
 

@@ -7,7 +7,7 @@
 //! | `username` and `password` for a login that sends neither | Drop them | They stay, unused |
 
 use super::Way;
-use crate::model::{Provider, Source};
+use crate::model::{Authentication, Provider, Source};
 use std::collections::BTreeSet;
 
 /// The departures from today's rules. The default has none.
@@ -56,6 +56,31 @@ impl Keeping {
         let names = self.lost.iter().map(|source| source.attribute.clone());
         names.filter(|name| has_argument(ways, name)).collect()
     }
+}
+
+/// The top-level properties in the bodies of the `locked` logins. Up to 0.1.6, `user.name` was one of them, and no path.
+pub fn login_properties(locked: &Provider) -> BTreeSet<String> {
+    let mut properties = BTreeSet::new();
+    for scheme in &locked.authentication {
+        if let Authentication::Granted(grant) = scheme {
+            let names = grant
+                .names
+                .iter()
+                .flat_map(|names| [&names.username, &names.password]);
+            properties.extend(names.chain(grant.fields.keys()).cloned());
+        }
+    }
+    let logins = locked
+        .extensions
+        .schemes
+        .values()
+        .flat_map(|scheme| &scheme.login);
+    for step in logins.flat_map(|login| &login.steps) {
+        if let Ok(serde_json::Value::Object(members)) = serde_json::from_str(&step.body) {
+            properties.extend(members.keys().cloned());
+        }
+    }
+    properties
 }
 
 fn kept_credentials(locked: &Provider) -> Vec<Source> {

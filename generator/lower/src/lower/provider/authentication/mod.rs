@@ -68,7 +68,8 @@ pub fn lower(
     sink: &mut Sink,
 ) -> Access {
     let locked = locked.map_or(&[][..], |model| &model.authentication);
-    let names = Names::new(api, mapping, provider, locked);
+    let mut names = Names::new(api, mapping, provider, locked);
+    names.login_properties = kept.map(keeping::login_properties).unwrap_or_default();
     let build =
         |keeping: &Keeping, sink: &mut Sink| ways(api, mapping, (&names, locked), keeping, sink);
     let keeping = Keeping::choose(kept, |keeping| build(keeping, &mut Sink::default()));

@@ -21,6 +21,8 @@ pub struct Names {
     origin: Option<String>,
     /// The prefix of that origin's attributes: `parks_`.
     host: String,
+    /// The top-level properties that the lock's logins send.
+    pub login_properties: BTreeSet<String>,
 }
 
 impl Names {
@@ -30,6 +32,7 @@ impl Names {
             prefix: naming::environment_variable(provider),
             origin: None,
             host: String::new(),
+            login_properties: BTreeSet::new(),
             keys: keys::attributes(api, mapping, provider, locked),
             basic: schemes.any(|(name, scheme)| {
                 *scheme == SecurityScheme::Basic || mechanism::infers_digest(api, name)

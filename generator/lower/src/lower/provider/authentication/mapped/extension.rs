@@ -48,7 +48,9 @@ impl Entry<'_> {
         };
         let nested = json_pointer::of(&Vec::from_iter(name.split('.')));
         let is_path = has(&nested) || !self.stated.nests_only_documented;
-        if is_path && !has(&json_pointer::of(&[name])) {
+        let is_property =
+            has(&json_pointer::of(&[name])) || self.names.login_properties.contains(name);
+        if is_path && !is_property {
             nested
         } else {
             name.to_owned()
