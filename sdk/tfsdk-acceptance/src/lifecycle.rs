@@ -339,9 +339,10 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             self.written = D::State::default();
         }
         let requests = self.mock.map(Mock::requests).unwrap_or_default();
-        let mut sent = requests.iter().skip(earlier).peekable();
+        let mut writes = (requests.iter().skip(earlier)).filter(|one| one.method != "GET");
         // The provider fails too if an accepted delete deletes nothing, but the mock knows the cause.
-        let was_accepted = sent.peek().is_some() && sent.all(|one| one.status < 400);
+        let was_accepted =
+            requests.len() > earlier && writes.next().is_none_or(|one| one.status < 400);
         if self.mock.is_some() && self.objects() == present && (destroyed.is_ok() || was_accepted) {
             return Err(Cause::NotDestroyed.with("nothing changed on the server"));
         }

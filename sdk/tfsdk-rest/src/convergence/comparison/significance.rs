@@ -14,6 +14,7 @@ use super::{Carried, Comparison};
 use crate::convergence::findings::Significance;
 use crate::declaration::Presence;
 use crate::value::equality::json_text;
+use crate::value::secrets::derived;
 use crate::value::{Resemblance, elements, is_empty, member};
 use tfsdk::Value;
 
@@ -23,7 +24,9 @@ impl Comparison<'_> {
         let is_kept_by_plan = node.expected == node.prior;
         let is_left_to_server = is_computed(node) || (is_kept_by_plan && node.config.is_null());
         // Reads may show a digest, which nothing can compare with the secret.
-        let may_be_digest = is_kept_by_plan && node.within.secret && !is_empty(found);
+        let may_be_digest = node.within.secret
+            && !is_empty(found)
+            && (is_kept_by_plan || derived::may_be_digest_of(node.expected, found));
         let is_change_of_others = is_kept_by_plan && self.may_be_changed_by_others(node);
         if is_left_to_server || may_be_digest || is_change_of_others {
             return Significance::Unplanned;

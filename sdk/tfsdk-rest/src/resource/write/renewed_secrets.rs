@@ -71,19 +71,11 @@ pub(super) fn restore_digested(
         }
         if let Kind::Object(members) = attribute.kind {
             restore_digested(members, old, &mut new);
-        } else if (is_long(&new) && is_hash_of(old, &new)) || may_be_digest_of(old, &new) {
+        } else if (is_long(&new) && is_hash_of(old, &new)) || derived::may_be_digest_of(old, &new) {
             new.clone_from(old);
         }
         put(state, attribute.name, new);
     }
-}
-
-/// Whether `returned` has the shape of a digest, and `secret` another. A salt makes the digest itself unknowable.
-fn may_be_digest_of(secret: &Value, returned: &Value) -> bool {
-    let texts = returned.as_str().zip(secret.as_str());
-    texts.is_some_and(|(returned, secret)| {
-        derived::looks_like_digest(returned) && !derived::has_same_format(returned, secret)
-    })
 }
 
 /// The generated secrets, with their addresses, that `read` omits or masks, and that were `returned` with another value.
@@ -113,7 +105,7 @@ fn differing_secrets(
 fn is_renewal(exchange: &Exchange<'_>, attribute: &Attribute, old: &Value, new: &Value) -> bool {
     let texts = new.as_str().zip(old.as_str());
     let has_same_format = texts.is_none_or(|(new, old)| derived::has_same_format(new, old));
-    (attribute.plan == Plan::ChangesOnUpdate && !may_be_digest_of(old, new))
+    (attribute.plan == Plan::ChangesOnUpdate && !derived::may_be_digest_of(old, new))
         || (has_same_format && exchange.has(Safeguard::RenewedSecrets))
 }
 

@@ -3,6 +3,7 @@
 use base64::Engine;
 use base64::prelude::{BASE64_STANDARD_NO_PAD, BASE64_URL_SAFE_NO_PAD};
 use ring::digest::{SHA1_FOR_LEGACY_USE_ONLY, SHA256, SHA384, SHA512, digest};
+use tfsdk::Value;
 
 /// A shorter string could begin like a digest by chance.
 const SHORTEST_FINGERPRINT: usize = 8;
@@ -35,8 +36,16 @@ pub(crate) fn has_same_format(returned: &str, secret: &str) -> bool {
     has_similar_length && is_hex(returned) == is_hex(secret)
 }
 
+/// Whether `returned` has the shape of a digest, and `secret` another. A salt makes the digest itself unknowable.
+pub(crate) fn may_be_digest_of(secret: &Value, returned: &Value) -> bool {
+    let texts = returned.as_str().zip(secret.as_str());
+    texts.is_some_and(|(returned, secret)| {
+        looks_like_digest(returned) && !has_same_format(returned, secret)
+    })
+}
+
 /// Whether `text` has the length and the alphabet of an MD5 or SHA digest, in hexadecimal digits or padded Base64.
-pub(crate) fn looks_like_digest(text: &str) -> bool {
+fn looks_like_digest(text: &str) -> bool {
     let is_hex = text.chars().all(|sign| sign.is_ascii_hexdigit());
     match text.len() {
         32 | 40 | 64 | 96 | 128 => is_hex,
