@@ -67,7 +67,7 @@ fn both_commands_name_the_types_the_decisions_and_one_next_command() {
 
 #[test]
 fn questions_beyond_the_fifth_lead_to_their_sheet() {
-    let mut document = with_paths(&["/orders"]);
+    let mut document = with_paths(&["/crates"]);
     for letter in 'a'..='g' {
         document["components"]["schemas"]["Crate"]["properties"][format!("{letter}_zone")] =
             json!({"type": "string", "description": "It cannot be changed."});
@@ -75,7 +75,7 @@ fn questions_beyond_the_fifth_lead_to_their_sheet() {
     let project = Project::new(&document.to_string());
     assert_has(
         &project.text("provider --out out --sdk 1"),
-        &["  6. 2 more questions, about acme_order.\n     gen review order --spec openapi.yaml\n"],
+        &["  6. 2 more questions, about acme_crate.\n     gen review crate --spec openapi.yaml\n"],
     );
 }
 

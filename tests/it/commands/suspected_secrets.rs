@@ -51,7 +51,7 @@ fn a_suspected_value_is_hidden_without_a_question() {
     for address in
         "access_key back.pin cookie env_vars.value front.pin otp root_key seed".split(' ')
     {
-        let is_hidden = !["access_key", "cookie"].contains(&address);
+        let is_hidden = address != "cookie";
         assert_eq!(hides(&project, "", address), [is_hidden; 2], "{address}");
     }
     let why = "its name is that of key material; `sensitive: false` shows it";

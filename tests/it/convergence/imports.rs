@@ -83,9 +83,9 @@ async fn a_namesake_that_belongs_to_something_else_is_not_reported() {
     );
     let create =
         &mut document["paths"]["/widgets"]["post"]["requestBody"]["content"]["application/json"];
-    create["schema"]["properties"]["source"] =
-        json!({"type": "object", "properties": {"type": text(), "mode": text()}});
-    let mut api = api(&document, "version: 1", Store::respond).await;
+    create["schema"]["properties"]["source"] = json!({"type": "object", "properties": {"type": text(), "mode": text(),
+            "alias": text(), "server": text(), "protocol": text()}});
+    let mut api = api(&document, "", Store::respond).await;
     let stored = json!({"id": "w1", "name": "a", "mode": "fast", "type": "container"});
     api.store().widgets.insert("w1".to_owned(), stored);
     api.import("w1").await;

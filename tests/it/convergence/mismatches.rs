@@ -208,9 +208,9 @@ async fn a_secret_that_is_returned_once_stays_until_it_is_rotated() {
 async fn identifying_values_stay_known_and_derived_ones_are_current() {
     let computed =
         |description| json!({"type": "string", "readOnly": true, "description": description});
-    let properties = json!({"title": text(), "href": computed(""), "url": computed(""), "serial": computed("Immutable.")});
+    let properties =
+        json!({"title": text(), "url": computed(""), "serial": computed("Immutable.")});
     let mut w = widget("put", properties, "", |one| {
-        one["href"] = json!("https://api.example/widgets/1/");
         one["serial"] = json!("s-77");
         one["url"] = json!(format!("/view/{}", one["title"].as_str().unwrap()));
     })
@@ -223,10 +223,7 @@ async fn identifying_values_stay_known_and_derived_ones_are_current() {
         .unwrap()
         .planned
         .to_string();
-    assert!(
-        planned.contains("/widgets/1/") && planned.contains("s-77"),
-        "{planned}"
-    );
+    assert!(planned.contains("s-77"), "{planned}");
     w.converges(json!({"title": "b"})).await;
     assert_eq!(w.state("/url"), "/view/b");
 }

@@ -139,21 +139,27 @@ async fn a_returned_value_in_the_creates_query_is_an_argument() {
 async fn with_progress(entry: &str) -> Api {
     let calls = "crud /widgets name! W=id,name,label\nget /widgets/{id}/progress - phase";
     let entry = format!("read: ['GET /widgets/{{id}}', 'GET /widgets/{{id}}/progress'], {entry}");
-    let mut api = serving(&document(calls), &mapping(5, &entry), |object, line, _| {
-        match line {
-            "POST /widgets" => *object = json!({"first": ["cold", "cold"], "phase": "hot"}),
-            "DELETE /widgets/w1" => *object = json!({"first": [], "phase": "scrapped"}),
-            "GET /widgets/w1/progress" => {
-                let phase = object["first"].as_array_mut()?.pop();
-                return Some((
-                    200,
-                    json!({"phase": phase.unwrap_or(object["phase"].clone())}),
-                ));
+    let mut api = serving(
+        &document(calls),
+        &mapping(5, &entry),
+        |object, line, body| {
+            match line {
+                "POST /widgets" => *object = json!({"first": ["cold", "cold"] , "phase": "hot"}),
+                "DELETE /widgets/w1" => *object = json!({"first": [], "phase": "scrapped"}),
+                "PUT /widgets/w1" => object["name"] = body["name"].clone(),
+                "GET /widgets/w1/progress" => {
+                    let phase = object["first"].as_array_mut()?.pop();
+                    return Some((
+                        200,
+                        json!({"phase": phase.unwrap_or(object["phase"].clone())}),
+                    ));
+                }
+                _ => {}
             }
-            _ => {}
-        }
-        Some((200, json!({"id": "w1", "name": "a"})))
-    })
+            let name = object["name"].as_str().unwrap_or("a");
+            Some((200, json!({"id": "w1", "name": name})))
+        },
+    )
     .await;
     assert_eq!(api.apply(&json!({"name": "a"})).await, "");
     api

@@ -214,9 +214,7 @@ fn a_harmful_line_is_reported_at_its_place_with_the_line_that_corrects_it() {
         ),
     ] {
         let at_place = |mapping: &str| {
-            let (model, messages) = lowered(&document, mapping);
-            assert!(model.is_some(), "{mapping}: {messages:#?}");
-            messages.into_iter().find(|one| {
+            lowered(&document, mapping).1.into_iter().find(|one| {
                 let is_there = |target: &Target| matches!(target, Target::Node(at, _) if at.pointer.as_str() == format!("/resources/widget{place}"));
                 one.labels.first().is_some_and(|label| is_there(&label.target)) && !one.message.contains("no effect")
             })

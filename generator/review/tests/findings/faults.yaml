@@ -391,7 +391,7 @@ faults:
   - mapping: {resources: {kiln: {attributes: {heat: {replace: false}}}}}
   - id: change.lost/heat
     repair: "resources: {kiln: {attributes: {heat: {version: heat_version}}}}"
-    mapping: {resources: {kiln: {attributes: {heat: {write_only: true}}}}}
+    mapping: {resources: {kiln: {attributes: {heat: {write_only: true, kept_by: omission}}}}}
   - id: change.replaces/name
     repair: "resources: {kiln: {attributes: {name: {replace: false}}}}"
     mapping: {resources: {kiln: {id: name, update: {body: {new_name: "{name}", heat: "{heat}"}}}}}
@@ -482,7 +482,7 @@ faults:
 
   # Secrets that an update may erase
   - id: secret.omitted/password
-    repair: 'attributes: {password: {kept_by: omission}}'
+    repair: "resources: {kiln: {attributes: {password: {kept_by: omission}}}}"
     properties: &password {password: {type: string, format: password}}
   - mapping: {resources: {kiln: {attributes: {password: {kept_by: mask}}}}}
     properties: *password

@@ -165,7 +165,7 @@ fn a_dismissal_needs_a_reason_and_one_without_a_finding_is_reported() {
     let document = two_resources("{cvv: {type: string}}");
     let error = try_analyse(
         &document,
-        &line("declined: {kiln: [{secret.shown/cvv: ''}]}"),
+        &line("declined: {kiln: [{secret.omitted/cvv: ''}]}"),
     )
     .unwrap_err();
     assert!(
@@ -174,7 +174,7 @@ fn a_dismissal_needs_a_reason_and_one_without_a_finding_is_reported() {
     );
 
     let mapping =
-        line("declined: {'*': [{secret.shown/cvv: a test card}], kiln: [{state.gone: none}]}");
+        line("declined: {'*': [{secret.omitted/cvv: a test card}], kiln: [{state.gone: none}]}");
     let analysis = try_analyse(&document, &mapping).unwrap();
     let findings = Findings::new(&analysis);
     assert_eq!(ids(&findings.entries()), [""; 0]);

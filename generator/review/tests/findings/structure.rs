@@ -187,7 +187,7 @@ fn a_suspicion_fails_strict() {
 #[test]
 fn a_hidden_value_is_not_asked_about() {
     assert_silent(&kilns(
-        "{ports: {type: array, items: {type: object, x-sensitive: [connection_uri], properties: {connection_uri: {type: string}}}}}",
+        "{ports: {type: array, readOnly: true, items: {type: object, x-sensitive: [connection_uri], properties: {connection_uri: {type: string}}}}}",
     ));
 }
 
