@@ -186,33 +186,23 @@ impl Tasks {
     }
 
     /// Shows the task at `path` as unfinished in the `reply` to its write. A client would not poll a finished one.
-    /// Returns whether the reply has its status.
-    pub fn announce(&self, path: &str, reply: &mut Reply) -> bool {
+    pub fn announce(&self, path: &str, reply: &mut Reply) {
         let first = self
             .by_path
             .get(path)
             .and_then(|states| states.running.front());
         let (Some((at, state)), Ok(mut body)) = (first, serde_json::from_str::<Value>(&reply.body))
         else {
-            return false;
+            return;
         };
         let path = codec::decode(path);
         let holder = body.pointer(at.rsplit_once('/').unwrap_or_default().0);
         let members = holder.and_then(Value::as_object).into_iter().flatten();
         let mut texts = members.filter_map(|(_, value)| codec::text(value));
-        let has_task =
-            texts.any(|id| path.ends_with(&format!("/{id}"))) && body.pointer(at).is_some();
-        if has_task {
+        if texts.any(|id| path.ends_with(&format!("/{id}"))) && body.pointer(at).is_some() {
             pointer::set(&mut body, at, state.clone());
             reply.body = body.to_string();
         }
-        has_task
-    }
-
-    /// Counts the task at `path` as seen by a client that waits for it, which may take the write's reply for its end.
-    pub fn note_seen(&mut self, path: &str) {
-        let seen = self.by_path.get(path).map(States::polled);
-        self.polled = self.polled.take().max(seen);
     }
 
     /// The response to a `GET` of `path`, which is `finished` unless that is a task in another state.

@@ -60,9 +60,7 @@ impl Exchange<'_> {
         };
         let finished = self.finished(task, &schema, written, serial);
         store.progress.start(&path, self.states(task, &schema));
-        if store.progress.announce(&path, &mut reply) {
-            store.progress.note_seen(&path);
-        }
+        store.progress.announce(&path, &mut reply);
         store.tasks.insert(path, finished);
         reply
     }

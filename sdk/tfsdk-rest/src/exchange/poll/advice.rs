@@ -11,8 +11,8 @@ use tfsdk_conventions::suggestion::{Suggestion, Value};
 pub(crate) type Entry = (&'static str, &'static str);
 
 /// For a time limit that users cannot set.
-pub(super) const WITHOUT_TIMEOUTS: &str = "to let users raise this limit, add `timeouts: {create: 20m, update: 20m, delete: 20m}` \
-    to the resource in the mapping, or `timeout: 20m` to the action.";
+pub(super) const WITHOUT_TIMEOUTS: &str = "to let users raise this limit, give the resource `timeouts` in the mapping, \
+    or the action a `timeout`.";
 
 fn unknown(cause: &str, fix: &str) -> Failure {
     Failure::new(format!(
@@ -82,7 +82,7 @@ pub(super) fn undecided(
     let fix = format!(
         "if `{status}` means success, add {} to the mapping. Otherwise list the statuses of success \
          under `done`, and those of failure under `fail`. If it only means that the task has ended, also name \
-         the property that shows its success, as in `outcome: PROPERTY, success: [VALUE]`.",
+         the property that shows its success under `outcome`, and its values under `success`.",
         line(&report.field, status)
     );
     unknown(&cause, &fix)

@@ -117,7 +117,10 @@ impl<'a> Report<'a> {
             .status
             .as_ref()
             .map(|status| self.classify(status, is_strict));
-        matches!(verdict, Some(Verdict::Succeeded | Verdict::Failed(..)))
+        // A wait may list a word such as `pending` under `done`, which a poll should then confirm.
+        let sounds_running =
+            self.status.as_deref().and_then(status::of_task) == Some(Progress::Running);
+        !sounds_running && matches!(verdict, Some(Verdict::Succeeded | Verdict::Failed(..)))
     }
 
     /// Whether the object with the status has an id with which one of the `urls` ends.
