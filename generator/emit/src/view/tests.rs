@@ -131,17 +131,32 @@ fn assert_formatted(folder: &Path) {
 
 /// Rust text without its literals.
 fn code(text: &str) -> String {
-    let (mut code, mut inside, mut escaped) = (String::new(), false, false);
-    for letter in text.chars() {
+    let (mut code, mut rest) = (String::new(), text);
+    while let Some((before, literal)) = rest.split_once('"') {
+        code.push_str(before);
+        let start = before.trim_end_matches('#');
+        rest = match start.ends_with('r') {
+            true => {
+                let end = format!("\"{}", &before[start.len()..]);
+                literal.split_once(&end).map_or("", |(_, after)| after)
+            }
+            false => after_escaped(literal),
+        };
+    }
+    code + rest
+}
+
+/// The text after the quote that ends `literal`.
+fn after_escaped(literal: &str) -> &str {
+    let mut letters = literal.chars();
+    while let Some(letter) = letters.next() {
         match letter {
-            _ if escaped => escaped = false,
-            '\\' if inside => escaped = true,
-            '"' => inside = !inside,
-            letter if !inside => code.push(letter),
+            '\\' => _ = letters.next(),
+            '"' => break,
             _ => {}
         }
     }
-    code
+    letters.as_str()
 }
 
 #[test]

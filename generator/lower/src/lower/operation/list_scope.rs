@@ -8,7 +8,8 @@ use crate::model::{AttributeMap, PlanRule, Presence, Resource};
 use crate::naming;
 use std::collections::BTreeMap;
 
-/// Applies to the read and the `find`, if they search a list. The arguments in its path become required.
+/// Applies to the read and the `find`, if they search a list. An argument that is named like a parameter of its path
+/// becomes required.
 pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
     if subject.user_entry().is_none() {
         return;
@@ -21,8 +22,11 @@ pub fn bind(subject: Subject<'_>, resource: &mut Resource) {
     let is_parent = resource.element.is_some();
     for list in calls.filter(|call| !call.among.is_empty() && !is_parent) {
         rebind(&mut list.path_parameters, &resource.attributes);
-        let scopes = list.path_parameters.values();
-        for name in scopes.filter(|name| !resource.import.contains(name)) {
+        let scopes = list.path_parameters.iter().filter(|(parameter, name)| {
+            let is_namesake = naming::attribute(parameter).is_ok_and(|own| own == **name);
+            is_namesake && !resource.import.contains(name)
+        });
+        for (_, name) in scopes {
             if let Some(argument) = resource.attributes.get_mut(name)
                 && argument.presence.is_argument()
             {
