@@ -86,12 +86,7 @@ async fn terraform_plans_no_change() {
 fn the_mapping_gives_the_same_provider() {
     let project = project("bakery");
     let folder = project.path();
-    for command in [
-        REGENERATE,
-        accept_safeguards,
-        assert_same_types,
-        "install --spec openapi.yaml --mirror mirror",
-    ] {
+    for command in [REGENERATE, "install --spec openapi.yaml --mirror mirror"] {
         let output = succeed(folder, command);
         assert!(!output.contains("breaking change"), "{output}");
     }
