@@ -2,7 +2,6 @@
 
 use super::server::{Behaviour, Object};
 use serde_json::{Value as Json, json};
-use tfsdk_testing::Message;
 
 /// The property that has them.
 pub const GRADE: &str = "grade";
@@ -17,14 +16,14 @@ pub struct Rewrite {
 }
 
 impl Rewrite {
-    pub fn is_shown_by(self, warning: &Message) -> bool {
-        let mut both = [self.sent, self.stored].into_iter();
-        both.all(|value| warning.detail.contains(&format!("{value:?}")))
+    /// Whether it is a document in which only the order or the letter case has changed.
+    pub fn is_normalised(self) -> bool {
+        [r#"["deny","allow"]"#, r#"{"user":"Ann"}"#].contains(&self.sent)
     }
 
-    /// Whether it is a document that still has all the values that were sent.
-    pub fn is_rearranged(self) -> bool {
-        [r#"["deny","allow"]"#, r#"{"a":1}"#].contains(&self.sent)
+    /// Whether the server shows a value that is not the sent one, and no mask or addition.
+    pub fn is_contradiction(self) -> bool {
+        !self.is_normalised() && ![r#"{"a":1}"#, "plain"].contains(&self.sent)
     }
 }
 

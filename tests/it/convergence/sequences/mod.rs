@@ -181,28 +181,39 @@ fn run_seed(refresh: Refresh, seed: u64) -> Result<BTreeSet<Known>, String> {
     Ok(excused.take())
 }
 
+/// Checks the cases at once, since a sequence mostly waits between polls.
+fn check_all<T: Sync>(cases: &[T], check: impl Fn(&T) -> Result<(), String> + Sync) {
+    let check = &check;
+    let failures = std::thread::scope(|scope| {
+        let threads = Vec::from_iter(cases.iter().map(|case| scope.spawn(move || check(case))));
+        let results = threads.into_iter().map(|one| one.join().unwrap());
+        Vec::from_iter(results.filter_map(Result::err))
+    });
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
+
 #[test]
 fn each_known_failure_still_occurs_on_its_seed() {
-    for (failure, seed) in Known::SEEDS {
-        let excused = run_seed(Refresh::Read, *seed).unwrap();
-        assert!(
-            excused.contains(failure),
-            "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
-        );
-    }
+    check_all(Known::SEEDS, |(failure, seed)| {
+        match run_seed(Refresh::Read, *seed)?.contains(failure) {
+            true => Ok(()),
+            false => Err(format!(
+                "{failure:?} does not occur with SEED={seed}: delete the entry, or give it another seed"
+            )),
+        }
+    });
 }
 
 #[test]
 fn seeds_that_have_shown_a_fault_pass() {
-    for seed in [
+    let seeds = [
         135, 574, 1645, 1698, 2359, 2733, 5260, 10133, 11277, 11726, 701037, 2400675, 115587788,
         115588001, 295182875, 295182928,
-    ] {
-        run_seed(Refresh::Read, seed).unwrap();
-    }
-    for seed in [295182875, 295182928] {
-        run_seed(Refresh::List, seed).unwrap();
-    }
+    ];
+    check_all(&seeds, |seed| run_seed(Refresh::Read, *seed).map(drop));
+    check_all(&[295182875, 295182928], |seed| {
+        run_seed(Refresh::List, *seed).map(drop)
+    });
 }
 
 #[test]
@@ -272,7 +283,8 @@ fn rare_sequences_end_as_configured() {
 
 #[test]
 fn each_rewritten_value_is_judged_in_an_update_and_in_a_create() {
-    for (index, rewrite) in REWRITES.into_iter().enumerate() {
+    let cases = Vec::from_iter(REWRITES.into_iter().enumerate());
+    check_all(&cases, |&(index, rewrite)| {
         let behaviour = Behaviour {
             patch: index % 2 == 0,
             ..Behaviour::default()
@@ -280,10 +292,11 @@ fn each_rewritten_value_is_judged_in_an_update_and_in_a_create() {
         let steps = vec![
             Step::Rewritten(rewrite),
             Step::Rename("b"),
-            Step::DeleteOutside,
+            Step::RewrittenInCreate(rewrite),
         ];
         run_sequence(Refresh::Read, (behaviour, Vec::new(), steps));
-    }
+        Ok(())
+    });
 }
 
 /// Lowers each document once.
@@ -292,7 +305,7 @@ fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static D
     let bits = [
         behaviour.patch,
         behaviour.tasks,
-        behaviour.rejects_undocumented,
+        behaviour.hides_missing,
         evolves,
         refresh == Refresh::List,
     ];
@@ -301,9 +314,8 @@ fn declared(behaviour: Behaviour, evolves: bool, refresh: Refresh) -> &'static D
         .fold(0, |index, bit| 2 * index + usize::from(bit));
     ALL[index].get_or_init(|| {
         let mut mapping = "rules: [{match: '*:tags', type: list}]\n".to_owned();
-        // This server does not say what it rejects, so its updates need the line that their error gives.
-        if behaviour.rejects_undocumented {
-            mapping += "defaults: {safeguards: {unmanaged_values: false}}\n";
+        if behaviour.hides_missing {
+            mapping += "defaults: {gone: [404, 403]}\n";
         }
         if refresh == Refresh::List {
             mapping += "resources: {widget: {refresh: list, list: {call: GET /widgets, pagination: link_header}}}";
@@ -342,7 +354,6 @@ async fn run_sequence(
         saved: 0,
         is_imported: false,
         is_unwritten: false,
-        reported: None,
         rearranged: Vec::new(),
         excused: RefCell::default(),
     };

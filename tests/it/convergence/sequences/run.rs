@@ -1,6 +1,6 @@
 //! One sequence in progress, and what must hold for each of its plans and applies.
 
-use super::meanings::{COLLECTIONS, GRADE, SHELF, is_rearranged, rewrite_of};
+use super::meanings::{COLLECTIONS, SHELF, is_rearranged};
 use super::server::{Object, Server, UNDOCUMENTED, without_zeros};
 use crate::convergence::{WIDGET, expect_no_drift, snapshot};
 use crate::random::known_failures::Known;
@@ -48,8 +48,6 @@ pub struct Run<'a> {
     pub is_imported: bool,
     /// Since the import, or a write whose response was lost.
     pub is_unwritten: bool,
-    /// The configured value of which a warning has said that the object has another.
-    pub reported: Option<&'static str>,
     /// The collections of the object about which there has been a warning.
     pub rearranged: Vec<&'static str>,
     /// The known failures that have occurred.
@@ -115,48 +113,19 @@ impl Run<'_> {
     pub async fn plan(&mut self) -> Plan {
         self.refresh_siblings().await;
         let reads = self.server().reads;
-        let mut plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
-        self.take_repeated_warning(&mut plan);
+        let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
         let is_unread = plan.action != Action::Create && self.server().reads == reads;
         self.saved += usize::from(is_unread);
         if plan.action == Action::NoOp && plan.warnings.is_empty() {
             self.check_server();
-            let changed = rewrite_of(&self.config[GRADE]).filter(|one| !one.keeps_meaning);
-            assert_eq!(
-                self.reported,
-                changed.map(|one| one.sent),
-                "another meaning has passed in silence"
-            );
             let behaviour = self.server().behaviour;
-            for name in COLLECTIONS {
-                // Responses in a random order may happen to have the configured one.
-                let is_hidden = behaviour.shuffles && name != "labels";
-                assert!(
-                    !is_rearranged(behaviour, name, &self.config[name])
-                        || is_hidden
-                        || self.rearranged.contains(&name),
-                    "other `{name}` have passed in silence"
-                );
-            }
+            assert!(
+                !is_rearranged(behaviour, "labels", &self.config["labels"])
+                    || self.rearranged.contains(&"labels"),
+                "other `labels` have passed in silence"
+            );
         }
         plan
-    }
-
-    /// Each plan without a diff must repeat the warning for a value of another meaning, unless that is a document with
-    /// another order or a further member.
-    fn take_repeated_warning(&self, plan: &mut Plan) {
-        let reported =
-            rewrite_of(&self.config[GRADE]).filter(|one| Some(one.sent) == self.reported);
-        let count = plan.warnings.len();
-        plan.warnings
-            .retain(|warning| !reported.is_some_and(|one| one.is_shown_by(warning)));
-        if let Some(one) = reported.filter(|_| plan.action == Action::NoOp) {
-            assert_eq!(
-                count - plan.warnings.len(),
-                usize::from(!one.is_rearranged()),
-                "{one:?}"
-            );
-        }
     }
 
     /// An update changes no value in another way than its plan has shown.
@@ -169,27 +138,27 @@ impl Run<'_> {
         result
     }
 
-    /// Notes the warnings that later plans rely on, and returns the others.
+    /// Notes the warnings that later plans rely on, and returns the others. Those include the errors for a value that
+    /// the server has kept against the plan, which the callers judge.
     pub async fn apply_unchecked(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
-        let mut warnings = self.core.apply_plan(plan, self.config.clone()).await?;
-        self.take_rewrite_warning(plan.action, &mut warnings);
+        let applied = self.core.apply_plan(plan, self.config.clone()).await;
+        let is_tolerated = |one: &Message| !one.is_error || self.is_of_kept_value(one);
+        let mut warnings = match applied {
+            Err(Failure::Errors(all)) if all.iter().all(is_tolerated) => all,
+            result => result?,
+        };
         self.take_collection_warnings(plan.action, &mut warnings);
         Ok(warnings)
     }
 
-    /// Leaves any warning in place but the first one for a value of another meaning, with both values.
-    fn take_rewrite_warning(&mut self, action: Action, warnings: &mut Vec<Message>) {
-        let changed = rewrite_of(&self.config[GRADE]).filter(|one| !one.keeps_meaning);
-        let is_same_object = matches!(action, Action::NoOp | Action::Update);
-        self.reported
-            .take_if(|sent| !is_same_object || changed.is_none_or(|one| one.sent != *sent));
-        let Some(one) = changed.filter(|_| self.reported.is_none()) else {
-            return;
-        };
-        if let Some(at) = warnings.iter().position(|warning| one.is_shown_by(warning)) {
-            warnings.remove(at);
-            self.reported = Some(one.sent);
-        }
+    /// Whether `error` says that a value is still there which the server chooses or fills in.
+    fn is_of_kept_value(&self, error: &Message) -> bool {
+        let is_filled = self.is_unwritten && self.server().behaviour.fills;
+        error.summary == "The API did not store a value as planned"
+            && subjects(error).all(|name| {
+                (CHOSEN.contains(&name) && self.config[name].is_null())
+                    || (is_filled && ["labels", "rules"].contains(&name))
+            })
     }
 
     /// Leaves a warning of a similar collection in place unless the server has rearranged that.

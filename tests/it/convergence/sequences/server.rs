@@ -198,7 +198,7 @@ impl Server {
         let Behaviour { omitted, null, .. } = self.behaviour;
         let mut widget = self.widgets[id].clone();
         if self.behaviour.rejects_undocumented && body.contains_key(UNDOCUMENTED) {
-            return (400, json!({"message": "malformed"}));
+            return (400, json!({"message": "unknown field `networks`"}));
         }
         if self.behaviour.needs_note
             && self.behaviour.patch

@@ -7,7 +7,7 @@ use super::server::{ADDED, UNDOCUMENTED, now};
 use crate::convergence::{WIDGET, expect_no_drift, start};
 use crate::random::known_failures::Known;
 use serde_json::{Value as Json, json};
-use tfsdk_testing::Action;
+use tfsdk_testing::{Action, Failure, Message};
 
 const OTHER: &str = "acme_widget.other";
 
@@ -35,8 +35,10 @@ pub enum Step {
     LostUpdate(Arguments),
     /// For one apply, a value that the server truncates or replaces by its default.
     Unstorable(&'static str, &'static str),
-    /// A value that the server stores otherwise. It stays configured.
+    /// A value that the server stores otherwise. It stays configured if it keeps its meaning.
     Rewritten(Rewrite),
+    /// The same for an object that someone has deleted.
+    RewrittenInCreate(Rewrite),
     DeleteOutside,
     Import,
     FailedCreate,
@@ -50,11 +52,22 @@ pub enum Step {
     Regenerate,
 }
 
+/// The errors and warnings of an apply that are about the attribute `name`.
+fn about(name: &str, applied: Result<Vec<Message>, Failure>) -> Vec<Message> {
+    let mut messages = match applied {
+        Ok(messages) | Err(Failure::Errors(messages)) => messages,
+        Err(failure) => panic!("{failure}"),
+    };
+    messages.retain(|one| subjects(one).eq([name]));
+    messages
+}
+
 impl Run<'_> {
     pub async fn take(&mut self, step: Step) {
         let id = self.own_id();
         let may_replace = matches!(step, Step::Rename(_)) && self.server().behaviour.tasks
-            || matches!(step, Step::Unstorable("zone", _));
+            || matches!(step, Step::Unstorable("zone", _))
+            || matches!(step, Step::RewrittenInCreate(one) if !one.keeps_meaning);
         match step {
             Step::Configure(arguments) => self.configure(arguments),
             Step::Rename(name) => self.config["name"] = json!(name),
@@ -67,7 +80,11 @@ impl Run<'_> {
             }
             Step::LostUpdate(arguments) => self.lose_update(arguments).await,
             Step::Unstorable(name, value) => self.try_unstorable(name, value).await,
-            Step::Rewritten(one) => self.config[GRADE] = json!(one.sent),
+            Step::Rewritten(one) => self.rewrite(one).await,
+            Step::RewrittenInCreate(one) => {
+                self.server().widgets.remove(&id);
+                self.rewrite(one).await;
+            }
             Step::DeleteOutside => drop(self.server().widgets.remove(&id)),
             Step::Import => self.import(&id).await,
             Step::FailedCreate => {
@@ -126,8 +143,37 @@ impl Run<'_> {
     async fn race(&mut self, arguments: Arguments, outside: Outside) {
         self.configure(arguments);
         let plan = self.plan().await;
-        self.change_outside(outside);
-        self.apply(&plan).await.unwrap();
+        let name = self.change_outside(outside);
+        let theirs = self.stored();
+        // The provider stops before it would undo their change, and fails if that change defeats the plan.
+        if let Err(failure) = self.apply(&plan).await {
+            let text = failure.to_string();
+            assert!(text.contains(&format!("`{name}")), "{text}");
+            assert!(!text.contains("Nothing was changed") || self.stored() == theirs);
+        }
+    }
+
+    /// A value of another meaning is configured for one apply, which must name it.
+    async fn rewrite(&mut self, one: Rewrite) {
+        self.config[GRADE] = json!(one.sent);
+        if one.keeps_meaning {
+            return;
+        }
+        let plan = self.plan().await;
+        let messages = about(GRADE, self.apply(&plan).await);
+        let has_error = messages.iter().any(|message| message.is_error);
+        assert_eq!(has_error, one.is_contradiction(), "{one:?}: {messages:?}");
+        assert!(
+            !messages.is_empty() || one.is_normalised(),
+            "{one:?} has passed in silence"
+        );
+        self.note_failed_write();
+        self.config[GRADE] = json!("kept");
+    }
+
+    /// `apply` does not see the warnings that come with an error, and the server adds its labels in any case.
+    fn note_failed_write(&mut self) {
+        self.rearranged.push("labels");
     }
 
     /// For `ignore_changes`, Terraform puts the value of the state into the configuration.
@@ -211,18 +257,12 @@ impl Run<'_> {
     async fn try_unstorable(&mut self, name: &str, value: &str) {
         let storable = std::mem::replace(&mut self.config[name], json!(value));
         let plan = self.plan().await;
-        let warnings = self.apply(&plan).await.unwrap();
-        assert!(
-            warnings
-                .iter()
-                .any(|one| subjects(one).eq([name]) && one.detail.contains(&format!("{value:?}"))),
-            "{warnings:?}"
-        );
-        assert_ne!(
-            self.plan().await.action,
-            Action::Replace,
-            "it is replaced forever"
-        );
+        let messages = about(name, self.apply(&plan).await);
+        assert!(messages.iter().any(|one| one.is_error), "{messages:?}");
+        assert!(!messages.iter().any(|one| one.detail.contains(value)));
+        self.note_failed_write();
+        // A create that has failed taints its object.
+        assert_eq!(self.plan().await.action, plan.action);
         self.is_imported &= plan.action == Action::Update;
         self.config[name] = storable;
     }
@@ -245,7 +285,7 @@ impl Run<'_> {
                 self.config[name] = value.clone();
             }
         }
-        (self.is_imported, self.is_unwritten, self.reported) = (true, true, None);
+        (self.is_imported, self.is_unwritten) = (true, true);
         self.rearranged.clear();
     }
 
