@@ -388,11 +388,11 @@ async fn hidden_elements_do_not_come_from_an_older_read() {
 #[tokio::test]
 async fn no_body_is_built_from_a_read_that_stays_older_than_the_state() {
     let properties = json!({"tags": {"type": "array", "items": text()}, "revision": {"type": "integer", "readOnly": true}});
-    for (method, entry, is_built_from_read) in [
-        ("put", "{}", true),
-        ("put", "{update: {body: echo}}", true),
-        ("patch", "{attributes: {tags: {own: listed}}}", true),
-        ("patch", "{}", false),
+    for (method, entry) in [
+        ("put", "{}"),
+        ("put", "{update: {body: echo}}"),
+        ("patch", "{attributes: {tags: {own: listed}}}"),
+        ("patch", "{}"),
     ] {
         let document = document(method, properties.clone());
         let mut api = api(&document, &mapping(entry), |store, line, body| {
@@ -404,12 +404,11 @@ async fn no_body_is_built_from_a_read_that_stays_older_than_the_state() {
         let plan = api.plan(&config).await;
         api.set("revision", json!(1));
         let result = api.core.apply_plan(&plan, config).await;
-        let error = result.err().map_or(String::new(), |why| why.to_string());
-        assert_eq!(
+        let error = result.unwrap_err().to_string();
+        assert!(
             error.contains("older revision"),
-            is_built_from_read,
             "{method} {entry}: {error}"
         );
-        assert_eq!(api.first()["tags"] == json!(["a"]), is_built_from_read);
+        assert_eq!(api.first()["tags"], json!(["a"]));
     }
 }

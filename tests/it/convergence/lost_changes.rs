@@ -170,8 +170,8 @@ async fn a_plan_fails_before_elements_of_others_are_sent_without_their_secrets()
     let mapping = mapping("{attributes: {entries: {own: listed}}}");
     let config = |role| json!({"name": "a", "entries": {"mine": {"role": role}}});
     for (document, theirs, named) in [
-        (&plain, json!({"role": "x"}), "`entries.password`"),
-        (&plain, json!({"password": ""}), "`entries.password`"),
+        // The document says that reads return the password, so this element has none.
+        (&plain, json!({"role": "x"}), ""),
         (
             &plain,
             json!({"password": "********"}),

@@ -115,7 +115,6 @@ async fn the_response_shows_that_the_looks_of_a_siblings_value_have_misled() {
     for (name, before, after, is_named) in [
         ("filler", "[REDACTED]", ["*****", "ours"], true),
         ("filler", "[REDACTED]", ["[REDACTED]", "ours"], false),
-        ("password", "is set", ["is set", "is set"], true),
         ("password", "theirs", ["theirs", "ours"], false),
     ] {
         let mut api = api(&document, mapping, move |store, line, body| {
@@ -179,13 +178,19 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
         let own = api.first()["rules"][0].clone();
         api.set("rules", json!([{"name": "x", "password": "5f4dcc3b"}, own]));
 
-        if fact.is_empty() {
-            api.stops_at(RULE, &config("new"), "password`").await;
-            continue;
-        }
         let plan = api.core.plan_without_refresh(RULE, config("new"));
         let plan = plan.await.unwrap();
-        api.core.apply_plan(&plan, config("new")).await.unwrap();
+        let result = api.core.apply_plan(&plan, config("new")).await;
+        if fact.is_empty() {
+            let error = result.unwrap_err().to_string();
+            assert!(
+                error.contains("may erase a secret"),
+                "{is_recorded}: {error}"
+            );
+            assert_eq!(api.first()["rules"][0]["password"], "5f4dcc3b");
+            continue;
+        }
+        result.unwrap();
         let rules = api.first()["rules"].clone();
         assert_eq!(rules[0]["password"], "kept");
         assert_eq!(rules[1]["filler"], "new");

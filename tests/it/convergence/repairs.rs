@@ -102,7 +102,7 @@ async fn a_second_request_has_a_secret_only_if_it_changes() {
     }
     assert_eq!(
         written(&api).last().unwrap(),
-        &json!({"note": "n", "password": "next secret"})
+        &json!({"name": "a", "note": "n", "password": "next secret"})
     );
 }
 

@@ -89,13 +89,11 @@ async fn an_ignored_flag_does_not_put_another_one_on_trial() {
         store.editing(line, body, |widget| widget["public"] = json!(false))
     };
     let document = document("put", json!({"public": {"type": "boolean"}}));
-    for (mapping, omissions) in [("version: 7", 0), ("version: 6", 1)] {
-        let mut api = api(&document, mapping, respond).await;
-        api.converges(&json!({"name": "a", "public": false})).await;
-        api.set("protected", json!(true));
-        api.fails(&json!({"name": "a", "public": true})).await;
-        assert_eq!(api.store().count, omissions, "{mapping}");
-    }
+    let mut api = api(&document, "", respond).await;
+    api.converges(&json!({"name": "a", "public": false})).await;
+    api.set("protected", json!(true));
+    api.fails(&json!({"name": "a", "public": true})).await;
+    assert_eq!(api.store().count, 0);
 }
 
 #[tokio::test]

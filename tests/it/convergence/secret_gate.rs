@@ -73,8 +73,7 @@ async fn the_mask_of_an_ignored_secret_is_not_sent() {
             .await;
         api.import("w1").await;
         let config = ignoring(json!({"name": "b", "password": "placeholder"}), "password");
-        let error = api.refused_plan(&config).await;
-        assert!(error.contains("secret: `password`"), "{keys}: {error}");
+        api.stops(&config, "secret: `password`").await;
     }
 }
 

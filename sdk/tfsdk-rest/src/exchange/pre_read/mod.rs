@@ -135,6 +135,10 @@ impl PreRead {
         all.any(|property| property.pointer == pointer && property.reason == Reason::Demanded)
     }
 
+    pub(crate) fn withheld(&self) -> &[Kept] {
+        &self.withheld
+    }
+
     pub(crate) fn is_withheld(&self, property: &Kept) -> bool {
         self.withheld
             .iter()

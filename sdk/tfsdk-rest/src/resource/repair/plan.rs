@@ -128,7 +128,14 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
         repeat::arguments_with_values(declaration, repair.decision.content(), unreturned);
     for attribute in declaration.attributes {
         if resent_secrets::can_omit_from_repair(written, attribute, expects_resets) {
-            names.retain(|name| *name != attribute.name);
+            // A version that is sent again would bring its write-only secret with it.
+            let is_version = |name: &'static str| {
+                declaration
+                    .binding
+                    .versions
+                    .contains(&(attribute.name, name))
+            };
+            names.retain(|name| *name != attribute.name && !is_version(*name));
         }
     }
     for name in names.iter().chain(&repair.lost) {

@@ -66,6 +66,12 @@ fn lost_unmanaged(rpc: AfterWrites<'_>, after: &Json, source: Source) -> BTreeSe
         return BTreeSet::new();
     };
     let mut doubtful = exchange.pre_read().doubtful.clone();
+    // The server computes a property that it has refused, and still returns.
+    if resource.declaration.binding.element.is_none() {
+        let mut refused = exchange.pre_read().withheld().to_vec();
+        refused.retain(|one| after.pointer(&one.pointer).is_none());
+        doubtful.append(&mut refused);
+    }
     doubtful.retain(|one| {
         is_erased(
             &one.value,

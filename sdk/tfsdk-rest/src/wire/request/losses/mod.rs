@@ -12,7 +12,7 @@
 
 mod raw;
 
-use super::kept::{is_another, is_replaced_variant};
+use super::kept::{Key, is_another, is_replaced_variant};
 use super::{Content, Decision, View, address, is_of_another_variant};
 use crate::declaration::{Attribute, Equality, Kind, Sent};
 use crate::value::secrets::{mask, may_be_secret};
@@ -164,7 +164,11 @@ impl Search<'_> {
         for attribute in members.iter().filter(|one| one.is_argument()) {
             let chain = [outer, &[attribute]].concat();
             let value = self.member(attribute, object);
-            let is_taken = (self.write.carries)(&chain) || !value.body.is_null();
+            // The elements under `members` go back whole, although the request does not carry their changes.
+            let is_sent_back = attribute.sent != Sent::Never
+                && outer.iter().any(|one| one.kind.element().is_some())
+                && !(self.write.carries)(outer);
+            let is_taken = (self.write.carries)(&chain) || !value.body.is_null() || is_sent_back;
             let is_excluded = is_of_another_variant(attribute, object.wanted)
                 || attribute.is_form() && value.wanted.is_null();
             if !is_taken || is_excluded || attribute.is_kept_by_omission() {
@@ -194,8 +198,11 @@ impl Search<'_> {
         let body = object.body.pointer(&place);
         // An explicit null is a removal, and omits nothing.
         let is_omitted = body.is_none() || own.prior.is_null();
+        // The attribute has only the keys of a list of references, and the body all their properties.
+        let references = Key::of(attribute).and(object.read.pointer(&place));
+        let references = references.filter(|list| list.as_array().is_some());
         Versions {
-            read: json_at(object.read, &pointer::of_attribute(attribute)),
+            read: references.unwrap_or(json_at(object.read, &pointer::of_attribute(attribute))),
             body: body.unwrap_or(&Json::Null),
             is_replaced: is_omitted
                 && (object.is_replaced || is_in_sent_object && self.write.view != View::Merge),
