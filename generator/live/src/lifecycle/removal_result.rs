@@ -2,7 +2,6 @@
 
 use super::Lifecycle;
 use super::raw_reads::Seen;
-use super::remove::KEEPS_NAME;
 use super::samples::Sample;
 use crate::body::{self, covers};
 use crate::outcome::{Cause, Cell, Checked, Failure};
@@ -75,7 +74,12 @@ impl Lifecycle<'_> {
                 .leftover_keys(sample, read)
                 .map_or(Cell::Proven, Cell::Limited));
         }
-        if is_silent && (is_left_to_server(attribute) || self.may_be_default(&removal)) {
+        // No new object has lacked the name, so nothing shows a better result than a plan that accepts the server's.
+        let keeps_name = self.test_plan.name.as_deref() == Some(removal.path)
+            && attribute.presence == Presence::OptionalComputed;
+        if is_silent
+            && (keeps_name || is_left_to_server(attribute) || self.may_be_default(&removal))
+        {
             return Ok(self.kept_cell(&removal));
         }
         Err(self.not_removed(&removal))
@@ -126,7 +130,7 @@ impl Lifecycle<'_> {
     /// The cell for a value that has stayed without a fault of the provider.
     fn kept_cell(&self, removal: &Removal) -> Cell {
         if self.test_plan.name.as_deref() == Some(removal.path) {
-            Cell::not_applicable(KEEPS_NAME)
+            Cell::not_applicable("the object keeps its name when that is removed")
         } else if removal.origin == Origin::Generated {
             Cell::not_applicable("the server generates it, and keeps it when it is removed")
         } else {

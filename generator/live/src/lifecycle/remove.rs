@@ -10,7 +10,7 @@ use crate::outcome::{Cause, Cell, Checked, Failure, Step};
 use gen_model::model::{Equality, Fact, Presence, Switched};
 use serde_json::Value as Json;
 
-pub(super) const KEEPS_NAME: &str = "the test never unsets the name";
+const KEEPS_NAME: &str = "the test never unsets the name";
 
 impl Lifecycle<'_> {
     /// The cell for an argument whose removal is not tried; `None` if it is tried.
