@@ -309,9 +309,9 @@ fn a_list_whose_schema_lacks_an_argument_is_skipped_with_a_warning() {
                 named.map_or(complaints.is_empty(), |name| complaints.contains(name)),
                 "{complaints}"
             );
-            let extensions = super::declare(std::path::Path::new(""), &document, mapping).1;
+            let provider = super::declare(std::path::Path::new(""), &document, mapping).0;
             assert_eq!(
-                format!("{extensions:?}").contains("acme_widget"),
+                provider.resources[0].binding.refreshes_from_list,
                 named.is_none()
             );
         }
