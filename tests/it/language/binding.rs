@@ -144,7 +144,7 @@ async fn with_progress(entry: &str) -> Api {
         &mapping(5, &entry),
         |object, line, body| {
             match line {
-                "POST /widgets" => *object = json!({"first": ["cold", "cold"] , "phase": "hot"}),
+                "POST /widgets" => *object = json!({"first": ["cold", "cold"], "phase": "hot"}),
                 "DELETE /widgets/w1" => *object = json!({"first": [], "phase": "scrapped"}),
                 "PUT /widgets/w1" => object["name"] = body["name"].clone(),
                 "GET /widgets/w1/progress" => {
