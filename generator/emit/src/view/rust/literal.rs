@@ -187,6 +187,8 @@ pub(super) fn columns(text: &str) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use super::unescaped;
+
     proptest::proptest! {
         #[test]
         fn plain_words_are_broken_as_any_text_is(text in "( ?[a-z]{1,9}| ?x{60,80}){0,30} ?") {
