@@ -59,12 +59,13 @@ fn the_project_gives_the_same_provider_and_its_sheets_stay_accepted() {
     let project = project("brewery");
     let folder = project.path();
     accept_safeguards(folder);
-    for _ in ["before a regeneration", "after it"] {
+    for is_regenerated in [false, true] {
         let changes = succeed(folder, "diff");
         assert_same_types(&changes);
         let check = succeed(folder, "review --check");
         assert!(check.starts_with("2 sheets reviewed"), "{check}");
-        assert!(!check.contains("differs"), "{check}");
+        // The frozen lock lacks the safeguards.
+        assert_eq!(check.contains("differs"), !is_regenerated, "{check}");
         succeed(folder, "provider --out crate --sdk 0.1 --strict");
     }
 }

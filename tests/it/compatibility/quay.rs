@@ -99,6 +99,12 @@ fn the_lock_keeps_what_a_mention_had_kept() {
 }
 
 #[test]
+fn an_envelope_stays_an_attribute() {
+    let (model, _) = settled("envelope", "envelope/openapi.yaml");
+    assert!(model["resources"]["garden_widget"]["attributes"]["result"].is_object());
+}
+
+#[test]
 fn an_ignored_attribute_may_vanish() {
     // The document had `weight` when the lock was written.
     let (_, messages) = settled("ignored", "openapi.yaml");

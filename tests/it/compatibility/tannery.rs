@@ -82,14 +82,15 @@ fn the_project_gives_the_same_provider_and_its_resources_stay_reviewed() {
     let project = project("tannery");
     let folder = project.path();
     accept_safeguards(folder);
-    for _ in ["before a regeneration", "after it"] {
+    for is_regenerated in [false, true] {
         let changes = succeed(folder, "diff");
         assert_same_types(&changes);
         // Its live test ran without the safeguards.
         assert!(changes.contains("stale proof: `tannery_hide`"), "{changes}");
         let check = succeed(folder, "review --check");
         assert!(check.starts_with("3 sheets reviewed"), "{check}");
-        assert!(!check.contains("differs"), "{check}");
+        // The frozen lock lacks the safeguards.
+        assert_eq!(check.contains("differs"), !is_regenerated, "{check}");
         succeed(folder, "provider --out crate --sdk 0.1 --strict");
     }
 }

@@ -44,9 +44,11 @@ fn changes_of_nested_attributes_are_classified() {
             &cup(size),
             &format!("attributes: {{cup.size: {{{words}}}}}"),
         );
+        // An omitted string is null, and an omitted integer is left to the server.
+        let presence = (expected == Some(Rule::Type)).then_some(Rule::Presence);
         assert_eq!(
             breaking(&old, &new, "resource"),
-            expected.as_slice(),
+            Vec::from_iter(expected.into_iter().chain(presence)),
             "{size} {words}"
         );
         let read = [Rule::Removed, Rule::Renamed, Rule::Sensitive, Rule::Type];

@@ -173,37 +173,3 @@ fn a_hostile_value_anywhere_is_refused_or_stays_data() {
     }
     assert!(accepted > 20, "{accepted} of {}", places.len());
 }
-
-#[test]
-fn a_crate_of_version_2_keeps_an_envelope_that_it_has_as_an_attribute() {
-    let case = tests::build::root().join("tests/cases/envelope-beside-an-id/openapi.yaml");
-    let model = |lock: Lock, version: u8| {
-        let sources = Sources::default();
-        let mapping = sources.add("mapping.yaml".as_ref(), format!("version: {version}"));
-        let inputs = Inputs {
-            document: sources.read(&case).expect("a document"),
-            mapping: mapping.ok(),
-            lock,
-            ..Inputs::default()
-        };
-        understand(sources, &inputs, &mut Sink::default())
-            .1
-            .expect("a model")
-    };
-    let has_envelope = |model: &Provider| {
-        model
-            .resources
-            .values()
-            .any(|one| one.attributes.contains_key("result"))
-    };
-    assert!(!has_envelope(&model(Lock::default(), 2)));
-    let released = Provider {
-        mapping_version: Some(2),
-        ..model(Lock::default(), 1)
-    };
-    let under = |version| model(Lock::of(released.clone()), version);
-    assert_eq!(
-        [2, 3].map(|version| has_envelope(&under(version))),
-        [true, false]
-    );
-}

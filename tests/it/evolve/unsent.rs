@@ -1,6 +1,6 @@
-//! `replace: false` keeps the meaning of each mapping version, and a value that is no longer sent is a breaking change.
+//! `replace: false` keeps the meaning that it has in the lock, and a value that is no longer sent is a breaking change.
 
-use super::attempt_in;
+use super::attempt;
 use crate::inference::conventions::document;
 use crate::language::lowered_after;
 use generator::diagnostic::Severity;
@@ -17,9 +17,9 @@ const OPTION: &str = "attributes: {coating: {replace: false}}";
 const SENT: &str = "attributes: {coating: {replace: false, undocumented: true, read: never}}";
 const FOLLOW_UP: &str = "then: [{when: update, call: 'POST /trays/{id}/dip'}]";
 
-fn trays(version: u8, previous: Option<&Provider>, entry: &str) -> Provider {
+fn trays(previous: Option<&Provider>, entry: &str) -> Provider {
     let resources = format!("tray: {{{entry}}}");
-    attempt_in(version, previous, &document(CALLS).to_string(), &resources).expect(entry)
+    attempt(previous, &document(CALLS).to_string(), &resources).expect(entry)
 }
 
 fn sent(model: &Provider, address: &str) -> Sent {
@@ -27,9 +27,9 @@ fn sent(model: &Provider, address: &str) -> Sent {
     attributes.find(address).expect(address).sent
 }
 
-/// The help of the note about `coating` under version 5.
+/// The help of the note about `coating`.
 fn note(previous: Option<&Provider>, entry: &str) -> Option<String> {
-    let mapping = format!("version: 5\nresources: {{tray: {{{entry}}}}}");
+    let mapping = format!("resources: {{tray: {{{entry}}}}}");
     let mut diagnostics = lowered_after(previous, &document(CALLS), &mapping)
         .1
         .into_iter();
@@ -38,40 +38,41 @@ fn note(previous: Option<&Provider>, entry: &str) -> Option<String> {
     note.help
 }
 
-#[test]
-fn versions_1_to_4_send_an_option_and_their_lock_keeps_that() {
-    let entry = "attributes: {coating: {replace: false}, lid.glaze: {replace: false}}";
-    let both = |model: &Provider| ["coating", "lid.glaze"].map(|address| sent(model, address));
-    let mut unsent = trays(5, None, entry);
-    assert_eq!(both(&unsent), [Sent::OnCreate; 2]);
-    for version in 1..=4 {
-        let model = trays(version, None, entry);
-        assert_eq!(both(&model), [Sent::Always; 2], "{version}");
-        assert_eq!(both(&trays(5, Some(&model), entry)), [Sent::Always; 2]);
+/// The lock of an earlier mapping version, under which updates sent the options at `addresses`.
+fn released(entry: &str, addresses: &[&str]) -> Provider {
+    let mut model = trays(None, entry);
+    let tray = model.resources.get_mut("garden_tray").expect("a tray");
+    for address in addresses {
+        tray.attributes.find_mut(address).expect(address).sent = Sent::Always;
     }
-    // As 0.1.5 wrote the lock of version 4.
-    unsent.mapping_version = Some(4);
-    assert_eq!(both(&trays(4, Some(&unsent), entry)), [Sent::Always; 2]);
+    model
 }
 
 #[test]
-fn version_5_names_the_line_for_the_other_meaning() {
-    let unsent = trays(5, None, OPTION);
+fn a_lock_keeps_sending_an_option() {
+    let entry = "attributes: {coating: {replace: false}, lid.glaze: {replace: false}}";
+    let options = ["coating", "lid.glaze"];
+    let both = |model: &Provider| options.map(|address| sent(model, address));
+    assert_eq!(both(&trays(None, entry)), [Sent::OnCreate; 2]);
+    let locked = trays(Some(&released(entry, &options)), entry);
+    assert_eq!(both(&locked), [Sent::Always; 2]);
+}
+
+#[test]
+fn a_note_names_the_line_for_the_other_meaning() {
+    let unsent = trays(None, OPTION);
     let help = note(None, OPTION).expect("a note");
     assert!(help.contains("undocumented: true, read: never"), "{help}");
-    assert_eq!(
-        sent(&trays(5, Some(&unsent), SENT), "coating"),
-        Sent::Always
-    );
+    assert_eq!(sent(&trays(Some(&unsent), SENT), "coating"), Sent::Always);
     assert_eq!(note(Some(&unsent), SENT), None);
 
-    let locked = trays(5, Some(&trays(4, None, OPTION)), OPTION);
+    let locked = trays(Some(&released(OPTION, &["coating"])), OPTION);
     let line = "update: {body: [lid, name, size]}";
     let help = note(Some(&locked), OPTION).expect("a note");
     assert!(help.contains(line), "{help}");
     let entry = format!("{OPTION}, {line}");
     assert_eq!(
-        sent(&trays(5, Some(&locked), &entry), "coating"),
+        sent(&trays(Some(&locked), &entry), "coating"),
         Sent::OnCreate
     );
     assert_eq!(note(Some(&locked), &entry), None);
@@ -90,7 +91,7 @@ fn a_value_that_is_no_longer_sent_is_breaking() {
             "size",
         ),
     ] {
-        let mut changes = diff(&trays(5, None, old), &trays(5, None, new));
+        let mut changes = diff(&trays(None, old), &trays(None, new));
         changes.retain(|change| change.kind == "resource" && change.attribute == address);
         assert!(changes.iter().all(|change| change.breaking), "{changes:?}");
         let mut texts = changes.iter().map(|change| &change.what);
@@ -109,7 +110,7 @@ fn a_value_that_another_request_sends_is_not() {
         ("", FOLLOW_UP),
         (FOLLOW_UP, SENT),
     ] {
-        let changes = diff(&trays(5, None, old), &trays(5, None, new));
+        let changes = diff(&trays(None, old), &trays(None, new));
         assert!(changes.iter().all(|change| !change.breaking), "{changes:?}");
     }
 }

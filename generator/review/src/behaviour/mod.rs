@@ -232,7 +232,7 @@ fn provider_block(model: &Provider) -> Provider {
 fn add_safeguards(model: &Provider, settings: &mut Json) {
     let mut common = model.safeguards(Safeguard::OTHER_TYPES);
     if !common.remove(&Safeguard::EmptyLists) {
-        settings[Safeguard::EmptyLists.name()] = json!(false);
+        settings[Safeguard::EmptyLists.name()] = json!("off");
     }
     if !common.is_empty() {
         settings["safeguards"] = common.iter().map(|one| one.name()).collect();

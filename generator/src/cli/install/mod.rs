@@ -277,9 +277,11 @@ fn lock(arguments: &Arguments, history: &History, shared: Option<project::Copies
     let history = history.clone();
     let of_project = project::first_lock(&arguments.input);
     let lock = Lock::by_name(move |source, name| {
-        let own = history.model(&Address::parse(source).ok()?, name);
-        match (own, &shared) {
+        let address = Address::parse(source).ok()?;
+        match (history.model(&address, name), &shared) {
             (Some(own), Some(copies)) => Some(copies.newest_for(own)),
+            // A damaged lock is reported later.
+            (None, _) if history.has_lock(&address) => None,
             (own, _) => own.or_else(|| of_project(source, name)),
         }
     });

@@ -23,7 +23,7 @@ use crate::lower::locked::index::is_same_call;
 use crate::lower::locked::place::Place;
 use crate::lower::locked::role;
 use crate::mapping::ResourceMapping;
-use crate::model::{Resource, Sent};
+use crate::model::{Presence, Resource, Sent};
 use std::collections::BTreeSet;
 
 /// Returns the inferred `resource` with the decisions of the locked one. `deferred` has the attribute entries that are
@@ -157,14 +157,23 @@ fn force_replacement(resource: &mut Resource) {
     }
 }
 
-/// Whether an operation that the lock lacks has a path parameter that only a new argument can fill, as
+/// Whether an operation that the lock lacks has a required parameter that only a new argument can fill, as
 /// `PUT /orgs/{org}/teams/{id}` has for a team without `org`. An update that repeats the create needs nothing new.
 fn needs_new_argument(locked: &Resource, merged: &Resource) -> bool {
     // `import` has the parts of the key, which do not count as new arguments.
-    let is_new_argument =
-        |name: &String| locked.attributes.find(name).is_none() && !merged.import.contains(name);
+    let is_new_argument = |name: &str| {
+        locked.attributes.find(name).is_none() && !merged.import.iter().any(|part| part == name)
+    };
+    let is_required = |name: &&str| {
+        let attribute = merged.attributes.find(name);
+        attribute.is_some_and(|one| one.presence == Presence::Required)
+    };
     role::calls(&merged.operations)
         .filter(|(role, _)| role::call(&locked.operations, *role).is_none())
         .filter(|(_, call)| !is_same_call(call, &merged.operations.create))
-        .any(|(_, call)| call.path_parameters.values().any(is_new_argument))
+        .any(|(_, call)| {
+            let in_path = call.path_parameters.values().map(String::as_str);
+            let required = call.parameters().filter(is_required);
+            in_path.chain(required).any(is_new_argument)
+        })
 }
