@@ -372,7 +372,7 @@ fn a_namesake_does_not_stand_in_for_an_ignored_target() {
         .write("mapping.yaml", "version: 4\nignore: ['/secret-depots/**']");
     let text = printed(&shop.project.output("van --dry-run", 0));
     assert!(text.contains("reference: RESOURCE}"), "{text}");
-    assert!(!text.contains("fixtures: ["), "{text}");
+    assert!(!text.contains("of: depot"), "{text}");
 }
 
 #[test]

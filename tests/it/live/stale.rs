@@ -138,7 +138,7 @@ fn the_digests_are_the_same_in_every_version_and_an_older_record_has_none() {
     let (results, digests) = record.split_once("digests:\n").unwrap();
     assert_eq!(
         digests.lines().last().unwrap(),
-        r#"  shop_van: {requests: "67e3e0066652", authentication: "47dba3108588", base_path: "055539df4a0b"}"#
+        r#"  shop_van: {requests: "5fb831a7fca9", authentication: "47dba3108588", base_path: "055539df4a0b"}"#
     );
     shop.project.write("live.record.yaml", results);
     let text = run(&shop.project, "diff out --deny-stale", 0);

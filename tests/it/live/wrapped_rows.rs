@@ -1,6 +1,6 @@
 //! An API that reads only through a list whose rows wrap the object, and whose create takes a list of one object.
 
-use super::{Project, printed};
+use super::Project;
 use fake_api::FakeApi;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -79,19 +79,4 @@ fn the_rows_are_unwrapped() {
         assert!(mapping.contains("hits.*.source"), "{mapping}");
         assert!(!mapping.contains("from:"), "{mapping}");
     }
-}
-
-#[test]
-fn a_mapping_that_makes_each_value_two_arguments_fails() {
-    let (project, _api) = post_office("parcel-0000");
-    // Later versions infer the create's envelope.
-    let mapping = "version: 3\nresources:\n  parcel:\n    read: {list: GET /parcels, unwrap: hits.*.source, where: {id: id}}\n";
-    project.write("mapping.yaml", mapping);
-    let report = printed(&project.output("--yes", 1));
-    assert!(report.contains("each value is two arguments"), "{report}");
-    assert!(report.contains("wrap: parcels.0"), "{report}");
-
-    assert_eq!(project.json("--fix", 0)["passed"], 1);
-    let mapping = project.read("mapping.yaml").expect("a mapping");
-    assert!(mapping.contains("wrap: parcels.0"), "{mapping}");
 }

@@ -281,7 +281,7 @@ components:
         page.to_owned()
     };
     assert_has(
-        &page("version: 2"),
+        &page("{}"),
         &[
             "`heated` (Boolean)\n",
             "`seats` (Number)\n",
@@ -289,7 +289,7 @@ components:
         ],
     );
     assert_has(
-        &page("version: 1"),
+        &page("defaults: {server_defaults: all_optional}"),
         &[
             "`heated` (Boolean, Computed)\n",
             "`seats` (Number, Computed)\n",
