@@ -23,6 +23,11 @@ fn mill() -> impl FnMut(&str, &Json) -> (u16, Json) {
                     }
                 }
             }
+            "POST /mills/m:discard" => {
+                mill = Json::Null;
+                return (204, Json::Null);
+            }
+            "GET /mills/m" if mill.is_null() => return (404, json!({"message": "no such mill"})),
             "GET /mills/m" => {}
             _ => return (204, Json::Null),
         }

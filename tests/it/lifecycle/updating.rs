@@ -123,9 +123,9 @@ async fn fields_with_a_call_of_their_own_follow() -> Result<(), Failure> {
     core.apply(address, json!({"label": "Till"}))
         .await?
         .expect(Action::Create);
-    core.apply(address, json!({"label": "Vault"}))
-        .await?
-        .expect(Action::Update);
+    // This API accepts the call, but does not know what it means.
+    let ignored = core.apply(address, json!({"label": "Vault"})).await;
+    assert!(ignored.is_err_and(|failure| failure.to_string().contains("`label`")));
     let renamed = ("POST /safes/3/rename".to_owned(), json!({"to": "Vault"}));
     assert_eq!(change(&api), renamed);
     core.shut_down().await
