@@ -131,14 +131,14 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
     KnownDraw {
         subject: "whole",
         seed: 9_000_606,
-        kind: Kind::RemovedValueStays,
-        reason: "a member that reads omit from a reordered list is not removed, and nothing warns",
+        kind: Kind::Error,
+        reason: "the create fails for a reordered list whose reads omit a member",
     },
     KnownDraw {
         subject: "relay",
         seed: 811_141_651,
-        kind: Kind::NeedlessAdaptation,
-        reason: "the removal of a value that the server keeps is sent in a second way",
+        kind: Kind::Error,
+        reason: "an apply fails for a removed value that the server keeps",
     },
 ];
 

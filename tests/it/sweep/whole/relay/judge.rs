@@ -117,7 +117,14 @@ impl Judge<'_> {
         let is_stale = matches!(self.step.trouble, Some(Trouble::Stale(_)));
         // The first update is what shows that a `PATCH` resets this list, and a warning must say so.
         let is_first_reset = self.shape.has(Feature::ResetsFilters) && last_name(path) == "filters";
-        (is_stale && !self.configured.has(path) || is_first_reset) && self.is_named(path)
+        // A repair sends the slots back, and nothing shows that someone has given one of Terraform's a secret.
+        let is_never_read = self.shape.has(Feature::ResetsFilters)
+            && self.shape.secrets == Secrets::Omitted
+            && is_secret(path)
+            && !self.configured.has(path)
+            && self.prior.has_holder_of(path);
+        is_never_read
+            || (is_stale && !self.configured.has(path) || is_first_reset) && self.is_named(path)
     }
 
     fn is_as_configured(&self, path: &str) -> bool {

@@ -207,7 +207,13 @@ impl<'a> Run<'a> {
         let has_others = stored.paths().any(|path| path.contains("foreign"));
         let is_unseen = self.shape.secrets != Secrets::Returned
             && (is_shared || has_others || self.shape.role == Role::Singleton);
-        has_unknown && self.shape.secrets != Secrets::Returned || is_imported || is_unseen
+        // Until one element shows a secret, reads may hide those of all.
+        let is_first =
+            is_shared && configured.paths().any(is_secret) && !stored.paths().any(is_secret);
+        has_unknown && self.shape.secrets != Secrets::Returned
+            || is_imported
+            || is_unseen
+            || is_first
     }
 
     /// Whether the error is that of a server which has reset a value, and may have done so with a secret.

@@ -165,7 +165,13 @@ pub(crate) fn check_rewritten(write: Write<'_>, request: &Request) -> Result<(),
         };
         // A hidden element goes back without its value, whatever the plan does to the others.
         let is_hidden_pair = loss.cause == Cause::Unread && loss.name.ends_with(".value");
-        (is_hidden_pair || !removed.iter().any(|one| is_named(one)))
+        // The attributes know which elements have such a secret, and the mere JSON does not.
+        let is_judged = loss.cause == Cause::Unread
+            && any_attribute(attributes, &|one| {
+                may_be_secret(one) && !one.returned && is_named(one)
+            });
+        !is_judged
+            && (is_hidden_pair || !removed.iter().any(|one| is_named(one)))
             && !any_attribute(attributes, &|one| {
                 one.is_kept_by_omission() && is_named(one)
             })
