@@ -71,7 +71,7 @@ impl Paths<'_> {
         Identity {
             parameters,
             bound,
-            is_id_picked: is_id_picked,
+            is_id_picked,
             candidates: None,
         }
     }
