@@ -145,32 +145,6 @@ fn an_update_of_the_parent_must_keep_the_child() {
 }
 
 #[test]
-fn a_child_must_notice_that_it_has_gone_with_its_parent() {
-    let lacks_shelf = |call: &Call| {
-        call.path
-            .split_once("/boxes")
-            .is_some_and(|(shelf, _)| !call.objects.contains_key(shelf))
-    };
-    let shop = Shop::start(move |call| match lacks_shelf(call) {
-        true => (400, json!({"message": "the shelf is invalid"})),
-        false => call.usual(),
-    });
-    let report = failed_run(&shop, "box");
-    assert!(
-        report.contains("after the deletion of its parent"),
-        "{report}"
-    );
-    shop.assert_untouched();
-
-    let protective = Shop::start(|call| match call.method == "DELETE" && has_boxes(call) {
-        true => (409, json!({"message": "it has boxes"})),
-        false => call.usual(),
-    });
-    assert_eq!(protective.project.json("box", 0)["passed"], 1);
-    protective.assert_untouched();
-}
-
-#[test]
 fn an_optional_name_that_cannot_be_removed_is_left_to_the_server() {
     let shop = Shop::start(|call| -> Response {
         if call.body["name"] == "" {

@@ -14,7 +14,7 @@
 //! | Does the server keep the order of a list? | `order` |
 //! | Does it keep a secret that an update omits? | `secrets` |
 //! | Does a destroy delete the object? | `destroy` |
-//! | Can its parents be updated and deleted while it exists? | `parents` |
+//! | Can its parents be updated while it exists? | `parents` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
 //! | Does the provider wait until a write has finished? | `wait` |
 //! | Does an argument work alone if the server derives another from it? | `derived`, `subsets` |

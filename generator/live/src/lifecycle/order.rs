@@ -56,7 +56,10 @@ impl Lifecycle<'_> {
             }])
             .await?;
         }
-        Ok(())
+        match self.is_swapped(path).await {
+            true => Err(Failure::new(Cause::Reordered, "")),
+            false => Ok(()),
+        }
     }
 
     /// Two different elements of the argument's test values. `None` if those values have shown the order already.
@@ -82,22 +85,34 @@ impl Lifecycle<'_> {
 
     /// Whether the server has stored both elements. If it has not, they may only be invalid together.
     async fn is_due_to_order(&mut self, path: &str, failure: &Failure) -> bool {
-        if !matches!(
-            failure.cause,
-            Cause::ProviderWarning | Cause::UnexpectedPlan
-        ) {
-            return false;
+        match failure.cause {
+            Cause::Reordered => true,
+            Cause::ProviderWarning | Cause::UnexpectedPlan => self.is_swapped(path).await,
+            _ => false,
         }
-        let read = self.read().await;
-        let (stored, sent) = (
-            self.decoded(&read, path),
-            body::get(&self.subject.config, path),
-        );
-        stored
-            .as_array()
-            .is_some_and(|elements| elements.len() == 2)
-            && body::covers(&stored[0], &sent[1])
-            && body::covers(&stored[1], &sent[0])
+    }
+
+    /// Whether one of two reads in a row has the two elements in the other order. A server that shuffles may return any one
+    /// read as it was sent.
+    async fn is_swapped(&mut self, path: &str) -> bool {
+        for _ in 0..2 {
+            self.current = None;
+            let read = self.read().await;
+            let (stored, sent) = (
+                self.decoded(&read, path),
+                body::get(&self.subject.config, path),
+            );
+            let has_order = |[first, second]: [usize; 2]| {
+                body::covers(&stored[0], &sent[first]) && body::covers(&stored[1], &sent[second])
+            };
+            let has_both = stored
+                .as_array()
+                .is_some_and(|elements| elements.len() == 2);
+            if has_both && has_order([1, 0]) && !has_order([0, 1]) {
+                return true;
+            }
+        }
+        false
     }
 }
 

@@ -62,7 +62,8 @@ fn a_create_whose_possible_key_is_taken_is_refused() {
 
 #[test]
 fn a_marked_reference_does_not_excuse_a_key_that_is_taken() {
-    let channel = json!({"type": "string", "enum": ["mail", "chat"]});
+    // The test would take any other member.
+    let channel = json!({"type": "string", "enum": ["mail"]});
     let schema = json!({"channel": channel, "disk": {"type": "string"}});
     let shop = shop_of(
         &schema,

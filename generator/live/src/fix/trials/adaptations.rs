@@ -20,7 +20,7 @@ use crate::fix::derive::{self, Fix};
 use crate::lifecycle::Scope;
 use crate::outcome::{OF_REMOVAL, Outcome, Step};
 use crate::plan::TestPlan;
-use gen_model::naming;
+use gen_model::{model, naming};
 use serde_json::{Value as Json, json};
 use tfsdk_rest::observe::Adaptation;
 
@@ -170,7 +170,7 @@ impl ResourceTest<'_, '_> {
     }
 }
 
-/// The `clear` for each argument that the provider has removed only at a later attempt. The experiment lacks some of the
+/// The line for each argument that the provider has removed only at a later attempt. The experiment lacks some of the
 /// provider's ways, such as `{}` for a free-form object.
 fn shown_clearings(test_plan: &TestPlan, outcome: &Outcome) -> Vec<Fix> {
     let line = |(path, sent): (&String, &Json)| {
@@ -178,13 +178,24 @@ fn shown_clearings(test_plan: &TestPlan, outcome: &Outcome) -> Vec<Fix> {
             test_plan.attribute(path)?,
             &["clear", "default", "computed"],
         );
-        let (how, evidence) = match sent {
-            Json::Null => ("send_null", "null clears it on the server"),
+        let is_json = test_plan.attribute(path)?.kind == model::Kind::Json;
+        let (key, how, evidence) = match sent {
+            Json::Null => ("clear", "send_null", "null clears it on the server"),
+            // A JSON string has no empty value of its own.
+            Json::Object(_) if is_json => (
+                "default",
+                "{}",
+                "only an empty object clears it on the server",
+            ),
             Json::Bool(_) | Json::Number(_) => return None,
-            _ => ("send_empty", "an empty value clears it on the server"),
+            _ => (
+                "clear",
+                "send_empty",
+                "an empty value clears it on the server",
+            ),
         };
         let has_worked = body::is_empty(sent) && outcome.is_proven(Step::Remove, path);
-        (is_open && has_worked).then(|| Fix::attribute(path, "clear", how, evidence))
+        (is_open && has_worked).then(|| Fix::attribute(path, key, how, evidence))
     };
     outcome.clearings.iter().filter_map(line).collect()
 }
