@@ -3,9 +3,11 @@
 //! | Question | Module |
 //! | --- | --- |
 //! | Which part of a response is a task, and which operation reads it? | `tasks` |
+//! | Is a plain value in the response the id of a task? | `bare_id` |
 //! | Which of its states mean success and failure? | `outcomes` |
 //! | Where does it have the object that it works on? | `target` |
 
+pub mod bare_id;
 mod outcomes;
 mod target;
 pub mod tasks;

@@ -196,3 +196,38 @@ async fn the_line_for_a_stopped_task_asks_for_its_outcome() {
         "done: [stopped], outcome: PROPERTY",
     );
 }
+
+#[tokio::test]
+async fn a_response_with_only_the_id_of_a_task_is_followed() {
+    let (text, flag) = (json!({"type": "string"}), json!({"type": "boolean"}));
+    let object = |properties: Json| json!({"type": "object", "properties": properties});
+    let returning = |properties: Json| json!({"200": {"description": "", "content": {"application/json": {"schema": object(properties)}}}});
+    let described = json!({"type": "string", "description": "The task's UPID."});
+    for ((name, id), path, task, report) in [
+        (
+            ("task", &text),
+            "/_tasks/{key}",
+            json!({"completed": flag}),
+            json!({"completed": true, "error": "no clay"}),
+        ),
+        (
+            ("data", &described),
+            "/tasks/{key}/status",
+            json!({"data": object(json!({"status": text, "exitstatus": text}))}),
+            json!({"data": {"status": "stopped", "exitstatus": "no clay"}}),
+        ),
+    ] {
+        let mut document = document("patch", json!({}), json!({}));
+        document["paths"]["/widgets/{id}"]["patch"]["responses"] = returning(json!({name: id}));
+        document["paths"][path] =
+            json!({"parameters": parameters(&["key"]), "get": {"responses": returning(task)}});
+        let respond = move |server: &mut Server, request: &Request| match request.method() {
+            _ if request.path() == path.replace("{key}", "9") => Response::new(200, report.clone()),
+            "PATCH" => Response::new(200, json!({name: "9"})),
+            _ => server.respond(request),
+        };
+        let mut bench = bench(&document, (7, ""), respond).await;
+        bench.converges(&named("a")).await;
+        assert_has(&bench.apply(&named("b")).await.unwrap_err(), "no clay");
+    }
+}

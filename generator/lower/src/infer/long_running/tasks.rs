@@ -309,14 +309,14 @@ fn polled(api: &Api, poll: &Operation) -> Option<(String, Rc<Schema>)> {
 }
 
 /// The path of the collection that `poll` reads from, such as `/v2/tasks` for `/v2/tasks/{id}/status`.
-fn collection(poll: &Operation) -> Option<&str> {
+pub(super) fn collection(poll: &Operation) -> Option<&str> {
     let item = poll.path.trim_end_matches('/');
     let item = item.strip_suffix("/status").unwrap_or(item);
     let (collection, last) = item.rsplit_once('/')?;
     (last.starts_with('{') && last.ends_with('}')).then_some(collection)
 }
 
-fn collection_noun(poll: &Operation) -> String {
+pub(super) fn collection_noun(poll: &Operation) -> String {
     let name = collection(poll).and_then(|path| path.rsplit('/').next());
     singular(&fold(name.unwrap_or_default()))
 }
@@ -377,7 +377,7 @@ fn as_poll<'a>(
     })
 }
 
-fn is_written_by_users(api: &Api, collection: &str) -> bool {
+pub(super) fn is_written_by_users(api: &Api, collection: &str) -> bool {
     let near = super::starting_with(api, Template::new(collection).prefix());
     let collection = key(collection);
     let item = format!("{collection}/{{}}");

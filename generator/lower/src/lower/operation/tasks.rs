@@ -17,6 +17,9 @@ pub fn started_by(context: Context<'_>, call: &Operation, object: &Schema) -> Ve
         // An unclear state keeps the provider polling, and is never a success.
         all.retain(|task| task.doubt.is_none() || task.is_named);
     }
+    if all.is_empty() {
+        all.extend(crate::infer::long_running::bare_id::find(api, call, object));
+    }
     all
 }
 
