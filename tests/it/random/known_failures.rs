@@ -29,14 +29,13 @@ entries! {
         PatchErasesUndocumented = 238,
         /// A reset to a default that nobody has seen may be someone else's change behind a lagging read, so its repair warns.
         WarnsOfReset = 30527,
-        /// If a PATCH has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
+        /// If an update has no effect of its own, as from null to `[]`, a stale read looks correct and hides what it erased.
+        /// A PUT erases only a property that the server has refused by name.
         StaleReadHidesErasure = 1882,
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
         UnseenPatchErasesFilled = 189,
-        /// After an import or a lost response, the first update tries to remove what the server filled in, and warns.
+        /// After an import, a lost response or a race, the first update tries to remove what the server filled in, and warns or fails.
         WarnsOfFilled = 11,
-        /// A 403 is not retried, so a lagging read of a new object fails.
-        LagIsForbidden = 48,
     }
 }
 
@@ -46,10 +45,11 @@ impl Known {
         let erases = replaces || server.patch && server.omitted == Omitted::BlanksStrings;
         match self {
             Self::PatchErasesUndocumented | Self::WarnsOfReset => replaces,
-            Self::StaleReadHidesErasure => erases,
+            Self::StaleReadHidesErasure => {
+                erases || server.rejects_undocumented && server.omitted == Omitted::Resets
+            }
             Self::UnseenPatchErasesFilled => erases && server.fills,
             Self::WarnsOfFilled => server.fills,
-            Self::LagIsForbidden => server.hides_missing,
         }
     }
 }

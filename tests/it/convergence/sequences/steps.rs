@@ -150,6 +150,7 @@ impl Run<'_> {
             let text = failure.to_string();
             assert!(text.contains(&format!("`{name}")), "{text}");
             assert!(!text.contains("Nothing was changed") || self.stored() == theirs);
+            self.is_unwritten = true;
         }
     }
 
@@ -208,27 +209,16 @@ impl Run<'_> {
             true => self.apply_unchecked(&plan).await,
             false => self.apply(&plan).await,
         };
-        let refreshed = self.core.refresh(WIDGET).await;
-        for failure in [applied.err(), refreshed.err()].into_iter().flatten() {
-            assert!(
-                plan.action == Action::Create
-                    && failure.to_string().contains("403 Forbidden")
-                    && self.excuses(Known::LagIsForbidden),
-                "{failure}"
-            );
-        }
-        let is_tainted = self
-            .core
-            .state(WIDGET)
-            .expect("a lagging read counted as gone")
-            .tainted;
+        applied.unwrap();
+        self.core.refresh(WIDGET).await.unwrap();
+        assert!(
+            self.core.state(WIDGET).is_some(),
+            "a lagging read counted as gone"
+        );
         self.server().lag = 0;
         self.server().replica = None;
         if is_unseen && !self.is_as_configured() && self.excuses(Known::StaleReadHidesErasure) {
             self.restore_filled();
-        }
-        if is_tainted {
-            assert_eq!(self.converge().await, Action::Replace);
         }
     }
 
