@@ -196,7 +196,7 @@ async fn a_plan_fails_before_elements_of_others_are_sent_without_their_secrets()
         }
         assert_eq!(plan_warning(&mut api, &config("guest")).await, "");
         if named.is_empty() {
-            api.converges(&config("admin")).await;
+            assert_eq!(plan_warning(&mut api, &config("admin")).await, "");
         } else {
             let error = api.refused_plan(&config("admin")).await;
             assert!(error.contains(named), "{theirs}: {error}");

@@ -183,10 +183,13 @@ async fn the_digest_of_a_sibling_is_not_sent_back_as_its_secret() {
         let result = api.core.apply_plan(&plan, config("new")).await;
         if fact.is_empty() {
             let error = result.unwrap_err().to_string();
-            assert!(
-                error.contains("may erase a secret"),
-                "{is_recorded}: {error}"
-            );
+            // Without the record, the digest of its own secret looks like someone's change.
+            let reason = if is_recorded {
+                "may erase a secret"
+            } else {
+                "would undo a change"
+            };
+            assert!(error.contains(reason), "{is_recorded}: {error}");
             assert_eq!(api.first()["rules"][0]["password"], "5f4dcc3b");
             continue;
         }
