@@ -235,6 +235,11 @@ impl Run<'_> {
     pub async fn converge(&mut self) -> Action {
         let plan = self.plan().await;
         let mut warnings = self.apply(&plan).await.unwrap();
+        // The error for a value that the server has kept says to apply again if that is its default.
+        if warnings.iter().any(|one| one.is_error) {
+            let again = self.plan().await;
+            warnings.extend(self.apply(&again).await.unwrap());
+        }
         // `check_changes` has judged these.
         warnings.retain(|one| {
             let mut unset = CHOSEN
