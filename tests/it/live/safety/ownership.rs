@@ -62,20 +62,21 @@ fn a_create_whose_possible_key_is_taken_is_refused() {
 
 #[test]
 fn a_marked_reference_does_not_excuse_a_key_that_is_taken() {
-    // The test would take any other member.
-    let channel = json!({"type": "string", "enum": ["mail"]});
+    let channel = json!({"type": "string", "enum": ["mail", "chat"]});
     let schema = json!({"channel": channel, "disk": {"type": "string"}});
     let shop = shop_of(
         &schema,
         &["channel", "disk"],
         upsert("channel", json!("mail"), 200),
     );
-    let report = shop.project.json("shelf", 1).to_string();
+    assert_eq!(shop.project.json("shelf", 0)["passed"], 1);
+    let mut creates = shop.api.take();
+    creates.retain(|(line, _)| line.starts_with("POST"));
     assert!(
-        report.contains("an existing object has the same"),
-        "{report}"
+        creates.iter().all(|(_, body)| body["channel"] == "chat"),
+        "{creates:?}"
     );
-    assert_eq!(shop.writes(), [""; 0]);
+    assert!(shop.objects()["/shelves/1"]["disk"].is_null());
 }
 
 #[test]
