@@ -43,7 +43,8 @@ impl Key {
         // changes the key.
         let has_new_list_match = changed.has("read") && has_other_list_match(locked, inferred);
         // `reshapes` is true after an edit that may change any attribute, such as one of `variants`.
-        if changed.reshapes() || changed.has("id") || has_new_list_match {
+        let is_edited = changed.has("id") || has_new_list_match || is_renamed(locked, inferred);
+        if changed.reshapes() || is_edited {
             return Self::Mapped;
         }
         let has_value = |part: &String| has_value(part, locked, inferred, root);
@@ -53,6 +54,19 @@ impl Key {
             Self::Inferred
         }
     }
+}
+
+/// Whether a new `rename` gives a part of the locked key another name, which the locked requests do not know.
+fn is_renamed(locked: &Resource, inferred: &Resource) -> bool {
+    let mut parts = locked.import.iter().zip(&inferred.import);
+    parts.any(|(old, new)| {
+        let pair = locked
+            .attributes
+            .find(old)
+            .zip(inferred.attributes.find(new));
+        old != new
+            && pair.is_some_and(|(old, new)| old.wire == new.wire && new.has_mapped("rename"))
+    })
 }
 
 /// Whether the two find their object in a list by other properties. `among` has those that a read matches.
