@@ -234,13 +234,13 @@ async fn every_format_and_the_identity_import_to_a_clean_plan() -> Result<(), Fa
     Ok(())
 }
 
-/// The identity calls `metadata.name` just `name`, until an attribute has that name.
+/// The identity calls `badge.name` just `name`, until an attribute has that name.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
 async fn terraform_reads_an_identity_whose_attribute_has_lost_its_short_name() {
     const NESTED: &str =
-        "metadata: {type: object, required: [name], properties: {name: {type: string}}}";
-    const ENTRY: &str = "identity: [id, metadata.name]";
+        "badge: {type: object, required: [name], properties: {name: {type: string}}}";
+    const ENTRY: &str = "identity: [id, badge.name]";
     let old = drinks(None, NESTED, ENTRY);
     let new = drinks(
         Some(&old),
@@ -250,14 +250,14 @@ async fn terraform_reads_an_identity_whose_attribute_has_lost_its_short_name() {
     let breaks = diff(&old, &new).into_iter().filter(|one| one.breaking);
     assert_eq!(
         Vec::from_iter(breaks.map(|one| one.what)),
-        ["has `metadata_name` instead of `name` in its identity"]
+        ["has `badge_name` instead of `name` in its identity"]
     );
 
     let api = FakeApi::rest();
     let config = json!({
         "terraform": {"required_providers": {"bar": {"source": "acme/bar"}}},
         "provider": {"bar": {"endpoint": api.url}},
-        "resource": {"bar_drink": {"a": {"metadata": {"name": "tea"}}}},
+        "resource": {"bar_drink": {"a": {"badge": {"name": "tea"}}}},
     });
     let mut workspace = Workspace::new();
     workspace.write("main.tf.json", &config.to_string());

@@ -11,7 +11,7 @@ use super::attempt::Attempt;
 use crate::diagnostic::Sink;
 use crate::lower::overrides::{self, Entries, renaming};
 use crate::mapping::ResourceMapping;
-use crate::model::{Fact, Resource};
+use crate::model::{Attribute, Fact, Resource};
 
 /// Removes such entries from the resource's `entry`, and returns them by their locked addresses. `None` if it has none.
 pub fn take(attempt: Attempt<'_>, entry: &mut ResourceMapping) -> Option<Entries> {
@@ -76,7 +76,15 @@ pub fn apply(deferred: &ResourceMapping, name: &str, merged: &mut Resource, sink
             .attributes
             .find_mut(&renaming::followed(address, deferred))
         {
-            attribute.reasons.retain(|reason| !reason.is(Fact::Kept));
+            unmark(attribute);
         }
+    }
+}
+
+/// Removes `Fact::Kept` from the attribute and its members.
+fn unmark(attribute: &mut Attribute) {
+    attribute.reasons.retain(|reason| !reason.is(Fact::Kept));
+    if let Some(members) = attribute.kind.object_mut() {
+        members.values_mut().for_each(unmark);
     }
 }
