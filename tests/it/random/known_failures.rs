@@ -35,6 +35,7 @@ entries! {
         /// Only an apply that sees what its PATCH has erased can put back a value that the server had filled in.
         UnseenPatchErasesFilled = 189,
         /// After an import, a lost response or a race, the first update tries to remove what the server filled in, and warns or fails.
+        /// If the plan puts an element in the place of someone else's, each apply fails until the filled value is configured.
         WarnsOfFilled = 11,
     }
 }

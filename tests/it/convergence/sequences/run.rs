@@ -239,6 +239,7 @@ impl Run<'_> {
         if warnings.iter().any(|one| one.is_error) {
             let again = self.plan().await;
             warnings.extend(self.apply(&again).await.unwrap());
+            self.configure_filled_rules(&warnings);
         }
         // `check_changes` has judged these.
         warnings.retain(|one| {
@@ -276,6 +277,17 @@ impl Run<'_> {
             );
         }
         plan.action
+    }
+
+    /// Follows the advice of an error for a description that the server fills in again after each removal.
+    fn configure_filled_rules(&mut self, messages: &[Message]) {
+        let is_of_rules = |one: &Message| one.is_error && subjects(one).eq(["rules"]);
+        if messages.iter().any(is_of_rules) && self.excuses(Known::WarnsOfFilled) {
+            let rules = self.config["rules"].as_array_mut().into_iter().flatten();
+            for rule in rules.filter(|rule| rule["description"].is_null()) {
+                rule["description"] = json!("automatic");
+            }
+        }
     }
 
     /// Records a wrong result that has occurred, if it is known on this server.
