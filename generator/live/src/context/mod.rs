@@ -32,6 +32,9 @@ use tokio::io::AsyncWriteExt;
 use tokio::net::TcpListener;
 use tokio::signal::unix::{SignalKind, signal};
 
+/// The lines that the report has for an argument that points back, by its type and path.
+type CededLinks = BTreeMap<(String, String), Vec<Addition>>;
+
 /// The pause between two polls of a server on this machine, in milliseconds.
 const LOCAL_POLL: u64 = 100;
 /// No further object of a type is created once this many could not be deleted.
@@ -66,8 +69,7 @@ pub struct Context<'a> {
     pub has_failed_subset: Rc<Cell<bool>>,
     /// The secrets of that type which the server has kept in an update without them.
     pub kept_secrets: Rc<RefCell<BTreeSet<String>>>,
-    /// The lines that the report has for an argument that points back, by its type and path.
-    pub ceded_links: Rc<RefCell<BTreeMap<(String, String), Vec<Addition>>>>,
+    pub ceded_links: Rc<RefCell<CededLinks>>,
     /// The referenced objects that finished tests have left for later ones.
     pub spare: Rc<RefCell<Vec<Kept>>>,
     url: Url,

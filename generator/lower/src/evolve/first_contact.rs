@@ -15,7 +15,7 @@ pub(super) fn note(previous: &Provider, model: &Provider, sink: &mut Sink) {
     let mut lines = Vec::new();
     if let Some(first) = gained.first() {
         subjects.push(format!("the safeguards `{}`", gained.join("`, `")));
-        lines.push(Suggestion::at(["defaults", "safeguards"]).set(*first, false));
+        lines.push(Suggestion::at(["defaults", "safeguards"]).set(first, false));
     }
     if let Some(type_name) = newly_exact(previous, model) {
         subjects.push("`exact_writes`".to_owned());

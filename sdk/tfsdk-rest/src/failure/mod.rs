@@ -57,7 +57,7 @@ pub(crate) enum Stop {
 /// Its rare parts are behind thin pointers, because nearly every `Result` has room for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Failure {
-    text: String,
+    text: Box<str>,
     /// Applies unless a caller that knows the operation gives better advice.
     default_advice: Option<Arc<String>>,
     for_maintainer: Option<Box<str>>,
@@ -93,7 +93,7 @@ pub(crate) struct Failure {
 impl Failure {
     pub(crate) fn new(text: impl Into<String>) -> Self {
         Self {
-            text: text.into(),
+            text: text.into().into_boxed_str(),
             ..Self::default()
         }
     }
@@ -288,14 +288,14 @@ impl Failure {
     /// Adds a sentence about what happened.
     #[must_use]
     pub(crate) fn and(mut self, sentence: &str) -> Self {
-        self.text = format!("{} {sentence}", self.cause());
+        self.text = format!("{} {sentence}", self.cause()).into();
         self
     }
 
     /// Starts the message with that of `earlier`, and takes its summary.
     #[must_use]
     pub(crate) fn after(mut self, earlier: &Self) -> Self {
-        self.text = format!("{} {}", earlier.cause(), self.text);
+        self.text = format!("{} {}", earlier.cause(), self.text).into();
         self.summary = earlier.summary;
         self
     }
@@ -303,7 +303,7 @@ impl Failure {
     /// Starts the message with the request that the failure prevented.
     #[must_use]
     pub(crate) fn unsent(mut self, request: &str) -> Self {
-        self.text = format!("{request} was not sent. {}", self.cause());
+        self.text = format!("{request} was not sent. {}", self.cause()).into();
         self
     }
 
@@ -361,7 +361,7 @@ impl Failure {
     /// The sentences without the default advice, for use inside another message.
     pub(crate) fn cause(&self) -> String {
         match self.text.ends_with(['.', '!', '?', '…']) {
-            true => self.text.clone(),
+            true => self.text.to_string(),
             false => format!("{}.", self.text),
         }
     }

@@ -22,11 +22,13 @@ struct Mention<'a> {
     names_create: bool,
 }
 
+type NamingPass<'a> = &'a dyn Fn(&mut Vec<Proposal>);
+
 /// The most nouns of a path that a name was made of.
 const WIDEST: usize = 4;
 
 pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
-    let passes: [&dyn Fn(&mut Vec<Proposal>); 4] = [
+    let passes: [NamingPass<'_>; 4] = [
         &|all| infer::polish(api, all, provider),
         &|all| infer::drop_modules(api, all),
         &|all| infer::make_standalone(api, all),

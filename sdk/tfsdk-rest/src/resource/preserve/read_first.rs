@@ -130,7 +130,7 @@ pub(crate) fn replaces_values(write: Write<'_>) -> bool {
         || needs_hidden_parts(write)
         || replaced
             .iter()
-            .any(|one| has_unchanged(&one) || has_parts(&one))
+            .any(|one| has_unchanged(one) || has_parts(one))
 }
 
 fn is_list(attribute: &Attribute) -> bool {

@@ -135,7 +135,7 @@ fn repeat_unchanged(written: Written<'_>, goal: &Goal, causes: &Causes, repair: 
                     .versions
                     .contains(&(attribute.name, name))
             };
-            names.retain(|name| *name != attribute.name && !is_version(*name));
+            names.retain(|name| *name != attribute.name && !is_version(name));
         }
     }
     for name in names.iter().chain(&repair.lost) {

@@ -68,10 +68,11 @@ fn can_be_resent(declaration: &'static Resource, attribute: &Attribute) -> bool 
     // The state is the only record of which elements of a shared collection are Terraform's.
     let is_shared =
         (binding.owns_listed.iter()).any(|address| address.split('.').next() == Some(name));
+    let is_key = wire::identity(declaration).contains(&name);
+    if attribute.write_only || is_key || is_parameter || may_replace || is_shared {
+        return false;
+    }
     (binding.update.as_ref()).is_some_and(|update| carries(update, attribute, Phase::Update))
-        && !attribute.write_only
-        && !wire::identity(declaration).contains(&name)
-        && !(is_parameter || may_replace || is_shared)
 }
 
 /// Takes the recorded argument out of `state`, so that a plan has a diff whichever value is configured.
