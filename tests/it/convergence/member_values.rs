@@ -182,6 +182,20 @@ async fn a_stale_read_of_the_parent_neither_reverts_nor_deletes() {
 }
 
 #[tokio::test]
+async fn the_parents_update_does_not_undo_a_change_in_an_element() {
+    let parts = json!([{"name": "x", "size": 2}]);
+    let mut api = serving("", respond).await;
+    api.converges(&widget("a", &parts)).await;
+    let plan = api.plan(&widget("b", &parts)).await;
+    api.store().widgets.get_mut("w1").unwrap()["parts"][0]["size"] = json!(5);
+    let result = api.core.apply_plan(&plan, widget("b", &parts)).await;
+    let error = format!("{:?}", result.unwrap_err());
+    assert!(error.contains("outside Terraform: `parts`"), "{error}");
+    assert_eq!(api.first()["name"], "a");
+    assert_eq!(api.first()["parts"][0]["size"], 5);
+}
+
+#[tokio::test]
 async fn a_rejected_update_is_not_repeated_without_the_elements() {
     for message in ["invalid", "parts: the size is too large"] {
         let mut api = serving("", move |store, line, body| match line {

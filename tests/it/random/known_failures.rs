@@ -141,12 +141,6 @@ pub const KNOWN_DRAWS: &[KnownDraw] = &[
         kind: Kind::Error,
         reason: "an apply fails for a removed value that the server keeps",
     },
-    KnownDraw {
-        subject: "relay",
-        seed: 811_142_458,
-        kind: Kind::ForeignValueOverwritten,
-        reason: "a parent's body undoes someone's change of a configured value in a member, and only warns",
-    },
 ];
 
 /// In `sweep::whole::relay`: no read shows that someone has rotated a masked or omitted secret, so a full body restores

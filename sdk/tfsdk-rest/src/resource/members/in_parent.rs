@@ -49,6 +49,32 @@ pub(crate) fn lacks_elements(write: Write<'_>, current: &Value) -> bool {
         })
 }
 
+/// Whether sending `list` back would undo someone's change of a configured value. `refreshed` is the state that a refresh
+/// would have made of the read before `write`.
+pub(crate) fn undoes_change(write: Write<'_>, list: &List, refreshed: &Value) -> bool {
+    let (decision, content) = (write.decision, write.decision.content());
+    let is_whole =
+        View::of(write.operation) == View::Whole || write.resource.memory().blanks_omitted();
+    if !is_whole || !write.exchange.is_main(write.operation) {
+        return false;
+    }
+    let parents = [content.config, decision.wanted(), content.prior];
+    let snapshots = parents.map(|parent| Snapshot::of(list, parent));
+    Snapshot::of(list, refreshed).elements.iter().any(|stored| {
+        let found = snapshots.each_ref().map(|one| one.find(list, stored));
+        let [Some(config), Some(wanted), Some(prior)] = found else {
+            return false;
+        };
+        let versions = Versions {
+            config,
+            wanted,
+            prior,
+            stored,
+        };
+        list.restores_configured(decision, list.members(), list.attribute.name, versions)
+    })
+}
+
 /// The JSON of `list` for the body of `decision`, from the parent `object` as it was just read. `None`
 /// if `object` lacks the list, so that there is nothing to send back.
 pub(crate) fn list_to_send_back(

@@ -4,7 +4,7 @@
 //! | Member | Prior state | Plan | Read | Sent |
 //! | --- | --- | --- | --- | --- |
 //! | `size`, changed | 1 | 2 | 1 | 1: the element's own request changes it |
-//! | `size`, unchanged | 2 | 2 | 1 | 2: the read lags |
+//! | `size`, unchanged | 2 | 2 | 1 | 2 if a refresh would keep 2, or in a repair. Otherwise `write::check` stops the request |
 //! | A secret | `"a"` | `"b"` | None | `"b"` |
 //! | A fixed secret | `"a"` | `"b"` | None | `"a"`, until the element is replaced |
 //! | A fixed member that is no secret | `"x"` | any | `"x"`, or none | As it was read |
@@ -75,6 +75,33 @@ impl List {
         }
     }
 
+    /// Whether `put_configured` would put a value that the plan leaves alone in the place of another one. Here,
+    /// `object.stored` is the state that a refresh would give, so masks and other spellings are no differences.
+    pub(super) fn restores_configured(
+        &self,
+        decision: &Decision,
+        members: &[Attribute],
+        outer: &str,
+        object: Versions<'_>,
+    ) -> bool {
+        let mut arguments = members.iter().filter(|member| member.is_argument());
+        arguments.any(|attribute| {
+            let versions = object.of_member(attribute.name);
+            let address = format!("{outer}.{}", attribute.name);
+            if let Kind::Object(inner) = attribute.kind
+                && !versions.stored.is_null()
+            {
+                return self.restores_configured(decision, inner, &address, versions);
+            }
+            let is_configured = !versions.config.is_null() && !decision.is_ignored(&address);
+            is_configured
+                && !attribute.inline
+                && versions.wanted == versions.prior
+                && changed(attribute, versions.wanted, versions.stored)
+                && self.value_for_parent(attribute, versions, true).is_some()
+        })
+    }
+
     /// The value of one member in the parent's body; `None` leaves it as it was read. A change that reads can show is
     /// left to the element's own request.
     fn value_for_parent<'a>(
@@ -97,7 +124,7 @@ impl List {
             if !is_configured || is_fixed {
                 return None;
             }
-            // The plan does not change the value, so a read that has another one lags.
+            // The plan does not change the value, so another one is a spelling, or the effect of a write that is repaired.
             let is_outdated = wanted == prior && changed(attribute, wanted, stored);
             return is_outdated.then_some(wanted);
         }

@@ -10,7 +10,7 @@
 use crate::convergence::unplanned::{self, Sides};
 use crate::declaration::{Attribute, Kind};
 use crate::failure::{Failure, Stop};
-use crate::resource::members;
+use crate::resource::members::{self, in_parent};
 use crate::resource::preserve::before;
 use crate::resource::write::Write;
 use crate::value::member;
@@ -52,7 +52,14 @@ pub(crate) fn check_changes_of_others(write: Write<'_>) -> Result<(), Failure> {
         after: &expected,
     };
     let content = Content::update(&config, &plan, prior);
-    let undone = unplanned::find(declaration.attributes, &replaced, content, sides);
+    let mut undone = unplanned::find(declaration.attributes, &replaced, content, sides);
+    // A list under `members` goes back as it was read, except for its configured values.
+    for list in in_parent::lists_in_update(declaration) {
+        let name = list.attribute.name;
+        if before.has_drifted(name) && in_parent::undoes_change(write, &list, &before.state) {
+            undone.insert(name.to_owned());
+        }
+    }
     match undone.is_empty() {
         true => Ok(()),
         false => Err(changed_outside(write, undone)),
