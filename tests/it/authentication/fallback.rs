@@ -31,5 +31,5 @@ fn an_entry_leaves_them_out() {
     let mapping = "provider: {auth: {token: {ignore: true}}}";
     let model = model(&open_document(), mapping).0;
     assert!(model.authentication.is_empty(), "{mapping}");
-    assert_eq!(model.connection, None, "{mapping}");
+    assert_eq!(model.connection.unwrap().extra_headers, None, "{mapping}");
 }

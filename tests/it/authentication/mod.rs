@@ -1,6 +1,7 @@
 //! Request signing, digest authentication, OpenID Connect, `private_key_jwt` and Unix sockets.
 
 mod carriers;
+mod certificates;
 mod cookies;
 mod digest;
 mod expired_sessions;

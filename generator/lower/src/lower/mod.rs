@@ -218,6 +218,7 @@ fn run_passes(
     default_values::add(&mut provider, &mapping.provider, locked_model, sink);
     access.add_oidc(&mapping.provider, &mut provider);
     authentication::fallback::add(api, mapping, &mut provider, locked_model);
+    connection::add_authority(&mut provider, mapping, kept);
     block::report(&provider, &mapping.provider, sink);
     without_delete.report(&provider, sink);
     optional_scopes::add_import_formats(&mut provider, locked_model);

@@ -57,6 +57,10 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
     {
         (model.authentication, model.connection) = Default::default();
     }
+    if let Some(connection) = &mut model.connection {
+        connection.authority = None;
+    }
+    model.connection.take_if(|one| *one == Default::default());
     let mut facts = surface::surface(&model);
     facts.extend(messages.lines().map(str::to_owned));
     let messages: String = messages.lines().map(|line| format!("# {line}\n")).collect();

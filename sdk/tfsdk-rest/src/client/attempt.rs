@@ -56,8 +56,10 @@ impl Sender<'_> {
     }
 
     fn explain(&self, error: &reqwest::Error) -> SendError {
-        let mut explained = transport::explain(error, self.request, self.secrets, self.endpoint);
-        let limits = &self.client.settings.limits;
+        let settings = &self.client.settings;
+        let mut explained =
+            transport::explain(error, self.request, self.secrets, self.endpoint, settings);
+        let limits = &settings.limits;
         if limits.offers_timeout && error.is_timeout() && !error.is_connect() {
             let limit = format!("The provider's `request_timeout` is {:?}.", limits.request);
             explained.failure = explained.failure.and(&limit);

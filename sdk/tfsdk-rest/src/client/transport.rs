@@ -1,7 +1,7 @@
 //! Builds the HTTP client, and turns its transport errors into messages. It is reqwest over rustls with ring, named
 //! explicitly so that no process-wide crypto provider is installed or relied upon.
 
-use super::connection::Proxy;
+use super::connection::{Proxy, Rejection};
 use super::endpoint::Endpoint;
 use super::{SendError, Settings};
 use crate::client::crypto::crypto_provider;
@@ -92,6 +92,7 @@ pub(super) fn explain(
     request: &Request,
     secrets: &Secrets,
     endpoint: &Endpoint,
+    settings: &Settings,
 ) -> SendError {
     let timed_out = error.is_timeout();
     let what = match kind(error) {
@@ -109,6 +110,9 @@ pub(super) fn explain(
         text.push_str(&format!(" ({cause})"));
     }
     text.push('.');
+    if let Some(advice) = trust_advice(error, settings) {
+        return SendError::unsent(Failure::new(text).advise(&advice));
+    }
     if error.is_connect() {
         let origin = endpoint.origin();
         let address = request.address();
@@ -210,6 +214,13 @@ fn chain<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn 
     })
 }
 
+/// How to trust the server, if `error` rejects its certificate. No retry changes that.
+pub(crate) fn trust_advice(error: &reqwest::Error, settings: &Settings) -> Option<String> {
+    let innermost = chain(error).last().filter(|_| error.is_connect())?;
+    let argument = settings.connections.as_ref().ok()?.authority;
+    Rejection::of(&innermost.to_string())?.advice(argument)
+}
+
 /// The message of the innermost error; the outer ones add nothing.
 pub(crate) fn cause(error: &reqwest::Error, secrets: &Secrets) -> Shown {
     let texts = chain(error).map(|error| {
@@ -218,10 +229,10 @@ pub(crate) fn cause(error: &reqwest::Error, secrets: &Secrets) -> Shown {
             Some(_) => String::new(),
             None => error.to_string(),
         };
-        match crate::client::connection::advice(&text) {
-            Some(advice) => secrets.shown(&format!("{}: {advice}", secrets.shown(&text, 200)), 400),
-            None => secrets.shown(&text, 200),
-        }
+        secrets.shown(
+            Rejection::of(&text).map_or(text.as_str(), |one| one.cause()),
+            200,
+        )
     });
     texts
         .filter(|text| !text.as_str().is_empty())

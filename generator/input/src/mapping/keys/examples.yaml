@@ -489,7 +489,7 @@ defaults:
 provider:
   headers: {X-Api-Version: "2"}
   extra_headers: true
-  tls: [ca_certificate]
+  tls: [client_certificate]
   http: {retry: {codes: [429, 503], max: 8}, timeout: 2m, rate_limit: 5/s, concurrency: 4}
 ---
 # The provider block gets `default_tags`.

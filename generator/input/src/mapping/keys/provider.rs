@@ -41,7 +41,7 @@ blocks! {
         "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "API parameters and body properties that users can set once in the provider block for all resources. `shop: ACME_SHOP` is short for `shop: {default_env: ACME_SHOP}`, which names the environment variable.";
         "headers": CONSTANTS => "Headers to send with every request. In a value, `{version}` becomes the provider's version and `{terraform_version}` Terraform's.";
         "auth": Map(&Object(&AUTH)) => "Authentication methods, each under the name of its attribute in the provider block, such as `api_key`. Default: the OpenAPI document's security schemes.";
-        "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
+        "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block. A new provider has `ca_certificate` without it.";
         "http": Object(&HTTP) => "Retries and limits of requests.";
         "extra_headers": Flag => "Adds the map `headers` to the provider block, in which users can set headers for every request.";
         "default_values": List(&Either(&[Text, Object(&DEFAULT_VALUES)])) => "Attributes, such as `labels` or `metadata.labels`, that get default entries from the provider block. With `[labels]`, the provider block gains `default_labels`, which the provider merges into each resource's labels. The computed attribute `labels_all` holds the merged result. `labels` is short for `{at: labels}`.";

@@ -9,7 +9,8 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::description;
 use crate::mapping::{Mapping, ProviderMapping};
-use crate::model::Provider;
+use crate::model::{Provider, Source};
+use crate::naming;
 use crate::openapi::{Api, Server, ServerVariable};
 use std::collections::BTreeMap;
 
@@ -26,7 +27,7 @@ pub fn empty(
             .provider
             .registry
             .clone()
-            .unwrap_or_else(|| crate::naming::default_address(&name)),
+            .unwrap_or_else(|| naming::default_address(&name)),
         version: "0.1.0".to_owned(),
         title: api.title.clone(),
         description: description::clean(&api.description),
@@ -53,6 +54,18 @@ pub fn empty(
         skipped: Vec::new(),
         name,
     }
+}
+
+/// A further argument of the provider block, unless its name or its environment variable is taken.
+pub fn free_source(provider: &Provider, attribute: &str) -> Option<Source> {
+    let environment = naming::environment_variable(&format!("{}_{attribute}", provider.name));
+    let mut settings = provider.settings().into_iter();
+    let is_taken = settings.any(|one| one.name == attribute || one.environment == environment);
+    let attribute = attribute.to_owned();
+    (!is_taken).then_some(Source {
+        attribute,
+        environment,
+    })
 }
 
 /// Reports duplicate names and environment variables.

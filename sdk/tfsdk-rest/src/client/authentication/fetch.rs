@@ -165,7 +165,16 @@ impl TokenSource {
         };
         let mut incoming = match http.execute(request).await {
             Ok(incoming) => incoming,
-            Err(error) => return Outcome::Transient(failed(&error)),
+            Err(error) => {
+                return match transport::trust_advice(&error, settings) {
+                    Some(advice) => {
+                        let cause = transport::cause(&error, self.secrets());
+                        let advice = advice.trim_end_matches('.');
+                        Outcome::Permanent(format!("could not connect ({cause}). {advice}"))
+                    }
+                    None => Outcome::Transient(failed(&error)),
+                };
+            }
         };
         let mut response = Response::new(incoming.status().as_u16(), incoming.headers());
         loop {

@@ -9,7 +9,7 @@ mod x509;
 
 pub(crate) use certificates::Certificates;
 pub(crate) use proxy::Proxy;
-pub(crate) use verifier::advice;
+pub(crate) use verifier::Rejection;
 
 use super::authentication::Environment;
 use crate::declaration::{Connection, Source};
@@ -31,6 +31,8 @@ pub(crate) struct Connections {
     pub secrets: Secrets,
     /// The argument that has turned certificate verification off, for a warning.
     pub unchecked: Option<&'static str>,
+    /// The argument for CA certificates, for advice.
+    pub authority: Option<&'static str>,
 }
 
 /// Reads the declared connection arguments.
@@ -46,7 +48,10 @@ pub(crate) fn connections(
         config,
         environment,
     };
-    let mut connections = Connections::default();
+    let mut connections = Connections {
+        authority: declared.authority.map(|source| source.0),
+        ..Connections::default()
+    };
     if let Some(source) = declared.authority
         && let Some(text) = given.text(source)?
     {

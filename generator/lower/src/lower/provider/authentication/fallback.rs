@@ -5,9 +5,9 @@
 //! | No security scheme, or one that only unused operations require | `token`, for a bearer token, and `headers` |
 //! | A scheme that it lacked when the lock was written | The same, since users may have set them |
 
+use crate::lower::provider::block::free_source;
 use crate::mapping::Mapping;
 use crate::model::{Authentication, Provider, Source};
-use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
 
 /// Must run once the provider block has all other arguments.
@@ -64,15 +64,4 @@ pub fn is_undocumented(api: &Api, provider: &Provider) -> bool {
     let protected = Vec::from_iter(protected.map(|operation| operation.call()));
     let is_used = requests.iter().any(|one| protected.contains(&one.call()));
     !has_scheme(&api.security) && !protected.is_empty() && !is_used
-}
-
-fn free_source(provider: &Provider, attribute: &str) -> Option<Source> {
-    let environment = naming::environment_variable(&format!("{}_{attribute}", provider.name));
-    let mut settings = provider.settings().into_iter();
-    let is_taken = settings.any(|one| one.name == attribute || one.environment == environment);
-    let attribute = attribute.to_owned();
-    (!is_taken).then_some(Source {
-        attribute,
-        environment,
-    })
 }

@@ -1,5 +1,6 @@
 //! Verification of the server's certificate, and advice for when it fails.
 
+use self::Rejection::{Untrusted, Unusable};
 use super::p521::PROVIDER;
 use super::x509;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
@@ -104,49 +105,84 @@ fn check_validity(certificate: &[u8], time: UnixTime) -> Result<(), CertificateE
     Ok(())
 }
 
+/// Why a TLS handshake has failed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Rejection {
+    /// Users can end it by trusting a certificate.
+    Untrusted(&'static str),
+    /// The text has the fix too.
+    Unusable(&'static str),
+}
+
 /// Keyed by part of the error's text, because rustls erases the types of several of these.
-const ADVICE: &[(&str, &str)] = &[
+const REJECTIONS: &[(&str, Rejection)] = &[
     (
         "UnsupportedCertVersion",
-        "the server's certificate is X.509 v1; reissue it as v3 with a subjectAltName",
+        Unusable("the server's certificate is X.509 v1; reissue it as v3 with a subjectAltName"),
     ),
     (
         "CaUsedAsEndEntity",
-        "the server presents a self-signed or CA certificate; to trust it, set `ca_certificate` to it",
+        Untrusted("the server presents a self-signed or CA certificate"),
     ),
     (
         "UnknownIssuer",
-        "the issuer is not trusted; set `ca_certificate`, or on Linux SSL_CERT_FILE, to its certificate",
+        Untrusted("the certificate's issuer is not trusted"),
     ),
     (
         "not valid for any names",
-        "the common name is not used; reissue the certificate with a subjectAltName",
+        Unusable("the certificate's common name is not used; reissue it with a subjectAltName"),
     ),
     (
         "UnsupportedSignatureAlgorithm",
-        "the certificate is signed with an unsupported algorithm, such as SHA-1; reissue it",
+        Unusable(
+            "the certificate is signed with an unsupported algorithm, such as SHA-1; reissue it",
+        ),
     ),
     (
         "HandshakeFailure",
-        "the server may require a client certificate, offer only outdated ciphers, or use a P-521 \
-         key without TLS 1.3",
+        Unusable(
+            "the TLS handshake failed: the server may require a client certificate, offer only \
+             outdated ciphers, or use a P-521 key without TLS 1.3",
+        ),
     ),
     (
         "CertificateRequired",
-        "the server requires a client certificate",
+        Unusable("the server requires a client certificate"),
     ),
     // Windows and macOS report most unknown issuers by a code of their own.
     (
         "invalid peer certificate: Other(",
-        "if a private CA has issued the certificate, set `ca_certificate` to that CA's",
+        Untrusted("the system rejects the certificate, as it does one of a private CA"),
     ),
 ];
 
-/// The cause and fix of a TLS error.
-pub(crate) fn advice(error: &str) -> Option<&'static str> {
-    ADVICE
-        .iter()
-        .find_map(|(part, advice)| error.contains(part).then_some(*advice))
+impl Rejection {
+    /// `None` if `error` is no TLS error, or explains itself.
+    pub(crate) fn of(error: &str) -> Option<Self> {
+        let mut all = REJECTIONS.iter();
+        all.find_map(|(part, rejection)| error.contains(part).then_some(*rejection))
+    }
+
+    pub(crate) fn cause(self) -> &'static str {
+        match self {
+            Untrusted(cause) | Unusable(cause) => cause,
+        }
+    }
+
+    /// How to trust the server. `argument` is the provider's argument for CA certificates, if it has one.
+    pub(crate) fn advice(self, argument: Option<&str>) -> Option<String> {
+        match (self, argument) {
+            (Unusable(_), _) => None,
+            (Untrusted(_), Some(argument)) => Some(format!(
+                "To trust the server, set `{argument}` in the provider block to its certificate or its CA's."
+            )),
+            (Untrusted(_), None) => Some(
+                "To trust the server, add its CA to the system's, or on Linux name the CA's file in SSL_CERT_FILE. \
+                 For a self-signed certificate, ask the provider's maintainer to add the argument `ca_certificate`."
+                    .to_owned(),
+            ),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -23,7 +23,7 @@ fn verdict(trusted: &CertificateDer<'static>, presented: &[u8], name: &str, days
         Ok(_) => "accepted".to_owned(),
         Err(error) => format!(
             "{error}: {}",
-            advice(&error.to_string()).unwrap_or_default()
+            Rejection::of(&error.to_string()).map_or("", Rejection::cause)
         ),
     }
 }
@@ -74,9 +74,13 @@ fn versions_are_recognised_and_truncated_certificates_are_errors() {
 }
 
 #[test]
-fn a_rejection_by_the_operating_system_names_the_argument() {
+fn a_rejection_by_the_operating_system_names_the_argument_if_there_is_one() {
     let code = std::io::Error::other("OS Error -2146762486");
     let other = rustls::OtherError(std::sync::Arc::new(code));
     let error = rustls::Error::from(rustls::CertificateError::Other(other));
-    assert!(advice(&error.to_string()).is_some_and(|text| text.contains("`ca_certificate`")));
+    let rejection = Rejection::of(&error.to_string()).unwrap();
+    let advice = |argument| rejection.advice(argument).unwrap();
+    assert!(advice(Some("ca_certificate")).contains("set `ca_certificate`"));
+    assert!(!advice(None).contains("set `") && advice(None).contains("SSL_CERT_FILE"));
+    assert!(!rejection.cause().contains("Other"));
 }
