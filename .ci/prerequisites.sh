@@ -35,5 +35,5 @@ provide_optimised_build() {
   unset RUSTC_WORKSPACE_WRAPPER
   GEN=$(realpath -m "${CARGO_TARGET_DIR:-target}/checked/gen")
   export GEN TESTED_GEN=$GEN OPTIMISED_TESTS=true
-  step "optimised build of gen and the sweeps" cargo build --quiet --profile checked --workspace --bin gen --test it
+  step "optimised build of gen and the sweeps" cargo build --quiet --profile checked --workspace --bin gen --bin gen-runtime --test it
 }

@@ -6,7 +6,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 pub use linked::{libraries, linked, linked_tests, released_gen, runtime_library};
-pub use tfsdk_testing::cargo::binary as program;
+
+/// The path of a program of the workspace, built once per process. `gen` gets its runtime, as in a release.
+pub fn program(name: &str) -> PathBuf {
+    if name == "gen" {
+        tfsdk_testing::cargo::binary("gen-runtime");
+    }
+    tfsdk_testing::cargo::binary(name)
+}
 
 /// The `gen` for a test that starts it hundreds of times: that of `TESTED_GEN`, such as an optimised one, or else the
 /// workspace's.

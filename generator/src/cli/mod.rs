@@ -7,6 +7,7 @@
 //! | Where are a command's files, and how do they become a model? | `project`, `input` |
 //! | Which commands draft and explain a provider? | `init`, `review`, `set`, `explain`, `coverage`, `diff`, `print` |
 //! | Which write, install or serve it? | `provider`, `install`, `preview` |
+//! | Which executable serves an installed model? | `runtime` |
 //! | Which use an API, or a mock of it? | `test`, `mock`, `import` |
 //! | Which print the manual? | `guide`, `manual`, `skill` |
 //! | Which previous model does a run continue? | `crate_lock`, `regenerate`, `unused_lock` |
@@ -43,6 +44,7 @@ mod provider;
 mod regenerate;
 mod report;
 mod review;
+mod runtime;
 mod rust_code;
 mod sdk;
 mod set;
@@ -72,7 +74,7 @@ const DIFFERS: u8 = 3;
 
 /// Runs the command of this process. A binary may know its `commit`, and the `repository` that has it.
 pub fn main(repository: Option<&str>, commit: Option<&str>) -> ExitCode {
-    if let Some(code) = tfsdk_beside::launch_if_asked().or_else(install::serve_if_installed) {
+    if let Some(code) = gen_runtime::serve_if_provider() {
         return code;
     }
     ExitCode::from(

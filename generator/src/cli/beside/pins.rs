@@ -102,12 +102,5 @@ pub fn without_paths(model: &mut Provider) {
 
 /// Terraform's name for this machine's platform, such as `linux_amd64`.
 pub fn platform() -> String {
-    let system = std::env::consts::OS.replace("macos", "darwin");
-    let architecture = match std::env::consts::ARCH {
-        "x86_64" => "amd64",
-        "aarch64" => "arm64",
-        "x86" => "386",
-        other => other,
-    };
-    format!("{system}_{architecture}")
+    gen_runtime::PLATFORM.to_owned()
 }

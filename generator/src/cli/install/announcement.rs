@@ -5,6 +5,7 @@ use super::mirror::{Installed, Mirror};
 use super::required_providers::Entry;
 use super::{Arguments, home, local_name};
 use crate::cli::arguments::Format;
+use crate::cli::runtime::LocalRuntime;
 use crate::cli::{regenerate, report};
 use crate::evolve::Change;
 use crate::model::Provider;
@@ -44,6 +45,11 @@ impl Announcement<'_> {
                 "lock": self.lock.to_string_lossy(),
                 "warnings": self.warnings(),
             }));
+        }
+        if installed.is_written
+            && let Some(note) = LocalRuntime::get().note()
+        {
+            report::message("note", &note, Format::Text);
         }
         let warnings = self
             .warnings()

@@ -1,13 +1,12 @@
 //! `gen install`: installs a provider into a filesystem mirror, without a compiler.
 //!
-//! The `package` is a copy of this executable with the model beside it. Started under a provider's name, `gen` serves
-//! that model (`serve`), so there is no second binary to distribute. A `lock_file` in the user's project records the
+//! The `package` is a copy of the runtime with the model beside it. A `lock_file` in the user's project records the
 //! last installed model, and `history` derives the next version from it.
 //!
 //! | Question | Modules |
 //! | --- | --- |
 //! | Where is the provider installed? | `address`, `mirror`, `home` |
-//! | Which files are installed, and how do they serve Terraform? | `package`, `serve` |
+//! | Which files are installed? | `package` |
 //! | Which version does it get? | `history`, `version` |
 //! | Does the user accept breaking changes? | `consent` |
 //! | What changes in the user's project? | `edits`, `lock_file`, `required_providers` |
@@ -26,7 +25,6 @@ mod mirror;
 mod package;
 mod project_locks;
 mod required_providers;
-mod serve;
 pub mod uninstall;
 mod version;
 
@@ -34,7 +32,6 @@ pub use address::HOSTS;
 pub use consent::is_interactive;
 pub use lock_file::{check_lock, is_lock};
 pub use project_locks::{ProjectLocks, is_lock_of};
-pub use serve::serve_if_installed;
 
 use super::arguments::InputArguments;
 use super::input::{self, Understood};

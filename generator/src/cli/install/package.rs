@@ -1,30 +1,26 @@
-//! Writes and compares the files that `gen install` puts into a mirror: a copy of this program, the model with its
+//! Writes and compares the files that `gen install` puts into a mirror: a copy of the runtime, the model with its
 //! checksum, and the old provider of `--beside`, if any.
 
 use super::lock_file::{self, LockFile};
 use super::version::Version;
 use crate::cli::beside::OldProvider;
+use crate::cli::runtime::LocalRuntime;
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::source;
+use gen_runtime::{PREFIX, model_file};
 use std::fs::{self, File, Permissions};
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
-pub const MODEL: &str = "model.yaml";
-
-/// The start of an executable's name, by which Terraform finds it and `gen` knows that it is one.
-pub const PREFIX: &str = "terraform-provider-";
-
-/// The model's first line, up to the CRC-32 of the other lines. A truncated model would still be valid YAML.
-const HEADER: &str = "# Written by `gen install`. Do not edit. CRC-32: ";
+pub use gen_runtime::is_executable;
+pub use gen_runtime::model_file::{MODEL, is_intact};
 
 pub struct Package {
     /// The header and the YAML.
     model: String,
     release: String,
-    program: PathBuf,
     /// The originals of the files in the old provider's folder. The first is its executable.
     old: Vec<PathBuf>,
 }
@@ -32,15 +28,9 @@ pub struct Package {
 impl Package {
     pub fn of(model: &Provider, release: &str, old: Option<&OldProvider>) -> Result<Self, Problem> {
         let yaml = source::to_yaml(model).map_err(|error| Problem::bug(&error))?;
-        let program = std::env::current_exe().map_err(|error| Problem {
-            sentence: format!("`gen` cannot find its own executable: {error}"),
-            help: "run it from a file that it can read".to_owned(),
-        })?;
-        let model = format!("{HEADER}{:08x}\n{yaml}", crc32fast::hash(yaml.as_bytes()));
         Ok(Self {
-            model,
+            model: model_file::text(&yaml),
             release: release.to_owned(),
-            program,
             old: old.map(files_of).unwrap_or_default(),
         })
     }
@@ -87,7 +77,7 @@ impl Package {
         self.has_model_of(folder)
             && self.has_old_provider_of(folder)
             && is_executable(&copy)
-            && are_equal(&self.program, &copy).unwrap_or(false)
+            && are_equal(&LocalRuntime::get().path, &copy).unwrap_or(false)
     }
 
     /// Writes the package into a new folder. `twin` is a folder that has it already, whose files it may hard-link.
@@ -100,7 +90,7 @@ impl Package {
                 if index == 0 { 0o755 } else { 0o644 },
             )
         });
-        for (original, name, mode) in [(&self.program, executable.into(), 0o755)]
+        for (original, name, mode) in [(&LocalRuntime::get().path, executable.into(), 0o755)]
             .into_iter()
             .chain(old)
         {
@@ -145,27 +135,8 @@ fn old_name(original: &Path) -> PathBuf {
     Path::new(tfsdk_beside::FOLDER).join(original.file_name().unwrap_or_default())
 }
 
-pub fn is_executable(path: &Path) -> bool {
-    path.metadata()
-        .is_ok_and(|one| one.permissions().mode() & 0o100 != 0)
-}
-
 pub fn executable(name: &str, version: Version) -> String {
     format!("{PREFIX}{name}_v{version}")
-}
-
-/// Whether the model in `folder` is as it was written.
-pub fn is_intact(folder: &Path) -> io::Result<bool> {
-    let mut file = BufReader::with_capacity(1 << 16, File::open(folder.join(MODEL))?);
-    let mut header = Vec::new();
-    file.read_until(b'\n', &mut header)?;
-    let mut checksum = crc32fast::Hasher::new();
-    while let chunk @ [_, ..] = file.fill_buf()? {
-        checksum.update(chunk);
-        let length = chunk.len();
-        file.consume(length);
-    }
-    Ok(header == format!("{HEADER}{:08x}\n", checksum.finalize()).as_bytes())
 }
 
 fn are_equal(one: &Path, other: &Path) -> io::Result<bool> {
