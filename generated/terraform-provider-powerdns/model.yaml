@@ -18,6 +18,10 @@ authentication:
   environment: POWERDNS_API_KEY
   location: header
   name: X-API-Key
+connection:
+  authority:
+    attribute: ca_certificate
+    environment: POWERDNS_CA_CERTIFICATE
 extensions:
   safeguards:
     '*':

@@ -19,6 +19,10 @@ authentication:
   username_environment: PREFECT_USERNAME
   password: password
   password_environment: PREFECT_PASSWORD
+connection:
+  authority:
+    attribute: ca_certificate
+    environment: PREFECT_CA_CERTIFICATE
 extensions:
   safeguards:
     '*':

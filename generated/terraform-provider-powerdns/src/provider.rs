@@ -16,6 +16,7 @@ pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
         "POWERDNS_API_KEY",
         Placement::Header("X-API-Key"),
     )])
+    .connection(&connection().authority(("ca_certificate", "POWERDNS_CA_CERTIFICATE")))
     .resources(crate::resources::RESOURCES)
     .data_sources(crate::data_sources::DATA_SOURCES);
 

@@ -17,6 +17,7 @@ pub static PROVIDER: Provider = Provider::new("prefect", VERSION, ENDPOINT)
         ("username", "password"),
         ("PREFECT_USERNAME", "PREFECT_PASSWORD"),
     )])
+    .connection(&connection().authority(("ca_certificate", "PREFECT_CA_CERTIFICATE")))
     .resources(crate::resources::RESOURCES)
     .data_sources(crate::data_sources::DATA_SOURCES);
 
