@@ -21,8 +21,12 @@ pub fn write(path: &Path, text: impl AsRef<[u8]>) -> Result<(), String> {
 
 /// Like [`write`], in the encoding that the file has.
 pub fn rewrite(path: &Path, text: &str) -> Result<(), String> {
-    let encoding = Encoding::of(&fs::read(path).unwrap_or_default());
-    write(path, encoding.encode(text))
+    write(path, encoded_like(path, text))
+}
+
+/// `text` in the encoding that the file has.
+pub fn encoded_like(path: &Path, text: &str) -> Vec<u8> {
+    Encoding::of(&fs::read(path).unwrap_or_default()).encode(text)
 }
 
 /// Like [`write`], and replaces no file before the disk has taken all texts.

@@ -120,6 +120,32 @@ fn an_ignored_resource_loses_its_entry() {
 }
 
 #[test]
+fn a_line_goes_into_the_included_file_that_has_its_entry() {
+    let project = Project::new(OVENS);
+    let main = "version: 7\ninclude: [ovens.yaml]\ndata_sources: {heat: 'GET /ovens/{id}'}\n";
+    let part = "provider: {name: acme}\nresources:\n  oven: /ovens\n";
+    project.write("mapping.yaml", main);
+    project.write("ovens.yaml", part);
+    set(&project, &["resources: {oven: {updat: x}}"], 1);
+    assert_eq!(project.read("ovens.yaml"), part);
+
+    let line = "resources: {oven: {attributes: {name: {replace: true}}}}";
+    let printed = set(&project, &[line], 0).out;
+    assert_has(&printed, &["ovens.yaml now has", "forces replacement"]);
+    assert_has(&project.read("ovens.yaml"), &["replace: true"]);
+    assert_eq!(project.read("mapping.yaml"), main);
+    assert_has(&set(&project, &[line], 0).out, &["says that already"]);
+
+    set(&project, &["provider: {docs: false}, ignore: [oven]"], 0);
+    assert_has(&project.read("mapping.yaml"), &["ignore:"]);
+    let part = project.read("ovens.yaml");
+    assert!(
+        part.contains("docs: false") && !part.contains("oven"),
+        "{part}"
+    );
+}
+
+#[test]
 fn the_overrides_get_only_lines_that_a_test_accepts() {
     let project = ovens();
     let rule = r#"{match: "oven:name", values: [a, b]}"#;

@@ -53,7 +53,7 @@ pub use provider::login::{LoginMapping, LoginStep};
 pub use provider::parameters::ParameterPlace;
 pub use provider::specs::{Spec, add_specs, first_spec, overlays};
 pub use read::NOTHING;
-pub use read::include::read;
+pub use read::include::{definitions, included, read};
 pub use resource::action::{ActionMapping, EphemeralMapping};
 pub use resource::data_source::{DataSourcesMapping, Lookups};
 pub use resource::docs::PageMapping;

@@ -335,14 +335,15 @@ impl Sources {
         self.insert(path.to_owned(), None, text)
     }
 
-    /// Like [`Self::add`], for a file that is not written yet: other files can name it.
+    /// Like [`Self::add`], for a text that is not written yet: other files that name `path` get it.
     ///
     /// # Errors
     /// As for [`Self::add`].
     pub fn add_unwritten(&self, path: &Path, text: String) -> Result<usize, Box<Diagnostic>> {
-        self.once(crate::source::normal(path).as_os_str(), || {
-            self.add(path, text)
-        })
+        let added = self.add(path, text);
+        let key = crate::source::normal(path).into_os_string();
+        self.known.borrow_mut().insert(key, added.clone());
+        added
     }
 
     /// Whether `message` reports that a file is empty.

@@ -2,8 +2,9 @@
 //!
 //! The new mapping is always checked whole. For lines about one resource, only that is lowered to show what they change.
 
+use super::Lines;
 use super::effects::Effects;
-use super::merged::{Lines, Merged};
+use super::merged::{File, Merged};
 use crate::Inputs;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::progress::Progress;
@@ -23,7 +24,13 @@ pub struct MappingEditor<'a> {
     written: Option<Analysis>,
 }
 
-/// The result of the pipeline for one text of the mapping.
+#[derive(Clone, Copy)]
+enum Version {
+    Before,
+    After,
+}
+
+/// The result of the pipeline for one version of the mapping.
 struct Run {
     sources: Sources,
     sink: Sink,
@@ -86,14 +93,14 @@ impl<'a> MappingEditor<'a> {
     /// Merges the lines, prints what they change, and returns the exit code.
     pub fn set(&mut self, lines: &Lines, writes: bool) -> Result<u8, Problem> {
         let turn = whole_file::take_turn(&self.path);
-        let merged = Merged::new(&self.path, lines)?;
+        let merged = Merged::new(&self.path, &self.included(), lines)?;
         if merged.is_unchanged() {
             self.print(&merged, Effects::default(), writes);
             return Ok(DONE);
         }
-        let after = self.run(&merged.text, &merged)?;
+        let after = self.run(&merged, Version::After)?;
         if after.analysis.is_none() {
-            self.refuse_errors(&self.run(&merged.original, &merged)?, &after)?;
+            self.refuse_errors(&self.run(&merged, Version::Before)?, &after)?;
         }
         if writes {
             merged.write()?;
@@ -122,7 +129,7 @@ impl<'a> MappingEditor<'a> {
         if let Some(compared) = self.compare_resource(merged, after, sink) {
             return Ok(compared);
         }
-        let before = self.run(&merged.original, merged)?;
+        let before = self.run(merged, Version::Before)?;
         let effects = before
             .analysis
             .map(|before| Effects::between(&before, after));
@@ -139,12 +146,12 @@ impl<'a> MappingEditor<'a> {
         let name = merged.only_resource()?;
         let type_name = format!("{}_{name}", whole.model.name);
         whole.model.resources.get(&type_name)?;
-        let lower = |text: &str, sink: &mut Sink| {
-            let (sources, inputs) = self.inputs(text).ok()?;
+        let lower = |version: Version, sink: &mut Sink| {
+            let (sources, inputs) = self.inputs(merged, version).ok()?;
             gen_lower::analyse_again(sources, &inputs, whole, &type_name, sink)
         };
         let mut known = Sink::default();
-        let before = lower(&merged.original, &mut known)?;
+        let before = lower(Version::Before, &mut known)?;
         // The earlier mapping may have left it out, as a candidate or by `generate`.
         let was_generated = before.mapping.resources.contains_key(name)
             || before.mapping.generate.resources == crate::mapping::Extent::Auto;
@@ -152,7 +159,7 @@ impl<'a> MappingEditor<'a> {
             return None;
         }
         let mut of_resource = Sink::default();
-        let after = lower(&merged.text, &mut of_resource)?;
+        let after = lower(Version::After, &mut of_resource)?;
         // Checks of the whole provider have not run before, so only their place shows that they are new.
         let own = filtered(sink, |one| {
             let mut repeated = of_resource.diagnostics().iter();
@@ -161,23 +168,43 @@ impl<'a> MappingEditor<'a> {
         Some((Effects::between(&before, &after), beyond(&own, &known)))
     }
 
-    fn inputs(&self, text: &str) -> Result<(Sources, Inputs), Problem> {
+    /// The files that the mapping includes now.
+    fn included(&self) -> Vec<PathBuf> {
+        let sources = Sources::default();
+        let main = sources.read_file(&self.path);
+        main.map_or_else(
+            |_| Vec::new(),
+            |main| crate::mapping::included(&sources, main),
+        )
+    }
+
+    fn inputs(&self, merged: &Merged, version: Version) -> Result<(Sources, Inputs), Problem> {
         let (sources, mut inputs) = self.parsed.clone();
         inputs.lock = project::lock_without_state(self.input);
-        let added = (!text.is_empty()).then(|| sources.add(&self.path, text.to_owned()));
-        inputs.mapping = added.transpose().map_err(|error| Problem {
+        let text = |file: &File| match version {
+            Version::Before => file.original.clone(),
+            Version::After => file.text.clone(),
+        };
+        let unreadable = |error: Box<Diagnostic>| Problem {
             sentence: format!(
                 "the merged mapping cannot be read, so nothing was written: {}",
                 error.message
             ),
             help: "edit the file by hand".to_owned(),
-        })?;
+        };
+        for file in merged.included() {
+            let added = sources.add_unwritten(&file.path, text(file));
+            added.map_err(unreadable)?;
+        }
+        let main = Some(text(&merged.main)).filter(|text| !text.is_empty());
+        let added = main.map(|text| sources.add(&self.path, text));
+        inputs.mapping = added.transpose().map_err(unreadable)?;
         Ok((sources, inputs))
     }
 
-    fn run(&self, text: &str, merged: &Merged) -> Result<Run, Problem> {
+    fn run(&self, merged: &Merged, version: Version) -> Result<Run, Problem> {
         let _progress = Progress::start("inferring resources");
-        let ((sources, inputs), mut sink) = (self.inputs(text)?, Sink::default());
+        let ((sources, inputs), mut sink) = (self.inputs(merged, version)?, Sink::default());
         let subjects = merged.entries();
         let (sources, analysis) =
             gen_lower::analyse_about(sources, &inputs, Some(&subjects), &mut sink);
@@ -198,8 +225,8 @@ impl<'a> MappingEditor<'a> {
         report::diagnostics(&errors(&after.sink), &after.sources, self.input);
         Err(Problem {
             sentence: "the mapping would have errors, so nothing was written".to_owned(),
-            help: "correct the line, or pass several lines that end all errors together. To remove a key, or to \
-                change an included file, edit it by hand"
+            help: "correct the line, or pass several lines that end all errors together. To remove a key, edit \
+                the file by hand"
                 .to_owned(),
         })
     }

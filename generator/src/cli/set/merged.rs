@@ -1,7 +1,9 @@
-//! Merges the lines of a command into the text of a file, and writes that.
+//! Merges the lines of a command into the text of a file and of those that it includes, and writes them.
 
+use super::Lines;
 use crate::cli::{whole_file, yaml_file};
 use crate::files::Problem;
+use crate::mapping;
 use crate::report::one_line;
 use crate::source::{Pointer, Tree};
 use gen_input::yaml_edit::{self, Comment, Edit, ITEM, flow};
@@ -9,10 +11,6 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// What a printed dismissal has in place of the user's reason.
-const REASON: &str = "REASON";
-/// How many characters of a wrong line its error repeats.
-const LONGEST_QUOTE: usize = 200;
 const RESOURCES: &str = "resources";
 /// Keys of a resource that add or remove types, or that take effect after all types are lowered.
 const BEYOND_RESOURCE: [&str; 10] = [
@@ -28,59 +26,6 @@ const BEYOND_RESOURCE: [&str; 10] = [
     "variants",
 ];
 
-/// The parsed lines of one command.
-pub struct Lines {
-    all: Vec<Tree>,
-    comment: Option<String>,
-}
-
-impl Lines {
-    pub fn parse(texts: &[String], because: Option<&str>) -> Result<Self, Problem> {
-        let because = because.map(one_line).filter(|text| !text.trim().is_empty());
-        let mut all = Vec::new();
-        let mut comment = because.clone();
-        for text in texts {
-            let mut line = yaml_edit::parse_line(text).map_err(|why| not_a_line(text, &why))?;
-            for reason in missing_reasons(&mut line) {
-                *reason = Tree::String(because.as_deref().ok_or_else(no_reason)?.into());
-                comment = None;
-            }
-            all.push(line);
-        }
-        Ok(Self { all, comment })
-    }
-}
-
-fn missing_reasons(line: &mut Tree) -> impl Iterator<Item = &mut Tree> {
-    let by_name = line.at_mut(&Pointer::root().child("declined"));
-    let dismissals = by_name.into_iter().flat_map(children).flat_map(children);
-    let reasons = dismissals.flat_map(children);
-    reasons.filter(|reason| reason.as_str() == Some(REASON))
-}
-
-fn children(tree: &mut Tree) -> Vec<&mut Tree> {
-    match tree {
-        Tree::Array(elements) => elements.iter_mut().collect(),
-        Tree::Object(members) => members.iter_mut().map(|(_, value)| value).collect(),
-        _ => Vec::new(),
-    }
-}
-
-fn not_a_line(text: &str, why: &str) -> Problem {
-    let start = String::from_iter(text.chars().take(LONGEST_QUOTE));
-    Problem {
-        sentence: one_line(&format!("`{start}` is not YAML with keys: {why}")),
-        help: "pass the whole line in single quotes, as in `gen set 'resources: {pet: {skip: [update]}}'`".to_owned(),
-    }
-}
-
-fn no_reason() -> Problem {
-    Problem {
-        sentence: "a dismissal needs a reason".to_owned(),
-        help: "add `--because 'why nothing is wrong'`".to_owned(),
-    }
-}
-
 /// One value that a line has set.
 struct Change {
     keys: Vec<String>,
@@ -88,35 +33,42 @@ struct Change {
     now: Tree,
 }
 
-/// A file with the lines, before it is written.
-pub struct Merged {
-    path: PathBuf,
+/// A file before and after the lines.
+pub struct File {
+    pub path: PathBuf,
     pub original: String,
     pub text: String,
     changes: Vec<Change>,
 }
 
-impl Merged {
+impl File {
     /// A missing file counts as empty.
-    pub fn new(path: &Path, lines: &Lines) -> Result<Self, Problem> {
+    fn read(path: &Path) -> Result<Self, Problem> {
         let original = read(path)?;
-        let mut merged = Self {
+        Ok(Self {
             path: path.to_owned(),
             text: original.clone(),
             original,
             changes: Vec::new(),
-        };
-        let mut comment = lines.comment.clone().map(Comment::Reason);
-        for line in &lines.all {
-            merged.add(line, &mut comment).ok_or_else(|| Problem {
-                sentence: format!(
-                    "the line cannot be merged into `{}` without changing anything else, so nothing was written",
-                    path.display()
-                ),
-                help: "its place may have a value of another type; edit the file by hand".to_owned(),
-            })?;
+        })
+    }
+
+    /// Takes the entries and sections out of `line` that this file has, and merges them.
+    fn add_own(&mut self, line: &mut Tree, comment: &mut Option<Comment>) -> Option<()> {
+        let own = mapping::definitions(&yaml_edit::read(&self.text).ok()?);
+        let stated = mapping::definitions(line);
+        for keys in stated.iter().filter(|keys| own.contains(keys)) {
+            let (place, section) = (Pointer::of(keys), Pointer::of(&keys[..1]));
+            self.add(&yaml_edit::nested(keys, line.at(&place)?), comment)?;
+            line.remove(&place);
+            if line
+                .at(&section)
+                .is_some_and(|rest| rest.members().is_empty())
+            {
+                line.remove(&section);
+            }
         }
-        Ok(merged)
+        Some(())
     }
 
     /// The first edit takes the comment.
@@ -134,15 +86,15 @@ impl Merged {
             } = edit;
             self.changes.push(Change { keys, before, now });
         }
-        self.remove_ignored(line, &parsed)
+        Some(())
     }
 
     /// A resource cannot be both listed and ignored, so `ignore: [pet]` takes the place of the entry `pet`.
-    fn remove_ignored(&mut self, line: &Tree, file: &Tree) -> Option<()> {
+    fn remove_ignored(&mut self, line: &Tree) -> Option<()> {
         let ignored = line.list("ignore").iter().filter_map(Tree::as_str);
         for name in BTreeSet::from_iter(ignored) {
-            if let Some(entry) = file.get(RESOURCES).and_then(|all| all.get(name)) {
-                let keys = vec![RESOURCES.to_owned(), name.to_owned()];
+            let keys = vec![RESOURCES.to_owned(), name.to_owned()];
+            if let Some(entry) = yaml_edit::read(&self.text).ok()?.at(&Pointer::of(&keys)) {
                 self.text = yaml_edit::remove(&self.text, &keys)?;
                 let (before, now) = (entry.clone(), Tree::Null);
                 self.changes.push(Change { keys, before, now });
@@ -151,18 +103,76 @@ impl Merged {
         Some(())
     }
 
+    fn unmergeable(&self) -> Problem {
+        Problem {
+            sentence: format!(
+                "the line cannot be merged into `{}` without changing anything else, so nothing was written",
+                self.path.display()
+            ),
+            help: "its place may have a value of another type; edit the file by hand".to_owned(),
+        }
+    }
+
+    fn name(&self) -> String {
+        self.path.display().to_string()
+    }
+}
+
+/// The files with the lines, before they are written.
+pub struct Merged {
+    pub main: File,
+    included: Vec<File>,
+}
+
+impl Merged {
+    /// An entry or a section goes into the `included` file that has it, and all else into the file at `path`.
+    pub fn new(path: &Path, included: &[PathBuf], lines: &Lines) -> Result<Self, Problem> {
+        let mut main = File::read(path)?;
+        let included = included.iter().map(|path| File::read(path));
+        let mut included = included.collect::<Result<Vec<_>, _>>()?;
+        let mut comment = lines.comment.clone().map(Comment::Reason);
+        for line in &lines.all {
+            let mut rest = line.clone();
+            for file in &mut included {
+                let added = file.add_own(&mut rest, &mut comment);
+                added.ok_or_else(|| file.unmergeable())?;
+            }
+            let added = main.add(&rest, &mut comment);
+            added.ok_or_else(|| main.unmergeable())?;
+            for file in included.iter_mut().chain([&mut main]) {
+                let removed = file.remove_ignored(line);
+                removed.ok_or_else(|| file.unmergeable())?;
+            }
+        }
+        included.retain(|file| !file.changes.is_empty());
+        Ok(Self { main, included })
+    }
+
+    /// The included files that the lines change.
+    pub fn included(&self) -> &[File] {
+        &self.included
+    }
+
+    fn changed_files(&self) -> impl Iterator<Item = &File> {
+        let all = std::iter::once(&self.main).chain(&self.included);
+        all.filter(|file| !file.changes.is_empty())
+    }
+
+    fn changes(&self) -> impl Iterator<Item = &Change> {
+        self.changed_files().flat_map(|file| &file.changes)
+    }
+
     /// The names of the entries that the lines change.
     pub fn entries(&self) -> Vec<String> {
         Vec::from_iter(
-            self.changes
-                .iter()
+            self.changes()
                 .filter_map(|change| change.keys.get(1).cloned()),
         )
     }
 
     /// Whether the node is in a value that the lines set, or in a list to which they add.
     pub fn touches(&self, node: &Pointer) -> bool {
-        self.changes.iter().any(|change| {
+        self.changes().any(|change| {
             let mut segments = node.segments();
             let mut keys = change.keys.iter();
             keys.all(|key| {
@@ -175,39 +185,48 @@ impl Merged {
 
     /// The name of the resource, if the lines can change nothing but its requests and attributes.
     pub fn only_resource(&self) -> Option<&str> {
-        let mut names = self.changes.iter().map(Change::resource);
+        let mut names = self.changes().map(Change::resource);
         let first = names.next()??;
         names.all(|name| name == Some(first)).then_some(first)
     }
 
     pub fn is_unchanged(&self) -> bool {
-        self.changes.is_empty()
+        self.changes().next().is_none()
     }
 
     pub fn write(&self) -> Result<(), Problem> {
+        let encoded = |file: &File| whole_file::encoded_like(&file.path, &file.text);
+        let texts = Vec::from_iter(self.changed_files().map(encoded));
+        let files = self.changed_files().zip(&texts);
+        let files = Vec::from_iter(files.map(|(file, text)| (&*file.path, &text[..])));
         let failed = whole_file::with_help("make the file and its folder writable");
-        whole_file::rewrite(&self.path, &self.text).map_err(failed)
+        whole_file::write_all(&files).map_err(failed)
     }
 
     pub fn describe(&self, is_written: bool) -> String {
-        let file = one_line(&self.path.display().to_string());
-        let verb = match (self.is_unchanged(), is_written) {
-            (true, _) => return format!("{file} says that already\n"),
-            (false, true) => "now has",
-            (false, false) => "would have",
-        };
-        let lines = self
-            .changes
-            .iter()
-            .map(|change| format!("  {}\n", one_line(&change.describe())));
-        format!("{file} {verb}:\n{}", String::from_iter(lines))
+        if self.is_unchanged() {
+            return format!("{} says that already\n", one_line(&self.main.name()));
+        }
+        let verb = if is_written { "now has" } else { "would have" };
+        let mut text = String::new();
+        for file in self.changed_files() {
+            text += &format!("{} {verb}:\n", one_line(&file.name()));
+            for change in &file.changes {
+                text += &format!("  {}\n", one_line(&change.describe()));
+            }
+        }
+        text
     }
 
     pub fn to_json(&self, is_written: bool) -> Json {
+        let mut edits = Vec::new();
+        for file in self.changed_files() {
+            edits.extend(file.changes.iter().map(|change| change.to_json(file)));
+        }
         json!({
-            "file": self.path.display().to_string(),
+            "file": self.main.name(),
             "written": is_written && !self.is_unchanged(),
-            "edits": Vec::from_iter(self.changes.iter().map(Change::to_json)),
+            "edits": edits,
         })
     }
 }
@@ -223,8 +242,9 @@ impl Change {
         }
     }
 
-    fn to_json(&self) -> Json {
-        json!({"keys": self.keys, "before": self.before.to_value(), "now": self.now.to_value()})
+    fn to_json(&self, file: &File) -> Json {
+        let (before, now) = (self.before.to_value(), self.now.to_value());
+        json!({"file": file.name(), "keys": self.keys, "before": before, "now": now})
     }
 
     /// `resources.pet.update.body: echo (was full)`

@@ -1,16 +1,17 @@
 //! `gen set`: merges lines into the mapping or the overrides, and shows what that changes.
 //!
-//! `merged` edits the text of either file, `mapping` and `overrides` check the result before it is written, and `effects`
+//! `lines` parses them, `merged` edits the text of the files, `mapping` and `overrides` check the result before it is written, and `effects`
 //! and `requests` compare the provider before and after.
 
 mod effects;
+mod lines;
 mod mapping;
 mod merged;
 mod overrides;
 mod requests;
 
+pub use lines::Lines;
 pub use mapping::MappingEditor;
-pub use merged::Lines;
 
 use super::arguments::InputArguments;
 use super::report;

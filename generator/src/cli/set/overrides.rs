@@ -1,6 +1,7 @@
 //! Writes lines into the overrides of `gen test`, unless a test would refuse them.
 
-use super::merged::{Lines, Merged};
+use super::Lines;
+use super::merged::Merged;
 use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, project, report, whole_file};
 use crate::files::Problem;
@@ -24,8 +25,8 @@ pub fn set(
     };
     let path = named.map_or_else(|| default_path(input), Path::to_owned);
     let _turn = whole_file::take_turn(&path);
-    let merged = Merged::new(&path, lines)?;
-    check(&merged.text, &analysis.model).map_err(|why| Problem {
+    let merged = Merged::new(&path, &[], lines)?;
+    check(&merged.main.text, &analysis.model).map_err(|why| Problem {
         sentence: format!(
             "`{}` would have an error, so nothing was written: {why}",
             path.display()

@@ -20,15 +20,7 @@ const SINGLE: [&str; 5] = ["provider", "generate", "defaults", "custom", "lint"]
 
 /// Reads the mapping in the file `number`, with the files that it includes.
 pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Mapping {
-    let mut files = Files {
-        sources,
-        root: number,
-        open: Vec::new(),
-        done: Vec::new(),
-        defined: BTreeMap::new(),
-        version: VERSION,
-        reader: Reader { sink },
-    };
+    let mut files = Files::new(sources, number, sink);
     let mut mapping = Mapping::default();
     files.read(number, &mut mapping);
     syntax::migrate(&mut mapping, files.version, files.reader.sink);
@@ -49,6 +41,29 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Mapping {
     mapping
 }
 
+/// The paths of the files that the mapping in the file `number` includes, directly or through others.
+pub fn included(sources: &Sources, number: usize) -> Vec<PathBuf> {
+    let mut sink = Sink::default();
+    let mut files = Files::new(sources, number, &mut sink);
+    files.read(number, &mut Mapping::default());
+    let others = files.done.iter().filter(|other| **other != number);
+    Vec::from_iter(others.map(|other| sources.file(*other).path.clone()))
+}
+
+/// The keys of each part of `file` that no other file of the mapping may have, such as `[resources, pet]`.
+pub fn definitions(file: &Tree) -> Vec<Vec<String>> {
+    let mut all = Vec::new();
+    for (key, value) in file.members() {
+        if SINGLE.contains(&&**key) {
+            all.push(vec![key.to_string()]);
+        } else if NAMED.contains(&&**key) {
+            let entries = value.members().iter();
+            all.extend(entries.map(|(name, _)| vec![key.to_string(), name.to_string()]));
+        }
+    }
+    all
+}
+
 struct Files<'a> {
     sources: &'a Sources,
     root: usize,
@@ -61,7 +76,19 @@ struct Files<'a> {
     reader: Reader<'a>,
 }
 
-impl Files<'_> {
+impl<'a> Files<'a> {
+    fn new(sources: &'a Sources, root: usize, sink: &'a mut Sink) -> Self {
+        Self {
+            sources,
+            root,
+            open: Vec::new(),
+            done: Vec::new(),
+            defined: BTreeMap::new(),
+            version: VERSION,
+            reader: Reader { sink },
+        }
+    }
+
     /// Included files come first, so that the rules of the including file override theirs.
     fn read(&mut self, number: usize, mapping: &mut Mapping) {
         let file = self.sources.file(number);
@@ -94,14 +121,9 @@ impl Files<'_> {
             self.include(&pattern, mapping);
         }
         self.done.extend(self.open.pop());
-        for (key, value) in file.tree.members() {
-            if SINGLE.contains(&&**key) {
-                self.define(key.to_string(), &at.child(key));
-            } else if NAMED.contains(&&**key) {
-                for (name, _) in value.members() {
-                    self.define(format!("{key}.{name}"), &at.child(key).child(name));
-                }
-            }
+        for keys in definitions(&file.tree) {
+            let place = keys.iter().fold(at.clone(), |outer, key| outer.child(key));
+            self.define(keys.join("."), &place);
         }
         if let Some(Tree::Number(digits)) = file.tree.get("version") {
             self.version = digits.parse().unwrap_or(VERSION);
