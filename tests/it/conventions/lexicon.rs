@@ -16,10 +16,6 @@ const SYNTAX: [(&str, &[(&str, &str)]); 4] = [
             ("evolve/diff/beside.rs", "KINDS"),
             ("evolve/diff/structure.rs", "BY_ATTRIBUTE"),
             (
-                "lower/assembly/ineffective_keys.rs",
-                "UNCHECKED GROUPS OPERATIONS",
-            ),
-            (
                 "lower/assembly/used_keys.rs",
                 "OF_ARGUMENTS OF_OPTIONAL_ARGUMENTS",
             ),

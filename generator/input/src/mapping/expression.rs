@@ -17,7 +17,7 @@ impl Reader<'_> {
         if tree.get("jq").is_none() {
             return self.reject(at, tree, "an object with `jq`, such as `{jq: '.data'}`");
         }
-        for (_, value, place) in self.members(tree, at, &keys::TRANSFORM) {
+        for (keys::TransformKey::Jq, value, place) in self.members(tree, at) {
             self.expression(value, &place);
         }
     }

@@ -16,7 +16,7 @@ mod attribute;
 mod calls;
 mod expression;
 mod help;
-mod keys;
+pub mod keys;
 mod operation;
 mod provider;
 mod read;

@@ -31,38 +31,39 @@ use crate::source::{Position, Tree};
 
 impl Reader<'_> {
     pub(super) fn provider(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
+        use keys::ProviderKey as Key;
         self.contradictions(Section::Provider, tree, at);
         if !tree.get("auth").is_some_and(auth::may_name_arguments) {
             self.needs(&["arguments"], "hooks", tree, at);
         }
         let provider = &mut mapping.provider;
         provider.position = at.clone();
-        for (key, value, place) in self.members(tree, at, &keys::PROVIDER) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "name" => provider.name = self.text(value, &place),
-                "specs" => provider.specs = self.specs(value, &place),
-                "overlays" => {
+                Key::Name => provider.name = self.text(value, &place),
+                Key::Specs => provider.specs = self.specs(value, &place),
+                Key::Overlays => {
                     mapping
                         .overlays
                         .extend(self.strings(value, &place, "the path of a file"))
                 }
-                "registry" => provider.registry = self.source_address(value, &place),
-                "endpoint" => provider.endpoint = self.endpoint(value, &place),
-                "server" => self.server(value, &place, provider),
-                "parameters" => self.common_parameters(value, &place, provider),
-                "auth" => self.auth(value, &place, provider),
-                "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
-                "hook_points" => provider.hooks.points = self.hook_points(value, &place),
-                "behaves_as" => provider.hooks.behaves_as = self.behaves_as(value, &place),
-                "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
-                "default_values" => self.default_values(value, &place, &mut provider.hooks),
-                "beside" => provider.hooks.beside = Some(self.beside(value, &place)),
-                "tls" => self.tls(value, &place, &mut provider.connection),
-                "http" => self.http(value, &place, &mut provider.connection),
-                "extra_headers" => {
+                Key::Registry => provider.registry = self.source_address(value, &place),
+                Key::Endpoint => provider.endpoint = self.endpoint(value, &place),
+                Key::Server => self.server(value, &place, provider),
+                Key::Parameters => self.common_parameters(value, &place, provider),
+                Key::Auth => self.auth(value, &place, provider),
+                Key::Hooks => provider.hooks.before_request = self.provider_hooks(value, &place),
+                Key::HookPoints => provider.hooks.points = self.hook_points(value, &place),
+                Key::BehavesAs => provider.hooks.behaves_as = self.behaves_as(value, &place),
+                Key::Arguments => provider.hooks.arguments = self.hook_arguments(value, &place),
+                Key::DefaultValues => self.default_values(value, &place, &mut provider.hooks),
+                Key::Beside => provider.hooks.beside = Some(self.beside(value, &place)),
+                Key::Tls => self.tls(value, &place, &mut provider.connection),
+                Key::Http => self.http(value, &place, &mut provider.connection),
+                Key::ExtraHeaders => {
                     provider.connection.extra_headers = self.flag(value, &place);
                 }
-                _ => provider.headers = self.headers_of_provider(value, &place),
+                Key::Headers => provider.headers = self.headers_of_provider(value, &place),
             }
         }
         if let Some(name) = &provider.name

@@ -1,5 +1,6 @@
 //! Parses the YAML tree of `mapping.yaml` into a `Mapping`, and reports every error with its position.
 
+mod attribute;
 pub(super) mod contradiction;
 pub(super) mod include;
 mod invalid;
@@ -7,17 +8,11 @@ mod placeholders;
 pub(super) mod shape;
 pub(super) mod syntax;
 
-use super::attribute::equality::{EQUALITIES, SIMILAR, equality};
-use super::keys::{Block, FAMILIES};
-use super::{
-    AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, keys,
-};
+use super::keys::{Block, BlockKey, FAMILIES};
+use super::{AttributeMapping, Mapping, OperationMapping, Placed, ResourceMapping, Step, keys};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::model::data::MappedEntry;
-use crate::model::{Presence, Reason};
 use crate::source::{Position, Tree};
 use contradiction::Section;
-use shape::literal;
 use std::collections::BTreeMap;
 use tfsdk_conventions::placeholder;
 
@@ -40,30 +35,42 @@ fn ordinary_spaces(call: &str) -> String {
     }
 }
 
+/// The members that are own keys of `K`'s block, in an object whose keys have been checked.
+pub(super) fn stated<'t, K: BlockKey>(
+    tree: &'t Tree,
+    at: &Position,
+) -> Vec<(K, &'t Tree, Position)> {
+    let members = tree.members().iter();
+    members
+        .filter_map(|(name, value)| Some((K::named(name)?, value, at.child(name))))
+        .collect()
+}
+
 impl Reader<'_> {
     /// Parses one file into `mapping`.
     pub(super) fn mapping(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
-        for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
+        use keys::MappingKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "version" => match value {
+                Key::Version => match value {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=super::VERSION)) => {}
                     _ => self.reject(&place, value, "`1`, `2`, `3`, `4`, `5`, `6` or `7`"),
                 },
-                "$schema" => drop(self.text(value, &place)),
-                "include" => {}
-                "rules" => mapping.rules.extend(self.rules(value, &place)),
-                "lint" => mapping.lint = self.lint(value, &place),
-                "data_sources" => {
+                Key::Schema => drop(self.text(value, &place)),
+                Key::Include => {}
+                Key::Rules => mapping.rules.extend(self.rules(value, &place)),
+                Key::Lint => mapping.lint = self.lint(value, &place),
+                Key::DataSources => {
                     for (name, value, place) in self.entries(value, &place) {
                         mapping
                             .data_sources
                             .insert(name, self.data_source(value, &place));
                     }
                 }
-                "provider" => self.provider(value, &place, mapping),
-                "declined" => self.declined(value, &place, &mut mapping.provider.hooks),
-                "generate" => self.generate(value, &place, mapping),
-                "resources" => {
+                Key::Provider => self.provider(value, &place, mapping),
+                Key::Declined => self.declined(value, &place, &mut mapping.provider.hooks),
+                Key::Generate => self.generate(value, &place, mapping),
+                Key::Resources => {
                     for (name, value) in
                         self.entries_of(value, &place, "an object with an entry for each resource")
                     {
@@ -80,19 +87,19 @@ impl Reader<'_> {
                         mapping.resources.insert(name.to_string(), resource);
                     }
                 }
-                "parameters" => mapping
+                Key::Parameters => mapping
                     .parameters
                     .extend(self.strings(value, &place, PARAMETER)),
-                "defaults" => self.defaults(value, &place, mapping),
-                "actions" => mapping.actions.extend(self.actions(value, &place)),
-                "custom" => mapping.custom = self.custom(value, &place),
-                "ephemeral" => mapping.ephemeral.extend(self.ephemeral(value, &place)),
-                "overlays" => {
+                Key::Defaults => self.defaults(value, &place, mapping),
+                Key::Actions => mapping.actions.extend(self.actions(value, &place)),
+                Key::Custom => mapping.custom = self.custom(value, &place),
+                Key::Ephemeral => mapping.ephemeral.extend(self.ephemeral(value, &place)),
+                Key::Overlays => {
                     mapping
                         .overlays
                         .extend(self.strings(value, &place, "the path of a file"))
                 }
-                "extensions" => {
+                Key::Extensions => {
                     let wanted = format!("one of `{}`", FAMILIES.join("`, `"));
                     for family in self.strings(value, &place, &wanted) {
                         if !FAMILIES.contains(&family.value.as_str()) {
@@ -103,7 +110,7 @@ impl Reader<'_> {
                         mapping.extensions.insert(family.value);
                     }
                 }
-                _ => {
+                Key::Ignore => {
                     let wanted = "the name of a resource, a path, `METHOD /path` or `tag:NAME`";
                     mapping.ignore.extend(self.strings(value, &place, wanted));
                 }
@@ -112,6 +119,7 @@ impl Reader<'_> {
     }
 
     fn resource(&mut self, tree: &Tree, at: &Position) -> ResourceMapping {
+        use keys::ResourceKey as Key;
         let mut resource = ResourceMapping::at(at);
         if let Some(path) = tree.as_str() {
             resource.at = Some(Placed {
@@ -123,44 +131,57 @@ impl Reader<'_> {
         self.contradictions(Section::Resource, tree, at);
         resource.page = self.page(tree, at);
         resource.envelope = self.envelope(tree, at);
-        for (key, value, place) in self.members(tree, at, &keys::RESOURCE) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "at" => resource.at = self.placed(value, place),
-                "create" => resource.create = Some(self.operation(value, &place)),
-                "read" => self.reads(value, &place, &mut resource),
-                "members" => resource.parts.members = self.member_sets(value, &place),
-                "refresh" => resource.parts.refresh = self.refresh(value, &place),
-                "update" => resource.update = Some(self.operation(value, &place)),
-                "delete" => resource.delete = Some(self.operation(value, &place)),
-                "list" => resource.list = Some(self.operation(value, &place)),
-                "data_sources" => resource.data_sources = self.data_sources(value, &place),
-                "variants" => resource.variants = self.variants_of_resource(value, &place),
-                "wait" => resource.waiting.waits = self.waits(value, &place),
-                "timeouts" => {
+                Key::At => resource.at = self.placed(value, place),
+                Key::Create => resource.create = Some(self.operation(value, &place)),
+                Key::Read => self.reads(value, &place, &mut resource),
+                Key::Members => resource.parts.members = self.member_sets(value, &place),
+                Key::Refresh => resource.parts.refresh = self.refresh(value, &place),
+                Key::Update => resource.update = Some(self.operation(value, &place)),
+                Key::Delete => resource.delete = Some(self.operation(value, &place)),
+                Key::List => resource.list = Some(self.operation(value, &place)),
+                Key::DataSources => resource.data_sources = self.data_sources(value, &place),
+                Key::Variants => resource.variants = self.variants_of_resource(value, &place),
+                Key::Wait => resource.waiting.waits = self.waits(value, &place),
+                Key::Timeouts => {
                     resource.waiting.timeouts = self.timeouts(value, &place);
-                    self.layout(key, value, &place, &mut resource.layout);
+                    resource.layout.timeouts_block = self.timeouts_block(value, &place);
                 }
-                "derived" | "takes_over" => self.layout(key, value, &place, &mut resource.layout),
-                "consistency" => resource.waiting.consistency = self.consistency(value, &place),
-                "lock" => resource.waiting.lock = self.lock(value, &place),
-                "etag" => resource.etag = self.etag(value, &place),
-                "on_destroy" => resource.on_destroy = self.on_destroy(value, &place),
-                "element" => resource.element = self.element(value, &place),
-                "then" => resource.then = self.then(value, &place, &mut resource.parts),
-                "protect" => resource.protect = self.flag(value, &place),
-                "exact_writes" => resource.parts.exact_writes = Some(self.flag(value, &place)),
-                "safeguards" => resource.parts.safeguards = self.safeguards(value, &place),
-                "gone" => resource.gone = self.gone(value, &place),
-                "soft_delete" => resource.soft_delete = self.soft_delete(value, &place),
-                "id" | "find" | "on_conflict" => {
-                    self.identity(key, value, &place, &mut resource.identity);
+                Key::Derived => resource.layout.derived = self.derived(value, &place),
+                Key::TakesOver => resource.layout.takes_over = self.predecessor(value, &place),
+                Key::Consistency => resource.waiting.consistency = self.consistency(value, &place),
+                Key::Lock => resource.waiting.lock = self.lock(value, &place),
+                Key::Etag => resource.etag = self.etag(value, &place),
+                Key::OnDestroy => resource.on_destroy = self.on_destroy(value, &place),
+                Key::Element => resource.element = self.element(value, &place),
+                Key::Then => resource.then = self.then(value, &place, &mut resource.parts),
+                Key::Protect => resource.protect = self.flag(value, &place),
+                Key::ExactWrites => resource.parts.exact_writes = Some(self.flag(value, &place)),
+                Key::Safeguards => resource.parts.safeguards = self.safeguards(value, &place),
+                Key::Gone => resource.gone = self.gone(value, &place),
+                Key::SoftDelete => resource.soft_delete = self.soft_delete(value, &place),
+                Key::Id => resource.identity.id = self.placed_id(value, &place),
+                Key::Find => resource.identity.find = Some(self.operation(value, &place)),
+                Key::OnConflict => resource.identity.on_conflict = self.on_conflict(value, &place),
+                Key::Import => resource.state.import = self.import_formats(value, &place),
+                Key::Identity => {
+                    resource.state.identity =
+                        self.one_or_more(value, &place, "the name of an attribute")
                 }
-                "import" | "identity" | "schema_version" | "upgrades" | "moved_from" => {
-                    self.state(key, value, &place, &mut resource.state);
+                Key::MovedFrom => {
+                    resource.state.moved_from =
+                        self.one_or_more(value, &place, "a resource's former name")
                 }
-                "hooks" => resource.hooks = self.strings(value, &place, "the name of a hook point"),
-                "parameters" => resource.parameters = self.strings(value, &place, PARAMETER),
-                "skip" => {
+                Key::SchemaVersion => {
+                    resource.state.schema_version = self.schema_version(value, &place)
+                }
+                Key::Upgrades => self.upgrades(value, &place, &mut resource.state),
+                Key::Hooks => {
+                    resource.hooks = self.strings(value, &place, "the name of a hook point")
+                }
+                Key::Parameters => resource.parameters = self.strings(value, &place, PARAMETER),
+                Key::Skip => {
                     let wanted = "a list of `update` and `delete`";
                     for (element, place) in self.elements_of(value, &place, wanted) {
                         let all = [Step::Update, Step::Delete];
@@ -168,12 +189,12 @@ impl Reader<'_> {
                         resource.skip.extend(step);
                     }
                 }
-                "attributes" => resource.attributes = self.attributes(value, &place),
-                "relations" => resource.relations = self.relations(value, &place),
-                "deprecated" => resource.deprecated = self.text(value, &place),
-                "from" | "to" => self.transform(value, &place),
-                // Read above, several at a time.
-                _ => {}
+                Key::Attributes => resource.attributes = self.attributes(value, &place),
+                Key::Relations => resource.relations = self.relations(value, &place),
+                Key::Deprecated => resource.deprecated = self.text(value, &place),
+                Key::From | Key::To => self.transform(value, &place),
+                // Read above, as the envelope.
+                Key::Unwrap | Key::Undocumented => {}
             }
         }
         resource.collect_expressions(tree);
@@ -195,6 +216,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn operation(&mut self, tree: &Tree, at: &Position) -> OperationMapping {
+        use keys::CallKey as Key;
         let (written, tree) = (tree, &placeholders::with_dots(tree));
         let mut operation = OperationMapping::at(at);
         if let Some(call) = tree.as_str() {
@@ -215,146 +237,56 @@ impl Reader<'_> {
             self.needs(&["undocumented"], "unwrap", tree, at);
         }
         self.contradictions(Section::Operation, tree, at);
-        for (key, value, place) in self.members(tree, at, &keys::CALL) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "call" => operation.call = self.text(value, &place).as_deref().map(ordinary_spaces),
-                "list" => {
+                Key::Call => {
+                    operation.call = self.text(value, &place).as_deref().map(ordinary_spaces)
+                }
+                Key::List => {
                     operation.list = self.text(value, &place).map(|value| Placed {
                         value: ordinary_spaces(&value),
                         position: place,
                     });
                 }
-                "where" => {
+                Key::Where => {
                     operation.same = self.texts(value, &place);
                     for name in operation.same.values_mut() {
                         *name = placeholder::address(name).unwrap_or(name).to_owned();
                     }
                 }
-                "query" => operation.query = self.texts(value, &place),
-                "headers" => operation.headers = self.headers(value, &place),
-                "cookies" => operation.cookies = self.cookies(value, &place),
-                "wrap" => operation.wrap = self.text(value, &place),
-                "unwrap" => operation.unwrap = self.text(value, &place),
-                "undocumented" => operation.undocumented = self.flag(value, &place),
-                "pagination" => operation.pagination = self.pagination(value, &place),
-                "gone" => operation.gone = self.gone(value, &place),
+                Key::Query => operation.query = self.texts(value, &place),
+                Key::Headers => operation.headers = self.headers(value, &place),
+                Key::Cookies => operation.cookies = self.cookies(value, &place),
+                Key::Wrap => operation.wrap = self.text(value, &place),
+                Key::Unwrap => operation.unwrap = self.text(value, &place),
+                Key::Undocumented => operation.undocumented = self.flag(value, &place),
+                Key::Pagination => operation.pagination = self.pagination(value, &place),
+                Key::Gone => operation.gone = self.gone(value, &place),
                 // The braces of jq are no placeholders.
-                "from" | "to" => self.transform(written.get(key).unwrap_or(value), &place),
-                "error" => self.error_in_success(written.get(key).unwrap_or(value), &place),
-                "mask" => operation.mask = self.text(value, &place),
-                _ => operation.body = self.body(value, &place),
+                Key::From | Key::To => {
+                    self.transform(written.get(key.name()).unwrap_or(value), &place)
+                }
+                Key::Error => {
+                    self.error_in_success(written.get(key.name()).unwrap_or(value), &place)
+                }
+                Key::Mask => operation.mask = self.text(value, &place),
+                Key::Body => operation.body = self.body(value, &place),
             }
         }
         operation
     }
 
-    pub(super) fn attribute(&mut self, tree: &Tree, at: &Position) -> AttributeMapping {
-        let written = tree.members().iter().map(|(key, _)| &**key);
-        let mut attribute = AttributeMapping {
-            position: at.clone(),
-            written: tree.members().to_vec(),
-            reasons: vec![Reason::of(MappedEntry(written.collect()))],
-            // These two have no other purpose.
-            undoes_conventions: tree.members().is_empty()
-                || tree.get("ignore") == Some(&Tree::Boolean(false)),
-            ..Default::default()
-        };
-        self.contradictions(Section::Attribute, tree, at);
-        let (mut optional, mut computed) = (false, false);
-        for (key, value, place) in self.members(tree, at, &keys::ATTRIBUTE) {
-            match key {
-                "ignore" => attribute.ignore = self.flag(value, &place),
-                "extra" => attribute.extra = self.flag(value, &place),
-                "validate" if *value == Tree::Boolean(false) => attribute.unchecked = true,
-                "validate" => attribute.validators = self.validate(value, &place),
-                "deprecated" => match value {
-                    Tree::Boolean(false) => attribute.deprecated = Some(String::new()),
-                    Tree::String(text) => attribute.deprecated = Some(text.to_string()),
-                    _ => self.reject(&place, value, "a message, or `false`"),
-                },
-                "rename_from" => attribute.from = self.text(value, &place),
-                "from" => attribute.from = self.wire(value, &place),
-                "to" => attribute.to = self.wire(value, &place),
-                "rename" => attribute.rename = self.text(value, &place),
-                "required" if self.flag(value, &place) => {
-                    attribute.presence = Some(Presence::Required)
-                }
-                "required" => {}
-                "optional" => optional = self.flag(value, &place),
-                "computed" => computed = self.flag(value, &place),
-                "sensitive" => attribute.sensitive = Some(self.flag(value, &place)),
-                "replace" => self.replace(value, &place, &mut attribute),
-                "write_only" => attribute.write_only = Some(self.flag(value, &place)),
-                "block" => attribute.block = self.nesting(value, &place),
-                "own" => attribute.own_listed = self.own_listed(value, &place),
-                "kept_by" => _ = self.keyword(value, &place, ["omission", "mask"], [(), ()]),
-                "version" => attribute.version = self.new_name(value, &place),
-                "stable" => attribute.stable = Some(self.flag(value, &place)),
-                "volatile" => attribute.stable = Some(!self.flag(value, &place)),
-                "read" => match value.as_str() {
-                    Some("never") => attribute.returned = Some(false),
-                    Some("always") => attribute.returned = Some(true),
-                    _ => self.reject(&place, value, "`never` or `always`"),
-                },
-                "default" => match value {
-                    Tree::String(text) if text.as_ref() == "server" => {
-                        attribute.server_default = true
-                    }
-                    Tree::Null => {}
-                    value => attribute.default = Some(literal(value)),
-                },
-                "equal" if value.as_str() == Some(SIMILAR) => {}
-                "equal" => match value.as_str().and_then(equality) {
-                    Some(equality) => attribute.equality = Some(equality),
-                    None => self.reject(&place, value, EQUALITIES),
-                },
-                "order" => match (value.as_str(), value.get("key").and_then(Tree::as_str)) {
-                    (Some("ignore"), _) => attribute.order = Some(Order::Ignored),
-                    (Some("keep"), _) => attribute.order = Some(Order::Kept),
-                    (_, Some(key)) => {
-                        self.members(value, &place, &keys::ORDER);
-                        attribute.order = Some(Order::Key(key.to_owned()));
-                    }
-                    _ => self.reject(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
-                },
-                "type" => attribute.of = self.attribute_type(value, &place),
-                // Lowering reads it, because it must fit the final type.
-                "example" => {}
-                "inferred" => match value.as_str() {
-                    Some(word @ ("keep" | "undo")) => attribute.undoes_conventions = word == "undo",
-                    _ => self.reject(&place, value, "`keep` or `undo`"),
-                },
-                "undocumented" => drop(self.flag(value, &place)),
-                "variants" => attribute.variants = self.variants_of_attribute(value, &place),
-                "clear" => attribute.clear = self.clear(value, &place),
-                "const" => attribute.constant = Some(literal(value)),
-                "hide" => attribute.hide = self.flag(value, &place),
-                "max_depth" => match value {
-                    Tree::Number(digits) if matches!(digits.parse(), Ok(1..=10)) => {
-                        attribute.max_depth = digits.parse().ok();
-                    }
-                    _ => self.reject(&place, value, "an integer from 1 to 10"),
-                },
-                _ => attribute.description = self.text(value, &place),
-            }
-        }
-        self.check_hide(&mut attribute, tree);
-        match (optional, computed) {
-            (true, true) => attribute.presence = Some(Presence::OptionalComputed),
-            (true, false) => attribute.presence = Some(Presence::Optional),
-            (false, true) => attribute.presence = Some(Presence::Computed),
-            (false, false) => {}
-        }
-        attribute
-    }
-
-    /// The members of an object whose keys are known; others are reported.
-    pub(super) fn members<'t>(
+    /// The members that are own keys of `K`'s block. Those that it does not inherit either are reported.
+    pub(super) fn members<'t, K: BlockKey>(
         &mut self,
         tree: &'t Tree,
         at: &Position,
-        block: &Block,
-    ) -> Vec<(&'static str, &'t Tree, Position)> {
+    ) -> Vec<(K, &'t Tree, Position)> {
+        self.check_keys(tree, at, K::BLOCK);
+        stated(tree, at)
+    }
+
+    pub(super) fn check_keys(&mut self, tree: &Tree, at: &Position, block: &Block) {
         let keys = block.names();
         if *tree == Tree::Null && at.pointer.as_str().is_empty() {
             self.sink.push(
@@ -362,7 +294,7 @@ impl Reader<'_> {
                     .at_value(at, "")
                     .help(NOTHING),
             );
-            return Vec::new();
+            return;
         }
         if !matches!(tree, Tree::Object(_)) {
             self.reject(
@@ -371,10 +303,8 @@ impl Reader<'_> {
                 &format!("an object; its keys can be `{}`", keys.join("`, `")),
             );
         }
-        let mut known = Vec::new();
-        for (name, value) in tree.members() {
-            if let Some(key) = keys.iter().find(|key| **key == name.as_ref()) {
-                known.push((*key, value, at.child(name)));
+        for (name, _) in tree.members() {
+            if keys.contains(&&**name) {
                 continue;
             }
             // YAML 1.1 reads `on` as a boolean, so the mapping uses other keys for it.
@@ -393,7 +323,6 @@ impl Reader<'_> {
                     .help(help),
             );
         }
-        known
     }
 
     pub(super) fn text(&mut self, tree: &Tree, at: &Position) -> Option<String> {

@@ -9,16 +9,8 @@
 //! | `read: {call: GET /a, unwrap: x}` | `read: GET /b` | `read: GET /b` |
 
 use super::{Edit, ITEM, nested, object, read, shorthand, value_at};
+use crate::mapping::keys::{self as table, Trait};
 use crate::source::Tree;
-use tfsdk_conventions::is_listed;
-
-/// Lists whose elements are independent, so that a line adds to them.
-const COLLECTIONS: &str =
-    "fixtures gone hooks ignore include overlays parameters relations rules skip then";
-/// Objects that only make sense whole, so that a line replaces them.
-const WHOLE_VALUES: &str = "body default error example from pagination replace to where";
-/// Maps whose keys are names that the user or the API has chosen.
-const NAMED: &str = "attributes cookies data_sources headers members query resources";
 
 /// Reads a line as `gen` prints it: perhaps in backticks, and with commas between its top-level keys.
 ///
@@ -90,17 +82,13 @@ pub(super) fn expanded(keys: &[String], value: &Tree) -> Tree {
     }
 }
 
-/// Whether the last key is one of `words`, and not a name that happens to be spelled so.
-fn is_key_among(keys: &[String], words: &str) -> bool {
-    match keys {
-        [.., outer, _] if is_listed(outer, NAMED) => false,
-        [.., last] => is_listed(last, words),
-        [] => false,
-    }
+/// Whether the value at `keys` is, or is an entry of, a key with the trait.
+fn has(keys: &[String], wanted: Trait) -> bool {
+    table::at(keys).is_some_and(|(key, _)| key.is(wanted))
 }
 
 pub(super) fn is_collection(keys: &[String]) -> bool {
-    is_key_among(keys, COLLECTIONS) || keys.first().is_some_and(|section| section == "declined")
+    has(keys, Trait::Appended)
 }
 
 /// The settings of one operation do not fit another.
@@ -112,12 +100,12 @@ pub(super) fn is_merged(keys: &[String], old: &Tree, new: &Tree) -> bool {
     let operations = operation(old).zip(operation(new));
     let is_other =
         shorthand(keys) == Some("call") && operations.is_some_and(|(old, new)| old != new);
-    !is_other && !is_key_among(keys, WHOLE_VALUES)
+    !is_other && !has(keys, Trait::Replaced)
 }
 
 /// Whether the members of a new value get lines of their own, as those of sections, entries and `attributes` do.
 fn is_block(keys: &[String], value: &Tree) -> bool {
-    let is_outer = keys.len() <= 2 || is_key_among(keys, "attributes");
+    let is_outer = keys.len() <= 2 || matches!(keys, [_, _, key] if key == "attributes");
     is_outer && !value.members().is_empty()
 }
 

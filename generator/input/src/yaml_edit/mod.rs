@@ -23,6 +23,7 @@ pub use flow::{flow, ordered, suggested};
 pub use merge::{edits, parse_line};
 pub use rebase::rebase;
 
+use crate::mapping::keys::Trait;
 use crate::source::{Sources, Tree};
 use serde_json::Value as Json;
 use std::path::Path;
@@ -104,14 +105,9 @@ fn value_at<'a>(file: &'a Tree, keys: &[String]) -> Option<&'a Tree> {
 
 /// The key that a plain string at `keys` abbreviates: `read: GET /x` means `read: {call: GET /x}`.
 fn shorthand(keys: &[String]) -> Option<&'static str> {
-    match keys {
-        [section, _] if section == "resources" => Some("at"),
-        [section, _] if section == "data_sources" || section == "actions" => Some("call"),
-        [_, _, key] if ["create", "read", "update", "delete", "list"].contains(&key.as_str()) => {
-            Some("call")
-        }
-        _ => None,
-    }
+    let (_, value) = crate::mapping::keys::at(keys)?;
+    let short = value.block()?.keys().find(|key| key.is(Trait::Short))?;
+    Some(short.name)
 }
 
 /// Reads the text as every input is read: within the limits, and with its aliases and merge keys resolved. Null for a

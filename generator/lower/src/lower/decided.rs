@@ -11,6 +11,7 @@
 //!
 //! Code that applies or validates a key reads the entry itself, and `locked` compares the reasons of two models.
 
+use crate::mapping::keys::{ATTRIBUTE, Trait};
 use crate::mapping::{AttributeMapping, Id, Mapping, OperationMapping, ResourceMapping, Step};
 use crate::model::{Attribute, Body, Fact, Presence};
 use crate::naming::fold;
@@ -70,6 +71,12 @@ fn value<'a>(keys: &'a AttributeMapping, key: &str) -> Option<&'a Tree> {
     Some(value)
 }
 
+fn has_key_with(keys: &AttributeMapping, wanted: Trait) -> bool {
+    keys.written
+        .iter()
+        .any(|(key, _)| ATTRIBUTE.has(key, wanted))
+}
+
 /// Whether the mere existence of the entry or rule decides nothing.
 pub fn keeps_inferred(keys: &AttributeMapping) -> bool {
     !keys.undoes_conventions
@@ -82,22 +89,17 @@ pub fn states_keep(keys: &AttributeMapping) -> bool {
 
 /// Whether its keys only make sense for a value that requests have.
 pub fn is_argument(keys: &AttributeMapping) -> bool {
-    let of_arguments = "clear const default replace to undocumented validate write_only";
     match keys.presence {
         Some(presence) => presence != Presence::Computed,
-        None => keys
-            .written
-            .iter()
-            .any(|(key, _)| is_listed(key, of_arguments)),
+        None => has_key_with(keys, Trait::OfArguments),
     }
 }
 
 /// Whether it decides where, whether or as which type the attribute is read.
 pub fn reading(keys: &AttributeMapping) -> bool {
-    let of_reads = "from read rename_from type write_only";
     keys.written.is_empty()
         || value(keys, "ignore") == Some(&Tree::Boolean(false))
-        || keys.written.iter().any(|(key, _)| is_listed(key, of_reads))
+        || has_key_with(keys, Trait::Reads)
 }
 
 /// The same for the attribute `name` of a type's entry.

@@ -17,7 +17,7 @@ impl Reader<'_> {
         if tree.members().is_empty() {
             return self.reject(at, tree, "`true`, `false` or `{when: CHANGES}`");
         }
-        for (_, value, place) in self.members(tree, at, &keys::REPLACE) {
+        for (keys::ReplaceKey::When, value, place) in self.members(tree, at) {
             for (one, place) in one_or_more(value, &place) {
                 attribute.replace_when.extend(self.change(one, &place));
             }
@@ -40,11 +40,14 @@ impl Reader<'_> {
 
     fn between(&mut self, tree: &Tree, at: &Position) -> Change {
         let (mut from, mut to) = (Vec::new(), Vec::new());
-        for (key, value, place) in self.members(tree, at, &keys::TRANSITION) {
+        for (key, value, place) in self.members::<keys::TransitionKey>(tree, at) {
             if value.as_str() == Some("any") {
                 continue;
             }
-            let values = if key == "from" { &mut from } else { &mut to };
+            let values = match key {
+                keys::TransitionKey::From => &mut from,
+                keys::TransitionKey::To => &mut to,
+            };
             for (one, place) in one_or_more(value, &place) {
                 match one.scalar_text() {
                     Some(text) => values.push(text),

@@ -135,12 +135,13 @@ impl Reader<'_> {
     }
 
     fn rule(&mut self, tree: &Tree, position: Position) -> Option<Rule> {
-        let known = self.members(tree, &position, &keys::RULE).len();
-        let takes = |key: &str| keys::ATTRIBUTE.keys().any(|one| one.name == key);
+        self.check_keys(tree, &position, &keys::RULE);
+        let takes = |key: &str| keys::ATTRIBUTE.key(key).is_some();
         let written = tree.members().iter().filter(|(key, _)| takes(key));
         let settings = self.attribute(&Tree::Object(written.cloned().collect()), &position);
         let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {
-            if known == tree.members().len() {
+            let mut names = tree.members().iter();
+            if names.all(|(name, _)| keys::RULE.key(name).is_some()) {
                 self.reject(
                     &position,
                     tree,

@@ -47,34 +47,36 @@ impl Reader<'_> {
                 );
             }
         }
-        let members = self.members(tree, at, &keys::VALIDATE).into_iter();
+        let members = self.members::<keys::ValidateKey>(tree, at).into_iter();
         members
             .filter_map(|(key, value, place)| self.validator(key, value, &place))
             .collect()
     }
 
-    fn validator(&mut self, key: &str, tree: &Tree, at: &Position) -> Option<Validator> {
+    fn validator(
+        &mut self,
+        key: keys::ValidateKey,
+        tree: &Tree,
+        at: &Position,
+    ) -> Option<Validator> {
+        use keys::ValidateKey as Key;
         Some(match (key, tree) {
-            ("min", Tree::Number(digits)) => Validator::AtLeast(digits.to_string()),
-            ("max", Tree::Number(digits)) => Validator::AtMost(digits.to_string()),
-            ("min_length", _) => Validator::LengthAtLeast(self.whole_number(tree, at)?),
-            ("max_length", _) => Validator::LengthAtMost(self.whole_number(tree, at)?),
-            ("min_items", _) => Validator::SizeAtLeast(self.whole_number(tree, at)?),
-            ("max_items", _) => Validator::SizeAtMost(self.whole_number(tree, at)?),
-            ("pattern", _) => Validator::Pattern(self.text(tree, at)?),
-            ("one_of", Tree::Array(all)) if !all.is_empty() => {
+            (Key::Min, Tree::Number(digits)) => Validator::AtLeast(digits.to_string()),
+            (Key::Max, Tree::Number(digits)) => Validator::AtMost(digits.to_string()),
+            (Key::Min | Key::Max, _) => {
+                self.reject(at, tree, "a number");
+                return None;
+            }
+            (Key::MinLength, _) => Validator::LengthAtLeast(self.whole_number(tree, at)?),
+            (Key::MaxLength, _) => Validator::LengthAtMost(self.whole_number(tree, at)?),
+            (Key::MinItems, _) => Validator::SizeAtLeast(self.whole_number(tree, at)?),
+            (Key::MaxItems, _) => Validator::SizeAtMost(self.whole_number(tree, at)?),
+            (Key::Pattern, _) => Validator::Pattern(self.text(tree, at)?),
+            (Key::OneOf, Tree::Array(all)) if !all.is_empty() => {
                 Validator::OneOf(self.states(tree, at))
             }
-            _ => {
-                self.reject(
-                    at,
-                    tree,
-                    if key == "one_of" {
-                        "a list of values"
-                    } else {
-                        "a number"
-                    },
-                );
+            (Key::OneOf, _) => {
+                self.reject(at, tree, "a list of values");
                 return None;
             }
         })
@@ -82,14 +84,15 @@ impl Reader<'_> {
 
     /// `[{exactly_one: [name, prefix]}, {requires: {tls: [cert]}}]`
     pub(crate) fn relations(&mut self, tree: &Tree, at: &Position) -> Vec<RelationMapping> {
+        use keys::RelationKey as Key;
         let mut all = Vec::new();
         for (one, at) in self.elements_of(tree, at, "a list of relations") {
-            for (key, value, place) in self.members(one, &at, &keys::RELATION) {
+            for (key, value, place) in self.members::<Key>(one, &at) {
                 let kind = match key {
-                    "exactly_one" => Related::ExactlyOne,
-                    "at_least_one" => Related::AtLeastOne,
-                    "conflicts" => Related::Conflicts,
-                    _ => Related::Requires,
+                    Key::ExactlyOne => Related::ExactlyOne,
+                    Key::AtLeastOne => Related::AtLeastOne,
+                    Key::Conflicts => Related::Conflicts,
+                    Key::Requires => Related::Requires,
                 };
                 if kind != Related::Requires {
                     all.extend(self.relation(kind, None, value, &place));

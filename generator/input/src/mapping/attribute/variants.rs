@@ -24,7 +24,7 @@ impl Reader<'_> {
             (Some("split"), _) => Variants::Split(BTreeMap::new()),
             (None, Some(_)) => {
                 let mut names = BTreeMap::new();
-                for (_, split, place) in self.members(tree, at, &keys::SPLIT) {
+                for (keys::SplitKey::Split, split, place) in self.members(tree, at) {
                     let entries =
                         self.entries_of(split, &place, "a map from variants to resource names");
                     for (variant, name) in entries {

@@ -9,19 +9,20 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// The property path, if one is given.
     pub(crate) fn wire(&mut self, tree: &Tree, at: &Position) -> Option<String> {
+        use keys::WireKey as Key;
         if tree.members().is_empty() {
             return self.text(tree, at);
         }
         let mut path = None;
-        for (key, value, place) in self.members(tree, at, &keys::WIRE) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "at" => path = self.text(value, &place),
-                "jq" if tree.get("as").is_some() => {
+                Key::At => path = self.text(value, &place),
+                Key::Jq if tree.get("as").is_some() => {
                     self.reject(at, tree, "an object with either `as` or `jq`");
                 }
-                "jq" => self.expression(value, &place),
-                _ if wire_form(value).is_some() => {}
-                _ => self.reject(
+                Key::Jq => self.expression(value, &place),
+                Key::As if wire_form(value).is_some() => {}
+                Key::As => self.reject(
                     &place,
                     value,
                     "`string`, `number`, `uppercase`, `lowercase`, or a map from \

@@ -5,80 +5,80 @@ use super::{Block, CHANGE, COUNT, Key, SCALARS, TEXTS, Value};
 
 blocks! {
     ATTRIBUTE_BLOCKS =>
-    ATTRIBUTE + SETTINGS: "The settings of one attribute, written under `attributes`, as in `attributes: {colour: {rename: color}}`. An entry under `rules` takes these keys too." {
-        "rename": Text => "The attribute's new name in Terraform, as in `colour: {rename: color}`.";
-        "rename_from": Text => "The API property to rename. For example, `kind: {rename_from: \"@type\"}` gives the property `@type` the attribute name `kind`.";
-        "from": Either(&[Text, Object(&WIRE)]) => "Where responses have the attribute's value, as in `from: owner.id`. `*` selects each element of a list, as in `roles.*.id`. To convert the value too, write an object with `as` or `jq`.";
-        "to": Either(&[Text, Object(&WIRE)]) => "Where the provider puts the attribute's value in request bodies, as in `to: ownerId`. To convert the value too, write an object with `as` or `jq`.";
-        "extra": Flag => "Adds an attribute that the API does not have, for use in your Rust hooks or in a `body` template such as `{reason: \"{reason}\"}`. The attribute is an optional string by default.";
-        "undocumented": Flag => "Declares that the API has this attribute, although the OpenAPI document omits it from some or all bodies. The provider then sends and reads the attribute. Add `computed: true` if requests lack it, `read: never` if responses lack it, or `replace: true` if updates lack it. A `type` that you give overrides the documented type. If neither exists, the attribute is a string.";
-        "inferred": Words(&["keep", "undo"]) => "With `undo`, `gen` does not apply its conventions, such as making `updated_at` computed, to this attribute. Default: `keep`, so each setting changes only what it names.";
-        "version": Value::Name => "For a write-only argument: the name of a number argument to add, such as `password_version`. Users change that number to make the provider send the write-only value again.";
-        "own": Words(&["all", "listed"]) => "Which elements of a collection the provider manages. With `listed`, it manages only the elements that users configure, and leaves the others on the server. Default: `all`.";
-        "kept_by": Words(&["omission", "mask"]) => "How the server keeps a secret in this attribute when a request replaces the object around it. `omission` states that it keeps a secret that the request omits. `mask` states that it keeps the secret when the request has what reads show in its place, such as `*****`. Without this key, the provider does not send a request that may erase a secret whose value it does not know.";
-        "block": Words(&["single", "list", "set"]) => "Makes a resource's object or list of objects a nested block with this nesting mode, so that users write `limits { … }`. If you choose `list` or `set` for a single object, that object is the block's only element.";
-        "variants": Words(&["nested", "flat"]) => "How a `oneOf` appears in Terraform. `nested`, the default, gives each alternative its own nested attribute. `flat` puts the attributes of all alternatives into one object.";
-        "max_depth": Whole(1, 10) => "How many levels of a recursive schema become nested attributes. Anything deeper becomes a string that holds JSON.";
+    ATTRIBUTE as AttributeKey + SETTINGS: "The settings of one attribute, written under `attributes`, as in `attributes: {colour: {rename: color}}`. An entry under `rules` takes these keys too." {
+        Rename = "rename": Text => "The attribute's new name in Terraform, as in `colour: {rename: color}`.";
+        RenameFrom = "rename_from" [Reads]: Text => "The API property to rename. For example, `kind: {rename_from: \"@type\"}` gives the property `@type` the attribute name `kind`.";
+        From = "from" [Replaced, Reads]: Either(&[Text, Object(&WIRE)]) => "Where responses have the attribute's value, as in `from: owner.id`. `*` selects each element of a list, as in `roles.*.id`. To convert the value too, write an object with `as` or `jq`.";
+        To = "to" [Replaced, OfArguments]: Either(&[Text, Object(&WIRE)]) => "Where the provider puts the attribute's value in request bodies, as in `to: ownerId`. To convert the value too, write an object with `as` or `jq`.";
+        Extra = "extra": Flag => "Adds an attribute that the API does not have, for use in your Rust hooks or in a `body` template such as `{reason: \"{reason}\"}`. The attribute is an optional string by default.";
+        Undocumented = "undocumented" [OfArguments]: Flag => "Declares that the API has this attribute, although the OpenAPI document omits it from some or all bodies. The provider then sends and reads the attribute. Add `computed: true` if requests lack it, `read: never` if responses lack it, or `replace: true` if updates lack it. A `type` that you give overrides the documented type. If neither exists, the attribute is a string.";
+        Inferred = "inferred" [Unchecked]: Words(&["keep", "undo"]) => "With `undo`, `gen` does not apply its conventions, such as making `updated_at` computed, to this attribute. Default: `keep`, so each setting changes only what it names.";
+        Version = "version": Value::Name => "For a write-only argument: the name of a number argument to add, such as `password_version`. Users change that number to make the provider send the write-only value again.";
+        Own = "own": Words(&["all", "listed"]) => "Which elements of a collection the provider manages. With `listed`, it manages only the elements that users configure, and leaves the others on the server. Default: `all`.";
+        KeptBy = "kept_by": Words(&["omission", "mask"]) => "How the server keeps a secret in this attribute when a request replaces the object around it. `omission` states that it keeps a secret that the request omits. `mask` states that it keeps the secret when the request has what reads show in its place, such as `*****`. Without this key, the provider does not send a request that may erase a secret whose value it does not know.";
+        Block = "block": Words(&["single", "list", "set"]) => "Makes a resource's object or list of objects a nested block with this nesting mode, so that users write `limits { … }`. If you choose `list` or `set` for a single object, that object is the block's only element.";
+        Variants = "variants": Words(&["nested", "flat"]) => "How a `oneOf` appears in Terraform. `nested`, the default, gives each alternative its own nested attribute. `flat` puts the attributes of all alternatives into one object.";
+        MaxDepth = "max_depth": Whole(1, 10) => "How many levels of a recursive schema become nested attributes. Anything deeper becomes a string that holds JSON.";
     }
-    SETTINGS: "More settings of an attribute. Write them under `attributes`, as in `attributes: {name: {required: true}}`, or in an entry under `rules`." {
-        "ignore": Flag => "Leaves the attribute out of the Terraform schema. `false` keeps an attribute that an entry under `rules` would leave out.";
-        "required": Flag => "Users must configure the attribute.";
-        "optional": Flag => "Users may configure the attribute or omit it.";
-        "computed": Flag => "The server sets the attribute's value. If you also write `optional: true`, the server sets the value only when users omit it.";
-        "default": Any => "The value that the attribute gets when users omit it. `default: server` lets the server choose, by making the attribute optional and computed. With `default: null`, requests that send the whole object include the omitted attribute as a JSON null.";
-        "const": Any => "The only value that the attribute can have. The provider includes this value in every request that sends the whole object.";
-        "hide": Flag => "Leaves an attribute with a fixed value (`const`) out of the Terraform schema. The provider still sends the value.";
-        "sensitive": Flag => "Terraform hides the value in its output. If users remove a sensitive argument from their configuration, the server keeps the value, unless you also set `clear`. Write `false` to confirm that an attribute is not a secret.";
-        "write_only": Flag => "Makes the argument write-only, which keeps its value out of the plan and the state. Users need Terraform 1.11 or later.";
-        "replace": Either(&[Flag, Object(&REPLACE)]) => "Whether changing the argument replaces the object. With `false`, the provider sends the new value in an update. There is one exception: the provider ignores the change if only the create operation accepts the argument, the API never returns it, and it is not a secret.";
-        "stable": Flag => "Declares that updates never change this computed attribute, so plans keep its current value.";
-        "volatile": Flag => "Declares that any update may change this computed attribute, so each planned update shows it as known after apply.";
-        "read": Words(&["never", "always"]) => "Whether the provider reads the attribute from responses. With `never`, the state keeps the configured value whatever the server returns. With `always`, the provider reads the attribute even if the documented response lacks it.";
-        "clear": Words(&["send_null", "send_empty", "omit", "reset"]) => "What the provider sends when users remove the argument from their configuration. `send_null` sends null, and `send_empty` an empty value such as `\"\"`; both make the argument optional and not computed. `omit` sends an update without the argument. `reset` makes the argument optional and computed, and lets the server choose a value again.";
-        "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Which differences between the configured and the returned value do not count as drift. For example, `case_insensitive` treats `Shop` and `shop` as equal. With `similar`, there is no diff or warning if the server adds a prefix or suffix, turns the value into a slug, or reorders it. `exact` tolerates none of these changes. With `subset`, the server may add properties to a JSON or dynamic value; for a map attribute, use `own: listed` instead. By default, `gen` chooses by the property's OpenAPI `format`.";
-        "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters. With `keep`, a different order on the server is drift; with `ignore`, it is not. `{key: name}` matches elements by their `name` instead of their position.";
-        "type": Text => "Overrides the attribute's type, as in `map(set(string))` or `object({name = string, size = optional(integer)})`. Inside `object(…)`, use the API's property names. A bare `list`, `set` or `map` keeps the documented element type. `json` is a string that holds JSON, and `dynamic` accepts any value. `reference` replaces an object argument with that object's id, and `reference(slug)` with its `slug`.";
-        "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value, as in `{min: 1, max: 9}`. `validate: false` removes the validators that `gen` derives from the OpenAPI document's constraints, such as `maximum`.";
-        "description": Text => "The attribute's description, which replaces the description from the OpenAPI document.";
-        "example": Any => "A valid value for the generated documentation and tests, which replaces the OpenAPI document's example. The value is published, so do not use a real secret.";
-        "deprecated": Either(&[Text, Value::False]) => "Marks the attribute as deprecated, with this message. With `false`, the attribute is not deprecated even if the OpenAPI document says so.";
+    SETTINGS as SettingsKey: "More settings of an attribute. Write them under `attributes`, as in `attributes: {name: {required: true}}`, or in an entry under `rules`." {
+        Ignore = "ignore": Flag => "Leaves the attribute out of the Terraform schema. `false` keeps an attribute that an entry under `rules` would leave out.";
+        Required = "required": Flag => "Users must configure the attribute.";
+        Optional = "optional": Flag => "Users may configure the attribute or omit it.";
+        Computed = "computed": Flag => "The server sets the attribute's value. If you also write `optional: true`, the server sets the value only when users omit it.";
+        Default = "default" [Replaced, OfArguments]: Any => "The value that the attribute gets when users omit it. `default: server` lets the server choose, by making the attribute optional and computed. With `default: null`, requests that send the whole object include the omitted attribute as a JSON null.";
+        Const = "const" [Replaced, OfArguments]: Any => "The only value that the attribute can have. The provider includes this value in every request that sends the whole object.";
+        Hide = "hide": Flag => "Leaves an attribute with a fixed value (`const`) out of the Terraform schema. The provider still sends the value.";
+        Sensitive = "sensitive": Flag => "Terraform hides the value in its output. If users remove a sensitive argument from their configuration, the server keeps the value, unless you also set `clear`. Write `false` to confirm that an attribute is not a secret.";
+        WriteOnly = "write_only" [OfArguments, Reads]: Flag => "Makes the argument write-only, which keeps its value out of the plan and the state. Users need Terraform 1.11 or later.";
+        Replace = "replace" [Replaced, OfArguments]: Either(&[Flag, Object(&REPLACE)]) => "Whether changing the argument replaces the object. With `false`, the provider sends the new value in an update. There is one exception: the provider ignores the change if only the create operation accepts the argument, the API never returns it, and it is not a secret.";
+        Stable = "stable": Flag => "Declares that updates never change this computed attribute, so plans keep its current value.";
+        Volatile = "volatile": Flag => "Declares that any update may change this computed attribute, so each planned update shows it as known after apply.";
+        Read = "read" [Reads]: Words(&["never", "always"]) => "Whether the provider reads the attribute from responses. With `never`, the state keeps the configured value whatever the server returns. With `always`, the provider reads the attribute even if the documented response lacks it.";
+        Clear = "clear" [OfArguments]: Words(&["send_null", "send_empty", "omit", "reset"]) => "What the provider sends when users remove the argument from their configuration. `send_null` sends null, and `send_empty` an empty value such as `\"\"`; both make the argument optional and not computed. `omit` sends an update without the argument. `reset` makes the argument optional and computed, and lets the server choose a value again.";
+        Equal = "equal": Words(&["exact", "similar", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Which differences between the configured and the returned value do not count as drift. For example, `case_insensitive` treats `Shop` and `shop` as equal. With `similar`, there is no diff or warning if the server adds a prefix or suffix, turns the value into a slug, or reorders it. `exact` tolerates none of these changes. With `subset`, the server may add properties to a JSON or dynamic value; for a map attribute, use `own: listed` instead. By default, `gen` chooses by the property's OpenAPI `format`.";
+        Order = "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters. With `keep`, a different order on the server is drift; with `ignore`, it is not. `{key: name}` matches elements by their `name` instead of their position.";
+        Type = "type" [Reads]: Text => "Overrides the attribute's type, as in `map(set(string))` or `object({name = string, size = optional(integer)})`. Inside `object(…)`, use the API's property names. A bare `list`, `set` or `map` keeps the documented element type. `json` is a string that holds JSON, and `dynamic` accepts any value. `reference` replaces an object argument with that object's id, and `reference(slug)` with its `slug`.";
+        Validate = "validate" [OfArguments]: Either(&[Value::False, Object(&VALIDATE)]) => "Validators of the configured value, as in `{min: 1, max: 9}`. `validate: false` removes the validators that `gen` derives from the OpenAPI document's constraints, such as `maximum`.";
+        Description = "description": Text => "The attribute's description, which replaces the description from the OpenAPI document.";
+        Example = "example" [Replaced, Unchecked]: Any => "A valid value for the generated documentation and tests, which replaces the OpenAPI document's example. The value is published, so do not use a real secret.";
+        Deprecated = "deprecated": Either(&[Text, Value::False]) => "Marks the attribute as deprecated, with this message. With `false`, the attribute is not deprecated even if the OpenAPI document says so.";
     }
-    RULE + ATTRIBUTE + SETTINGS ["match"]: "An entry under `rules`, which applies settings to all attributes that match a pattern. If the pattern has a wildcard, `gen` skips attributes that a setting does not suit: `type: string` skips objects, for example." {
-        "match": Text => "A quoted pattern of the form `RESOURCE:ATTRIBUTE`. `*` matches any part of a name, `**` any number of nesting levels, and `{a,b}` either `a` or `b`. For example, `\"*:**.links\"` selects `links` at any depth of any resource.";
-        "where": Map(&Any) => "Limits the rule to properties whose OpenAPI schema has all these keywords or vendor extensions, as in `{format: password}`. The value `false` also matches a schema that lacks the keyword. `{$ref: \"Brief*\"}` selects properties whose schema has a name that begins with `Brief`, and arrays of such a schema.";
+    RULE as RuleKey + ATTRIBUTE + SETTINGS ["match"]: "An entry under `rules`, which applies settings to all attributes that match a pattern. If the pattern has a wildcard, `gen` skips attributes that a setting does not suit: `type: string` skips objects, for example." {
+        Match = "match": Text => "A quoted pattern of the form `RESOURCE:ATTRIBUTE`. `*` matches any part of a name, `**` any number of nesting levels, and `{a,b}` either `a` or `b`. For example, `\"*:**.links\"` selects `links` at any depth of any resource.";
+        Where = "where" [Replaced]: Map(&Any) => "Limits the rule to properties whose OpenAPI schema has all these keywords or vendor extensions, as in `{format: password}`. The value `false` also matches a schema that lacks the keyword. `{$ref: \"Brief*\"}` selects properties whose schema has a name that begins with `Brief`, and arrays of such a schema.";
     }
-    WIRE: "The object form of an attribute's `from` (responses) or `to` (requests). It says where the API's JSON has the value, and how to convert it." {
-        "at": Text => "The path of the value in the JSON body, such as `status.power`.";
-        "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "How the API represents the value: with `number`, for example, `true` is 1. You can also give a table from Terraform's values to the API's, as in `{\"true\": Y, \"false\": N}`. The table `{free: null}` means that the property is omitted when the value is `free`.";
-        "jq": Text => "A jq expression that converts the value, such as `split(\",\")`. Give the Terraform type in the attribute's `type` key. The provider skips the expression for a null value, unless the expression begins with `. //`, as `. // 0` does.";
+    WIRE as WireKey: "The object form of an attribute's `from` (responses) or `to` (requests). It says where the API's JSON has the value, and how to convert it." {
+        At = "at": Text => "The path of the value in the JSON body, such as `status.power`.";
+        As = "as": Either(&[Words(&["string", "number", "uppercase", "lowercase"]), Map(&Any)]) => "How the API represents the value: with `number`, for example, `true` is 1. You can also give a table from Terraform's values to the API's, as in `{\"true\": Y, \"false\": N}`. The table `{free: null}` means that the property is omitted when the value is `free`.";
+        Jq = "jq": Text => "A jq expression that converts the value, such as `split(\",\")`. Give the Terraform type in the attribute's `type` key. The provider skips the expression for a null value, unless the expression begins with `. //`, as `. // 0` does.";
     }
-    TRANSFORM ["jq"]: "A conversion of the JSON that the provider sends (`to`) or receives (`from`), for a resource or an operation." {
-        "jq": Text => "A jq expression, which must produce exactly one result and cannot access the environment, files or the clock. `$plan` holds the resource's planned attributes and `$prior` those in the state, as in `$plan.name`. An expression that converts a request can also use `$current`, the object as the server has it now.";
+    TRANSFORM as TransformKey ["jq"]: "A conversion of the JSON that the provider sends (`to`) or receives (`from`), for a resource or an operation." {
+        Jq = "jq": Text => "A jq expression, which must produce exactly one result and cannot access the environment, files or the clock. `$plan` holds the resource's planned attributes and `$prior` those in the state, as in `$plan.name`. An expression that converts a request can also use `$current`, the object as the server has it now.";
     }
-    VALIDATE: "Validators of an attribute's value, or of each element of a collection. Each key replaces the matching constraint of the OpenAPI document, as `max` replaces `maximum`." {
-        "min": Number => "The minimum value.";
-        "max": Number => "The maximum value.";
-        "min_length": COUNT => "The minimum number of characters.";
-        "max_length": COUNT => "The maximum number of characters.";
-        "min_items": COUNT => "The minimum number of elements.";
-        "max_items": COUNT => "The maximum number of elements.";
-        "pattern": Text => "A regular expression (ECMA-262).";
-        "one_of": List(&Scalar) => "The allowed values.";
+    VALIDATE as ValidateKey: "Validators of an attribute's value, or of each element of a collection. Each key replaces the matching constraint of the OpenAPI document, as `max` replaces `maximum`." {
+        Min = "min": Number => "The minimum value.";
+        Max = "max": Number => "The maximum value.";
+        MinLength = "min_length": COUNT => "The minimum number of characters.";
+        MaxLength = "max_length": COUNT => "The maximum number of characters.";
+        MinItems = "min_items": COUNT => "The minimum number of elements.";
+        MaxItems = "max_items": COUNT => "The maximum number of elements.";
+        Pattern = "pattern": Text => "A regular expression (ECMA-262).";
+        OneOf = "one_of": List(&Scalar) => "The allowed values.";
     }
-    ORDER ["key"]: "A list whose elements are matched by a key." {
-        "key": Text => "The attribute that identifies an element.";
+    ORDER as OrderKey ["key"]: "A list whose elements are matched by a key." {
+        Key = "key": Text => "The attribute that identifies an element.";
     }
-    REPLACE ["when"]: "Replaces the object only for certain changes of an argument, as in `replace: {when: shrinks}`." {
-        "when": Either(&[CHANGE, List(&CHANGE)]) => "The changes that replace the object. `shrinks` and `grows` mean that a number or a collection gets smaller or larger. `set` is a change from null to a value, and `unset` the reverse. `{from: paid, to: free}` is a change between those two values.";
+    REPLACE as ReplaceKey ["when"]: "Replaces the object only for certain changes of an argument, as in `replace: {when: shrinks}`." {
+        When = "when": Either(&[CHANGE, List(&CHANGE)]) => "The changes that replace the object. `shrinks` and `grows` mean that a number or a collection gets smaller or larger. `set` is a change from null to a value, and `unset` the reverse. `{from: paid, to: free}` is a change between those two values.";
     }
-    TRANSITION: "A change of an argument that replaces the object, as in `replace: {when: {from: paid, to: free}}`. If you omit `from` or `to`, or set it to `any`, it matches every value except null." {
-        "from": SCALARS => "The argument's value before the change, or a list of such values.";
-        "to": SCALARS => "The argument's value after the change, or a list of such values.";
+    TRANSITION as TransitionKey: "A change of an argument that replaces the object, as in `replace: {when: {from: paid, to: free}}`. If you omit `from` or `to`, or set it to `any`, it matches every value except null." {
+        From = "from": SCALARS => "The argument's value before the change, or a list of such values.";
+        To = "to": SCALARS => "The argument's value after the change, or a list of such values.";
     }
-    RELATION: "A constraint between optional attributes of one object, as in `relations: [{conflicts: [ice, steam]}]`. If you have renamed an attribute, use its new name." {
-        "exactly_one": TEXTS => "Users must set exactly one of these attributes.";
-        "at_least_one": TEXTS => "Users must set at least one of these attributes.";
-        "conflicts": TEXTS => "Users may set at most one of these attributes.";
-        "requires": Map(&TEXTS) => "Attributes that need other attributes. With `{certificate: [key]}`, users who set `certificate` must also set `key`.";
+    RELATION as RelationKey: "A constraint between optional attributes of one object, as in `relations: [{conflicts: [ice, steam]}]`. If you have renamed an attribute, use its new name." {
+        ExactlyOne = "exactly_one": TEXTS => "Users must set exactly one of these attributes.";
+        AtLeastOne = "at_least_one": TEXTS => "Users must set at least one of these attributes.";
+        Conflicts = "conflicts": TEXTS => "Users may set at most one of these attributes.";
+        Requires = "requires": Map(&TEXTS) => "Attributes that need other attributes. With `{certificate: [key]}`, users who set `certificate` must also set `key`.";
     }
 }

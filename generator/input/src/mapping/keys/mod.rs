@@ -1,6 +1,15 @@
 //! The mapping language as one table. The reader accepts exactly these keys; the JSON Schema and the
 //! reference page are printed from them. Serde is not used: the reader keeps positions and collects
 //! all errors.
+//!
+//! A row has a key's variant, its name, its [`Trait`]s, its type and its description:
+//!
+//! ```text
+//! Skip = "skip" [Appended, Unchecked]: List(&Words(&["update", "delete"])) => "Operations that …";
+//! ```
+//!
+//! Each block is also an enum, such as [`ResourceKey`]. The reader matches it without a wildcard, so a new key does not
+//! compile until it is parsed.
 
 use Value::{Either, List, Map, Object, Scalar, Text, Whole, Words};
 
@@ -30,10 +39,61 @@ pub enum Value {
     Either(&'static [Value]),
 }
 
+impl Value {
+    /// The keys that it has if it is written as an object.
+    pub fn block(&self) -> Option<&'static Block> {
+        match self {
+            Object(block) => Some(block),
+            Either(all) => all.iter().find_map(Self::block),
+            _ => None,
+        }
+    }
+
+    /// The type of its entries if it is written as a map.
+    fn entry(&self) -> Option<&'static Self> {
+        match self {
+            Map(entry) => Some(entry),
+            Either(all) => all.iter().find_map(Self::entry),
+            _ => None,
+        }
+    }
+}
+
+/// What code other than the reader must know about a key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Trait {
+    /// A string in place of the block is this key's value: `read: GET /x` means `read: {call: GET /x}`.
+    Short,
+    /// The elements of its lists are independent, so `gen set` adds to them.
+    Appended,
+    /// Its object only makes sense whole, so `gen set` replaces it.
+    Replaced,
+    /// Each of its elements or entries has keys of its own, which are checked for an effect one by one.
+    Group,
+    /// It is not checked for an effect: it acts outside the lowering of its type, or pins a name against changes in the
+    /// document.
+    Unchecked,
+    /// It only makes sense for a value that requests have.
+    OfArguments,
+    /// It decides where, whether or as which type an attribute is read.
+    Reads,
+}
+
 pub struct Key {
     pub name: &'static str,
+    pub traits: &'static [Trait],
     pub value: Value,
     pub description: &'static str,
+}
+
+impl Key {
+    pub fn is(&self, wanted: Trait) -> bool {
+        self.traits.contains(&wanted)
+    }
+
+    pub fn is_operation(&self) -> bool {
+        self.value.block().is_some_and(|one| one.name == CALL.name)
+    }
 }
 
 /// An object with fixed keys.
@@ -54,6 +114,15 @@ impl Block {
             .chain(self.bases.iter().flat_map(|base| base.own))
     }
 
+    pub fn key(&self, name: &str) -> Option<&'static Key> {
+        self.keys().find(|key| key.name == name)
+    }
+
+    /// Whether it has a key `name` with the trait.
+    pub fn has(&self, name: &str, wanted: Trait) -> bool {
+        self.key(name).is_some_and(|key| key.is(wanted))
+    }
+
     pub fn names(&self) -> Vec<&'static str> {
         self.keys().map(|key| key.name).collect()
     }
@@ -64,18 +133,73 @@ impl Block {
     }
 }
 
+/// The enum of a block's own keys.
+pub trait BlockKey: Copy {
+    const BLOCK: &'static Block;
+
+    fn name(self) -> &'static str;
+
+    fn named(name: &str) -> Option<Self>;
+}
+
+/// The last key on a path from the root of a mapping, and the type at its end. Both are those of `attributes` for
+/// `resources.pet.attributes`. With `.colour` after it, the key is the same, and the type is that of one entry.
+pub fn at(path: &[String]) -> Option<(&'static Key, &'static Value)> {
+    let (section, steps) = path.split_first()?;
+    let mut key = MAPPING.key(section)?;
+    let mut value = &key.value;
+    for step in steps {
+        if let Some(block) = value.block() {
+            key = block.key(step)?;
+            value = &key.value;
+        } else {
+            value = value.entry()?;
+        }
+    }
+    Some((key, value))
+}
+
 macro_rules! blocks {
-    ($group:ident => $($block:ident $(+ $base:ident)* $([$($required:literal),*])? : $about:literal {
-        $($key:literal : $value:expr => $description:literal;)*
-    })*) => {
+    ($group:ident => $(
+        $block:ident as $keys:ident $(+ $base:ident)* $([$($required:literal),*])? : $about:literal {
+            $($variant:ident = $key:literal $([$($trait:ident),*])? : $value:expr => $description:literal;)*
+        }
+    )*) => {
         $(#[doc = $about]
         pub const $block: Block = Block {
             name: stringify!($block),
             description: $about,
-            own: &[$(Key { name: $key, value: $value, description: $description },)*],
+            own: &[$(Key {
+                name: $key,
+                traits: &[$($(super::Trait::$trait),*)?],
+                value: $value,
+                description: $description,
+            },)*],
             bases: &[$(&$base),*],
             required: &[$($($required),*)?],
-        };)*
+        };
+
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum $keys {
+            $($variant,)*
+        }
+
+        impl super::BlockKey for $keys {
+            const BLOCK: &'static Block = &$block;
+
+            fn name(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $key,)*
+                }
+            }
+
+            fn named(name: &str) -> Option<Self> {
+                match name {
+                    $($key => Some(Self::$variant),)*
+                    _ => None,
+                }
+            }
+        })*
 
         pub(super) const $group: &[&Block] = &[$(&$block),*];
     };

@@ -10,6 +10,7 @@ use crate::source::{Pointer, Position, Tree, property_path};
 impl Reader<'_> {
     /// Checks `error: PATH` or `error: {field: PATH, …}`.
     pub(crate) fn error_in_success(&mut self, tree: &Tree, at: &Position) {
+        use keys::ErrorKey as Key;
         if field(tree).is_none_or(str::is_empty) {
             let wanted = "a property such as `error`, or an object with `field`";
             return self.reject(at, tree, wanted);
@@ -17,20 +18,23 @@ impl Reader<'_> {
         if tree.as_str().is_some() {
             return;
         }
-        for (key, value, place) in self.members(tree, at, &keys::ERROR) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let is_scalar = |one: &Tree| one.scalar_text().is_some();
             let scalars = value.elements();
             match key {
-                "field" | "message" => drop(self.text(value, &place)),
-                "except" if tree.get("values").is_some() => {
+                Key::Field | Key::Message => drop(self.text(value, &place)),
+                Key::Except if tree.get("values").is_some() => {
                     self.reject(
                         &place,
                         value,
                         "left out beside `values`; keep one of the two",
                     );
                 }
-                _ if !scalars.is_empty() && scalars.iter().all(is_scalar) => {}
-                _ => self.reject(&place, value, "a list of values, such as `[ok]`"),
+                Key::Values | Key::Except
+                    if !scalars.is_empty() && scalars.iter().all(is_scalar) => {}
+                Key::Values | Key::Except => {
+                    self.reject(&place, value, "a list of values, such as `[ok]`")
+                }
             }
         }
     }

@@ -21,8 +21,8 @@ const ETAG: &str = "`auto`, `never`, `required` or `{field: ATTRIBUTE}`";
 impl Reader<'_> {
     /// `{field: revision}`
     fn field(&mut self, tree: &Tree, at: &Position) -> Option<String> {
-        let members = self.members(tree, at, &keys::ETAG);
-        let Some((_, value, place)) = members.into_iter().next() else {
+        let members = self.members(tree, at);
+        let Some((keys::EtagKey::Field, value, place)) = members.into_iter().next() else {
             self.reject(at, tree, ETAG);
             return None;
         };

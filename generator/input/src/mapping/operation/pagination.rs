@@ -53,23 +53,24 @@ impl Reader<'_> {
     }
 
     fn paging_object(&mut self, tree: &Tree, at: &Position, paging: &mut PagingMapping) {
+        use keys::PaginationKey as Key;
         let keys = keys::PAGINATION.names();
         let (mut cursor, mut next, mut after, mut property) = (None, None, None, None);
         let (mut page, mut first, mut offset, mut address) = (None, None, None, None);
-        for (key, value, place) in self.members(tree, at, &keys::PAGINATION) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "cursor" => cursor = self.parameter(value, &place, paging),
-                "after" => after = self.parameter(value, &place, paging),
-                "page" => page = self.parameter(value, &place, paging),
-                "offset" => offset = self.parameter(value, &place, paging),
-                "next" => next = self.place(value, &place, Place::Answer, paging),
-                "next_url" => address = self.place(value, &place, Place::Answer, paging),
-                "more" => paging.more = self.place(value, &place, Place::Answer, paging),
-                "total" => paging.total = self.place(value, &place, Place::Answer, paging),
-                "property" => property = self.place(value, &place, Place::Element, paging),
-                "first" => first = self.whole_number(value, &place),
-                "max" => paging.most = self.count(value, &place),
-                _ => self.size(value, &place, paging),
+                Key::Cursor => cursor = self.parameter(value, &place, paging),
+                Key::After => after = self.parameter(value, &place, paging),
+                Key::Page => page = self.parameter(value, &place, paging),
+                Key::Offset => offset = self.parameter(value, &place, paging),
+                Key::Next => next = self.place(value, &place, Place::Answer, paging),
+                Key::NextUrl => address = self.place(value, &place, Place::Answer, paging),
+                Key::More => paging.more = self.place(value, &place, Place::Answer, paging),
+                Key::Total => paging.total = self.place(value, &place, Place::Answer, paging),
+                Key::Property => property = self.place(value, &place, Place::Element, paging),
+                Key::First => first = self.whole_number(value, &place),
+                Key::Max => paging.most = self.count(value, &place),
+                Key::Size => self.size(value, &place, paging),
             }
         }
         let mut found = Vec::new();

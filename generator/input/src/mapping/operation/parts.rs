@@ -76,7 +76,7 @@ impl Reader<'_> {
     fn further_read(&mut self, tree: &Tree, at: &Position) -> Option<FurtherRead> {
         let operation = match tree {
             Tree::Object(_) => {
-                self.members(tree, at, &keys::FURTHER_READ);
+                self.check_keys(tree, at, &keys::FURTHER_READ);
                 self.explicit_operation(&shape::part(tree, &keys::CALL), at)
             }
             other => self.explicit_operation(other, at),
@@ -108,16 +108,17 @@ impl Reader<'_> {
     }
 
     fn member_set(&mut self, tree: &Tree, at: &Position) -> Option<MembersMapping> {
+        use keys::MembersKey as Key;
         let (mut list, mut key, mut add, mut remove) = (None, None, None, None);
         let (mut update, mut id) = (None, None);
-        for (name, value, position) in self.members(tree, at, &keys::MEMBERS) {
+        for (name, value, position) in self.members::<Key>(tree, at) {
             match name {
-                "list" => list = self.explicit_operation(value, &position),
-                "add" => add = self.member_write(value, &position),
-                "remove" => remove = self.member_write(value, &position),
-                "update" => update = self.member_update(value, &position),
-                "id" => id = self.placed(value, position),
-                _ => key = self.placed(value, position),
+                Key::List => list = self.explicit_operation(value, &position),
+                Key::Add => add = self.member_write(value, &position),
+                Key::Remove => remove = self.member_write(value, &position),
+                Key::Update => update = self.member_update(value, &position),
+                Key::Id => id = self.placed(value, position),
+                Key::Key => key = self.placed(value, position),
             }
         }
         if matches!(tree, Tree::Object(_)) && tree.get("add").and(tree.get("remove")).is_none() {

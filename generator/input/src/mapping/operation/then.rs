@@ -37,7 +37,7 @@ impl Reader<'_> {
             let Some(when) = when else { continue };
             let operation = match element {
                 Tree::Object(_) => {
-                    self.members(element, &place, &keys::THEN);
+                    self.check_keys(element, &place, &keys::THEN);
                     self.operation(&shape::part(element, &keys::CALL), &place)
                 }
                 other => self.operation(other, &place),

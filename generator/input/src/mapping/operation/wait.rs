@@ -71,6 +71,7 @@ impl Reader<'_> {
     }
 
     fn wait(&mut self, tree: &Tree, at: &Position) -> Option<Wait> {
+        use keys::WaitKey as Key;
         let mut wait = Wait {
             after: Vec::new(),
             sign: Sign::Gone,
@@ -86,20 +87,22 @@ impl Reader<'_> {
             delay: None,
         };
         let mut of_operation = false;
-        for (key, value, place) in self.members(tree, at, &keys::WAIT) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "after" => wait.after = self.steps(value, &place),
-                "field" => {
+                Key::After => wait.after = self.steps(value, &place),
+                Key::Field => {
                     if let Some(field) = self.text(value, &place) {
                         wait.sign = Sign::Attribute(field);
                     }
                 }
-                "done" => wait.done = self.final_states(value, &place),
-                "fail" => wait.fail = self.states(value, &place),
-                "message" => wait.message = self.text(value, &place).unwrap_or_default(),
-                "every" => wait.every = self.interval(value, &place),
-                "delay" => wait.delay = self.milliseconds(value, &place),
-                _ => of_operation = self.operation_to_wait_for(value, &place, &mut wait),
+                Key::Done => wait.done = self.final_states(value, &place),
+                Key::Fail => wait.fail = self.states(value, &place),
+                Key::Message => wait.message = self.text(value, &place).unwrap_or_default(),
+                Key::Every => wait.every = self.interval(value, &place),
+                Key::Delay => wait.delay = self.milliseconds(value, &place),
+                Key::Operation => {
+                    of_operation = self.operation_to_wait_for(value, &place, &mut wait)
+                }
             }
         }
         if of_operation && tree.get("field").is_some() {
@@ -154,10 +157,11 @@ impl Reader<'_> {
 
     /// Parses `operation`, a long-running operation to poll. Returns whether it has a `url`.
     fn operation_to_wait_for(&mut self, tree: &Tree, at: &Position, wait: &mut Wait) -> bool {
+        use keys::JobKey as Key;
         let mut found = false;
-        for (key, value, place) in self.members(tree, at, &keys::JOB) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "url" => {
+                Key::Url => {
                     let Some(text) = self.text(value, &place) else {
                         continue;
                     };
@@ -171,14 +175,14 @@ impl Reader<'_> {
                         None => self.url_property(text, value, &place),
                     };
                 }
-                "field" => wait.field = self.path_in_job(value, &place),
-                "done" => wait.done = self.final_states(value, &place),
-                "fail" => wait.fail = self.states(value, &place),
-                "outcome" => wait.outcome = self.path_in_job(value, &place),
-                "success" => wait.success = self.final_states(value, &place),
-                "message" => wait.message = self.path_in_job(value, &place),
-                "error" => wait.error = self.path_in_job(value, &place),
-                _ => wait.result = self.path_in_job(value, &place),
+                Key::Field => wait.field = self.path_in_job(value, &place),
+                Key::Done => wait.done = self.final_states(value, &place),
+                Key::Fail => wait.fail = self.states(value, &place),
+                Key::Outcome => wait.outcome = self.path_in_job(value, &place),
+                Key::Success => wait.success = self.final_states(value, &place),
+                Key::Message => wait.message = self.path_in_job(value, &place),
+                Key::Error => wait.error = self.path_in_job(value, &place),
+                Key::Result => wait.result = self.path_in_job(value, &place),
             }
         }
         if !found {
@@ -289,7 +293,7 @@ impl Reader<'_> {
         at: &Position,
     ) -> BTreeMap<LifeStep, Placed<u64>> {
         let mut limits = BTreeMap::new();
-        for (key, value, position) in self.members(tree, at, &keys::TIMEOUTS) {
+        for (key, value, position) in self.members(tree, at) {
             if let Some(step) = step(key)
                 && let Some(value) = self.seconds(value, &position)
             {
@@ -312,19 +316,22 @@ impl Reader<'_> {
 
     /// `consistency: {read_retry: 30s, reads_alike: 3}`
     pub(crate) fn consistency(&mut self, tree: &Tree, at: &Position) -> Option<Consistency> {
+        use keys::ConsistencyKey as Key;
         let mut consistency = Consistency {
             read_retry: 30_000,
             alike: 1,
         };
-        for (key, value, place) in self.members(tree, at, &keys::CONSISTENCY) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match (key, value) {
-                ("read_retry", value) => {
+                (Key::ReadRetry, value) => {
                     consistency.read_retry = self.milliseconds(value, &place)?;
                 }
-                (_, Tree::Number(digits)) if matches!(digits.parse::<u32>(), Ok(1..=20)) => {
+                (Key::ReadsAlike, Tree::Number(digits))
+                    if matches!(digits.parse::<u32>(), Ok(1..=20)) =>
+                {
                     consistency.alike = digits.parse().unwrap_or(1);
                 }
-                (_, value) => self.reject(&place, value, "an integer from 1 to 20"),
+                (Key::ReadsAlike, value) => self.reject(&place, value, "an integer from 1 to 20"),
             }
         }
         Some(consistency)
@@ -339,14 +346,15 @@ impl Reader<'_> {
     }
 }
 
-fn step(name: &str) -> Option<LifeStep> {
-    Some(match name {
-        "create" => LifeStep::Create,
-        "read" => LifeStep::Read,
-        "update" => LifeStep::Update,
-        "delete" => LifeStep::Delete,
-        _ => return None,
-    })
+fn step(key: keys::TimeoutsKey) -> Option<LifeStep> {
+    use keys::TimeoutsKey as Key;
+    match key {
+        Key::Create => Some(LifeStep::Create),
+        Key::Read => Some(LifeStep::Read),
+        Key::Update => Some(LifeStep::Update),
+        Key::Delete => Some(LifeStep::Delete),
+        Key::Block => None,
+    }
 }
 
 /// Parses `1h30m` or `500ms`: integers with units, the largest first.

@@ -1,6 +1,7 @@
 //! Parses `provider.auth` in the mapping: authentication methods that replace or add to the document's schemes.
 
 use super::login;
+use crate::mapping::keys::BlockKey;
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::Section;
 use crate::mapping::{Placed, ProviderMapping, keys};
@@ -175,15 +176,16 @@ impl Reader<'_> {
     }
 
     fn auth_method(&mut self, tree: &Tree, at: &Position) -> AuthMapping {
+        use keys::AuthKey as Key;
         let mut entry = AuthMapping {
             position: at.clone(),
             ..AuthMapping::default()
         };
         self.contradictions(Section::Auth, tree, at);
-        for (key, value, place) in self.members(tree, at, &keys::AUTH) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "scheme" => entry.scheme = self.placed(value, place),
-                "flow" => {
+                Key::Scheme => entry.scheme = self.placed(value, place),
+                Key::Flow => {
                     let ([client, password, refresh], [jwt, exchange]) = (
                         FLOWS,
                         OIDC_FLOWS.map(|one| (one.0, Flow::ClientCredentials)),
@@ -192,39 +194,39 @@ impl Reader<'_> {
                     let (words, all) = (flows.map(|one| one.0), flows.map(|one| one.1));
                     entry.flow = self.keyword(value, &place, words, all);
                 }
-                "env" => entry.environment = self.variables(value, &place),
-                "scopes" => {
+                Key::Env => entry.environment = self.variables(value, &place),
+                Key::Scopes => {
                     let scopes = self.strings(value, &place, "a scope");
                     entry.scopes = Some(scopes.into_iter().map(|scope| scope.value).collect());
                 }
-                "token_url" => entry.token_url = self.token_url(value, &place),
-                "fields" => entry.fields = self.texts(value, &place),
-                "client_in" => match value.as_str() {
+                Key::TokenUrl => entry.token_url = self.token_url(value, &place),
+                Key::Fields => entry.fields = self.texts(value, &place),
+                Key::ClientIn => match value.as_str() {
                     Some("body") => entry.client_in_body = true,
                     Some("header") => {}
                     Some("private_key_jwt") => entry.private_key_jwt = true,
                     _ => self.reject(&place, value, "`header`, `body` or `private_key_jwt`"),
                 },
-                "discovery_url" => entry.discovery_url = self.token_url(value, &place),
-                "digest" => entry.digest = self.flag(value, &place),
-                "prefix" => entry.prefix = self.line(value, &place),
-                "to" if value.as_str().and_then(Carrier::parse).is_some() => {}
-                "to" => self.reject(
+                Key::DiscoveryUrl => entry.discovery_url = self.token_url(value, &place),
+                Key::Digest => entry.digest = self.flag(value, &place),
+                Key::Prefix => entry.prefix = self.line(value, &place),
+                Key::To if value.as_str().and_then(Carrier::parse).is_some() => {}
+                Key::To => self.reject(
                     &place,
                     value,
                     "`header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`",
                 ),
-                "call" => entry.call = self.placed(value, place),
-                "undocumented" => entry.undocumented = self.flag(value, &place),
-                "token" => entry.token = value.as_str().map(str::to_owned),
-                "names" => {
-                    for (key, value, place) in self.members(value, &place, &keys::LOGIN) {
+                Key::Call => entry.call = self.placed(value, place),
+                Key::Undocumented => entry.undocumented = self.flag(value, &place),
+                Key::Token => entry.token = value.as_str().map(str::to_owned),
+                Key::Names => {
+                    for (key, value, place) in self.members::<keys::LoginKey>(value, &place) {
                         if let Some(text) = self.text(value, &place) {
-                            entry.names.insert(key.to_owned(), text);
+                            entry.names.insert(key.name().to_owned(), text);
                         }
                     }
                 }
-                "from" => {
+                Key::From => {
                     let wanted = "`command` or `file`";
                     for place in self.strings(value, &place, wanted) {
                         match place.value.as_str() {
@@ -236,8 +238,16 @@ impl Reader<'_> {
                         }
                     }
                 }
-                _ if key == "body" || login::is_key(key) => {}
-                _ => entry.ignore = self.flag(value, &place),
+                Key::Ignore => entry.ignore = self.flag(value, &place),
+                // Read with the login.
+                Key::Steps
+                | Key::Body
+                | Key::Form
+                | Key::Outputs
+                | Key::Send
+                | Key::Expires
+                | Key::Expired
+                | Key::Logout => {}
             }
         }
         self.exclusive_mechanisms(&entry, tree);

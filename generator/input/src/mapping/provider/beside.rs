@@ -40,6 +40,7 @@ impl Mapping {
 
 impl Reader<'_> {
     pub(super) fn beside(&mut self, tree: &Tree, at: &Position) -> BesideMapping {
+        use keys::BesideKey as Key;
         let mut beside = BesideMapping {
             position: at.clone(),
             ..BesideMapping::default()
@@ -48,15 +49,15 @@ impl Reader<'_> {
             beside.executable = self.local_file(tree, at.clone());
             return beside;
         }
-        for (key, value, place) in self.members(tree, at, &keys::BESIDE) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "executable" => beside.executable = self.local_file(value, place),
-                "licence" => beside.licence = self.local_file(value, place),
-                "takes_over" => {
+                Key::Executable => beside.executable = self.local_file(value, place),
+                Key::Licence => beside.licence = self.local_file(value, place),
+                Key::TakesOver => {
                     beside.takes_over =
                         self.strings(value, &place, "an address such as `data.acme_pet`")
                 }
-                "arguments" => {
+                Key::Arguments => {
                     for (name, value) in
                         self.entries_of(value, &place, "an object with an entry for each argument")
                     {
@@ -67,7 +68,7 @@ impl Reader<'_> {
                         beside.arguments.insert(name.to_string(), sources);
                     }
                 }
-                _ => {
+                Key::Platforms => {
                     for (name, value) in
                         self.entries_of(value, &place, "an object with an entry for each platform")
                     {
@@ -94,6 +95,7 @@ impl Reader<'_> {
     }
 
     fn platform(&mut self, name: &str, tree: &Tree, at: Position) -> Option<PlatformMapping> {
+        use keys::PlatformKey as Key;
         let known = |(system, machine)| SYSTEMS.contains(&system) && MACHINES.contains(&machine);
         if !name.split_once('_').is_some_and(known) {
             self.reject(
@@ -107,22 +109,22 @@ impl Reader<'_> {
             return Some(PlatformMapping { file, sha256: None });
         }
         let (mut file, mut sha256) = (None, None);
-        for (key, value, place) in self.members(tree, &at, &keys::PLATFORM) {
+        for (key, value, place) in self.members::<Key>(tree, &at) {
             match (key, value.as_str()) {
-                ("file", Some(url))
+                (Key::File, Some(url))
                     if Beside::is_url(url) && url.bytes().all(|byte| byte.is_ascii_graphic()) =>
                 {
                     self.needs(&["file"], "sha256", tree, &at);
                     file = self.placed(value, place);
                 }
-                ("file", _) => file = self.local_file(value, place),
-                (_, Some(digits))
+                (Key::File, _) => file = self.local_file(value, place),
+                (Key::Sha256, Some(digits))
                     if digits.len() == 64
                         && digits.bytes().all(|byte| byte.is_ascii_hexdigit()) =>
                 {
                     sha256 = Some(digits.to_ascii_lowercase());
                 }
-                _ => self.reject(&place, value, "a string of 64 hexadecimal digits"),
+                (Key::Sha256, _) => self.reject(&place, value, "a string of 64 hexadecimal digits"),
             }
         }
         if tree.get("file").is_none() {

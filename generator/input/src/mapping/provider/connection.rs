@@ -29,9 +29,10 @@ impl Reader<'_> {
 
     /// `http: {retry: {codes: [429, 503], max: 5}, timeout: 30s, rate_limit: 10/s, concurrency: 4}`
     pub(crate) fn http(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
-        for (key, value, place) in self.members(tree, at, &keys::HTTP) {
+        use keys::HttpKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "timeout" => {
+                Key::Timeout => {
                     connection.timeout = value.as_str().and_then(seconds);
                     if connection.timeout.is_none() {
                         self.reject(
@@ -41,31 +42,32 @@ impl Reader<'_> {
                         );
                     }
                 }
-                "rate_limit" => {
+                Key::RateLimit => {
                     connection.rate_limit = value.as_str().and_then(rate);
                     if connection.rate_limit.is_none() {
                         self.reject(&place, value, RATE);
                     }
                 }
-                "concurrency" => match value {
+                Key::Concurrency => match value {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=1_000)) => {
                         connection.concurrency = digits.parse().ok();
                     }
                     _ => self.reject(&place, value, "an integer from 1 to 1000"),
                 },
-                _ => self.retry(value, &place, connection),
+                Key::Retry => self.retry(value, &place, connection),
             }
         }
     }
 
     fn retry(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
-        for (key, value, place) in self.members(tree, at, &keys::RETRY) {
+        use keys::RetryKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match (key, value) {
-                ("max", Tree::Number(digits)) if matches!(digits.parse(), Ok(0..=20)) => {
+                (Key::Max, Tree::Number(digits)) if matches!(digits.parse(), Ok(0..=20)) => {
                     connection.retries = digits.parse().ok();
                 }
-                ("max", _) => self.reject(&place, value, "an integer from 0 to 20"),
-                _ => {
+                (Key::Max, _) => self.reject(&place, value, "an integer from 0 to 20"),
+                (Key::Codes, _) => {
                     for (element, at) in self.elements_of(value, &place, "a list of status codes") {
                         let code = match element {
                             Tree::Number(digits) => digits.parse::<u16>().ok(),

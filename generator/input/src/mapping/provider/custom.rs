@@ -16,8 +16,9 @@ const NAME: &str = "a name of lower-case letters, digits and underscores";
 
 impl Reader<'_> {
     pub(crate) fn custom(&mut self, tree: &Tree, at: &Position) -> CustomMapping {
+        use keys::CustomKey as Key;
         let mut custom = CustomMapping::default();
-        for (key, value, place) in self.members(tree, at, &keys::CUSTOM) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let mut names = self.strings(value, &place, NAME);
             names.retain(|name| {
                 let is_legal = crate::naming::is_legal(&name.value);
@@ -28,9 +29,9 @@ impl Reader<'_> {
                 is_legal
             });
             match key {
-                "resources" => custom.resources = names,
-                "data_sources" => custom.data_sources = names,
-                _ => custom.functions = names,
+                Key::Resources => custom.resources = names,
+                Key::DataSources => custom.data_sources = names,
+                Key::Functions => custom.functions = names,
             }
         }
         custom

@@ -23,16 +23,17 @@ impl ProviderMapping {
 impl Reader<'_> {
     /// `[labels, metadata.labels, {at: tags, lists: true}]`
     pub(super) fn default_values(&mut self, tree: &Tree, at: &Position, into: &mut HooksMapping) {
+        use keys::DefaultValuesKey as Key;
         const WANTED: &str = "the name of an attribute";
         let list = format!("a list in which each element is {WANTED}");
         for (element, position) in self.elements_of(tree, at, &list) {
             let (mut address, mut lists) = (Some((element, position.clone())), None);
             if matches!(element, Tree::Object(_)) {
                 address = None;
-                for (key, value, place) in self.members(element, &position, &keys::DEFAULT_VALUES) {
+                for (key, value, place) in self.members::<Key>(element, &position) {
                     match key {
-                        "at" => address = Some((value, place)),
-                        _ => lists = Some(self.flag(value, &place)),
+                        Key::At => address = Some((value, place)),
+                        Key::Lists => lists = Some(self.flag(value, &place)),
                     }
                 }
             }

@@ -1,5 +1,6 @@
 //! Parses the mapping's `defaults` section: settings for all resources that do not override them.
 
+use crate::mapping::keys::BlockKey;
 use crate::mapping::read::Reader;
 use crate::mapping::{EnvelopeMapping, LayoutMapping, Mapping, Placed, keys};
 use crate::model::{Gone, LifeStep};
@@ -61,11 +62,12 @@ pub enum ServerDefaults {
 impl Reader<'_> {
     /// `{arrays: list, unique: set}`
     fn collections(&mut self, tree: &Tree, at: &Position) -> Collections {
+        use keys::CollectionsKey as Key;
         let mut collections = Collections::default();
-        for (key, value, place) in self.members(tree, at, &keys::COLLECTIONS) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let slot = match key {
-                "arrays" => &mut collections.arrays,
-                _ => &mut collections.unique,
+                Key::Arrays => &mut collections.arrays,
+                Key::Unique => &mut collections.unique,
             };
             let all = [Collection::List, Collection::Set, Collection::Unordered];
             let found = self.keyword(value, &place, ["list", "set", "ignore"], all);
@@ -76,38 +78,39 @@ impl Reader<'_> {
 
     /// `defaults: {timeouts: {create: 20m}, gone: [404], server_defaults: never}`
     pub(crate) fn safeguards(&mut self, tree: &Tree, at: &Position) -> BTreeMap<Safeguard, bool> {
-        let stated = self.members(tree, at, &keys::SAFEGUARDS).into_iter();
+        let stated = self.members::<keys::SafeguardsKey>(tree, at).into_iter();
         let flags = stated.filter_map(|(key, value, place)| {
-            Some((Safeguard::named(key)?, self.flag(value, &place)))
+            Some((Safeguard::named(key.name())?, self.flag(value, &place)))
         });
         flags.collect()
     }
 
     pub(crate) fn defaults(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
+        use keys::DefaultsKey as Key;
         let defaults = &mut mapping.defaults;
         defaults.envelope = self.envelope(tree, at);
-        for (key, value, place) in self.members(tree, at, &keys::DEFAULTS) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "timeouts" => {
+                Key::Timeouts => {
                     defaults.timeouts = self.timeouts(value, &place);
-                    self.layout(key, value, &place, &mut defaults.layout);
+                    defaults.layout.timeouts_block = self.timeouts_block(value, &place);
                 }
-                "takes_over" => self.layout(key, value, &place, &mut defaults.layout),
-                "unwrap" | "undocumented" => {}
-                "refresh" => {
+                Key::TakesOver => defaults.layout.takes_over = self.predecessor(value, &place),
+                Key::Unwrap | Key::Undocumented => {}
+                Key::Refresh => {
                     let refresh = self.refresh(value, &place).map(|one| one.value);
                     mapping.provider.hooks.default_refresh = refresh;
                 }
-                "data_sources" => {
+                Key::DataSources => {
                     mapping.provider.hooks.default_lookups = self.default_lookups(value, &place)
                 }
-                "wait" => mapping.provider.hooks.default_waits = self.task_waits(value, &place),
-                "safeguards" => {
+                Key::Wait => mapping.provider.hooks.default_waits = self.task_waits(value, &place),
+                Key::Safeguards => {
                     mapping.provider.hooks.default_safeguards = self.safeguards(value, &place)
                 }
-                "order" => defaults.collections = self.collections(value, &place),
-                "gone" => defaults.gone = self.gone(value, &place),
-                _ => {
+                Key::Order => defaults.collections = self.collections(value, &place),
+                Key::Gone => defaults.gone = self.gone(value, &place),
+                Key::ServerDefaults => {
                     use ServerDefaults::{AllOptional, Never, OptionalInResponse};
                     let words = ["never", "optional_in_response", "all_optional"];
                     let all = [Never, OptionalInResponse, AllOptional];

@@ -8,25 +8,25 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// `generate: {resources: listed, data_sources: none, actions: auto}`
     pub(crate) fn generate(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
-        for (key, value, place) in self.members(tree, at, &keys::GENERATE) {
+        use keys::GenerateKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let generate = &mut mapping.generate;
             match key {
-                "confidence" => {
+                Key::Confidence => {
                     let all = [Confidence::High, Confidence::Medium, Confidence::Low];
                     let level = self.keyword(value, &place, all.map(Confidence::as_str), all);
                     generate.confidence = level.unwrap_or(generate.confidence);
                 }
-                "resources" => generate.resources = self.extent(value, &place),
-                "data_sources" => generate.data_sources = self.extent(value, &place),
-                "list" => generate.list = self.extent(value, &place),
-                "actions" => generate.actions = self.extent(value, &place),
-                "ephemeral" => generate.ephemeral = self.extent(value, &place),
-                "docs" => generate.docs = self.flag(value, &place),
-                "tests" => match value.as_str() {
+                Key::Resources => generate.resources = self.extent(value, &place),
+                Key::DataSources => generate.data_sources = self.extent(value, &place),
+                Key::List => generate.list = self.extent(value, &place),
+                Key::Actions => generate.actions = self.extent(value, &place),
+                Key::Ephemeral => generate.ephemeral = self.extent(value, &place),
+                Key::Docs => generate.docs = self.flag(value, &place),
+                Key::Tests => match value.as_str() {
                     Some(word @ ("mock" | "none")) => generate.tests = word == "mock",
                     _ => self.reject(&place, value, "`mock` or `none`"),
                 },
-                _ => {}
             }
         }
     }

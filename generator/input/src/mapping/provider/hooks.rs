@@ -91,6 +91,7 @@ impl Reader<'_> {
         tree: &Tree,
         at: &Position,
     ) -> BTreeMap<String, ArgumentMapping> {
+        use keys::ArgumentKey as Key;
         let mut arguments = BTreeMap::new();
         let wanted = "an object with an entry for each argument";
         for (name, value) in self.entries_of(tree, at, wanted) {
@@ -100,11 +101,13 @@ impl Reader<'_> {
                 self.reject(&at, &Tree::String(name.clone()), wanted);
             }
             let mut argument = ArgumentMapping::default();
-            for (key, value, place) in self.members(value, &at, &keys::ARGUMENT) {
+            for (key, value, place) in self.members::<Key>(value, &at) {
                 match key {
-                    "env" => argument.environment = self.environment(value, &place),
-                    "sensitive" => argument.sensitive = Some(self.flag(value, &place)),
-                    _ => argument.description = self.text(value, &place).unwrap_or_default(),
+                    Key::Env => argument.environment = self.environment(value, &place),
+                    Key::Sensitive => argument.sensitive = Some(self.flag(value, &place)),
+                    Key::Description => {
+                        argument.description = self.text(value, &place).unwrap_or_default()
+                    }
                 }
             }
             arguments.insert(name.to_string(), argument);

@@ -14,13 +14,14 @@ pub struct Lint {
 
 impl Reader<'_> {
     pub(crate) fn lint(&mut self, tree: &Tree, at: &Position) -> Lint {
+        use keys::LintKey as Key;
         let mut lint = Lint::default();
-        for (key, value, place) in self.members(tree, at, &keys::LINT) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let slot = match key {
-                "unused_operations" => &mut lint.unused_operations,
-                "low_confidence" => &mut lint.low_confidence,
+                Key::UnusedOperations => &mut lint.unused_operations,
+                Key::LowConfidence => &mut lint.low_confidence,
                 // `unmarked_secrets` has nothing to report, since such values are sensitive.
-                _ => &mut None,
+                Key::UnmarkedSecrets => &mut None,
             };
             let all = [None, Some(Severity::Warning), Some(Severity::Error)];
             let level = self.keyword(value, &place, ["allow", "warn", "error"], all);

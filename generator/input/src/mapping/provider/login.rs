@@ -10,7 +10,7 @@
 //! An entry with `call` is its own only step.
 
 use super::auth::{AuthMapping, Carrier};
-use crate::mapping::read::Reader;
+use crate::mapping::read::{Reader, stated};
 use crate::mapping::{Placed, keys};
 use crate::model::{Gone, KeyLocation, LoginOutput};
 use crate::source::{Position, Tree};
@@ -76,7 +76,7 @@ impl Reader<'_> {
             match key.as_ref() {
                 TOKEN => self.add_output(last, TOKEN, value, place),
                 "send" => {
-                    self.members(value, &place, &keys::LOGIN_SEND);
+                    self.check_keys(value, &place, &keys::LOGIN_SEND);
                     login.sends = self.login_parameters(value, &place);
                 }
                 "expires" => login.expires = self.text(value, &place).unwrap_or_default(),
@@ -135,18 +135,19 @@ impl Reader<'_> {
         at: &Position,
         (block, entry): (&keys::Block, &AuthMapping),
     ) -> Option<LoginStep> {
+        use keys::LogoutKey as Key;
         let mut call = tree.as_str().and_then(|_| self.placed(tree, at.clone()));
         let (mut undocumented, mut url) = (entry.undocumented, None);
-        let members = match call {
-            Some(_) => Vec::new(),
-            None => self.members(tree, at, block),
-        };
-        for (key, value, place) in members {
+        if call.is_none() {
+            self.check_keys(tree, at, block);
+        }
+        for (key, value, place) in stated::<Key>(tree, at) {
             match key {
-                "call" => call = self.placed(value, place),
-                "undocumented" => undocumented = self.flag(value, &place),
-                "token_url" => url = self.token_url(value, &place),
-                _ => {}
+                Key::Call => call = self.placed(value, place),
+                Key::Undocumented => undocumented = self.flag(value, &place),
+                Key::TokenUrl => url = self.token_url(value, &place),
+                // Read with the request.
+                Key::Body | Key::Form => {}
             }
         }
         let Some(call) = call else {
@@ -242,16 +243,17 @@ impl Reader<'_> {
     }
 
     fn login_output(&mut self, tree: &Tree, at: &Position) -> LoginOutput {
+        use keys::LoginOutputKey as Key;
         let mut output = LoginOutput::default();
         if let Some(from) = tree.as_str() {
             from.clone_into(&mut output.from);
             return output;
         }
-        for (key, value, place) in self.members(tree, at, &keys::LOGIN_OUTPUT) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "from" => output.from = self.text(value, &place).unwrap_or_default(),
-                "pattern" => output.pattern = self.text(value, &place).unwrap_or_default(),
-                _ => output.url_encoded = self.flag(value, &place),
+                Key::From => output.from = self.text(value, &place).unwrap_or_default(),
+                Key::Pattern => output.pattern = self.text(value, &place).unwrap_or_default(),
+                Key::UrlEncoded => output.url_encoded = self.flag(value, &place),
             }
         }
         output

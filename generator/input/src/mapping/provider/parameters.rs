@@ -77,21 +77,22 @@ impl Reader<'_> {
         at: &Position,
         provider: &mut ProviderMapping,
     ) {
+        use keys::ParameterKey as Key;
         for (name, entry) in self.entries_of(tree, at, "an object with an entry for each parameter")
         {
             let (position, mut value) = (at.child(name), ParameterMapping::default());
             if let Tree::String(_) = entry {
                 value.environment = self.environment(entry, &position);
             } else {
-                for (key, tree, at) in self.members(entry, &position, &keys::PARAMETER) {
+                for (key, tree, at) in self.members::<Key>(entry, &position) {
                     match key {
-                        "in" => {
+                        Key::In => {
                             _ = provider
                                 .hooks
                                 .parameter_places
                                 .insert(name.to_string(), self.parameter_places(tree, &at))
                         }
-                        _ => value.environment = self.environment(tree, &at),
+                        Key::DefaultEnv => value.environment = self.environment(tree, &at),
                     }
                 }
             }

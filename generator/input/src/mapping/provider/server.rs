@@ -7,11 +7,12 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// `server: {url: …, env: …, variables: {region: eu}}`
     pub(crate) fn server(&mut self, tree: &Tree, at: &Position, provider: &mut ProviderMapping) {
-        for (key, value, place) in self.members(tree, at, &keys::SERVER) {
+        use keys::ServerKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "url" => provider.endpoint = self.endpoint(value, &place),
-                "env" => provider.endpoint_environment = self.environment(value, &place),
-                _ => {
+                Key::Url => provider.endpoint = self.endpoint(value, &place),
+                Key::Env => provider.endpoint_environment = self.environment(value, &place),
+                Key::Variables => {
                     let entries =
                         self.entries_of(value, &place, "an object with an entry for each variable");
                     for (name, value) in entries {
@@ -36,16 +37,17 @@ impl Reader<'_> {
 
     /// A default, or an object with more.
     fn variable(&mut self, tree: &Tree, at: &Position) -> VariableMapping {
+        use keys::VariableKey as Key;
         let mut variable = VariableMapping::default();
         if let Tree::String(text) | Tree::Number(text) = tree {
             variable.default = Some(text.to_string());
             return variable;
         }
-        for (key, value, place) in self.members(tree, at, &keys::VARIABLE) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match (key, value) {
-                ("default", Tree::Number(digits)) => variable.default = Some(digits.to_string()),
-                ("default", value) => variable.default = self.text(value, &place),
-                (_, value) => variable.environment = self.environment(value, &place),
+                (Key::Default, Tree::Number(digits)) => variable.default = Some(digits.to_string()),
+                (Key::Default, value) => variable.default = self.text(value, &place),
+                (Key::Env, value) => variable.environment = self.environment(value, &place),
             }
         }
         variable

@@ -25,6 +25,7 @@ impl Reader<'_> {
     }
 
     fn spec(&mut self, tree: &Tree, at: Position) -> Option<Spec> {
+        use keys::SpecKey as Key;
         let (mut file, mut prefix) = (None, String::new());
         if tree.as_str().is_some() {
             return self.placed(tree, at).map(|file| Spec { file, prefix });
@@ -33,14 +34,18 @@ impl Reader<'_> {
             self.reject(&at, tree, "a path, or an object with `file`");
             return None;
         }
-        for (key, value, place) in self.members(tree, &at, &keys::SPEC) {
+        for (key, value, place) in self.members::<Key>(tree, &at) {
             let is_plain = |c: char| c.is_ascii_alphanumeric() || "/-_.~".contains(c);
             match (key, value.as_str()) {
-                ("file", _) => file = self.placed(value, place),
-                (_, Some(text)) if text.starts_with('/') && text.chars().all(is_plain) => {
+                (Key::File, _) => file = self.placed(value, place),
+                (Key::Prefix, Some(text))
+                    if text.starts_with('/') && text.chars().all(is_plain) =>
+                {
                     text.trim_end_matches('/').clone_into(&mut prefix);
                 }
-                _ => self.reject(&place, value, "a path without parameters, such as `/admin`"),
+                (Key::Prefix, _) => {
+                    self.reject(&place, value, "a path without parameters, such as `/admin`")
+                }
             }
         }
         file.map(|file| Spec { file, prefix })

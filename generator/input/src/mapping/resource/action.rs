@@ -1,6 +1,6 @@
 //! Parses the mapping's `actions` and `ephemeral` sections.
 
-use crate::mapping::read::Reader;
+use crate::mapping::read::{Reader, stated};
 use crate::mapping::{OperationMapping, Placed, ResourceMapping, keys};
 use crate::model::{LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
@@ -71,16 +71,17 @@ impl Reader<'_> {
     }
 
     fn action(&mut self, tree: &Tree, at: &Position) -> Option<ActionMapping> {
+        use keys::ActionKey as Key;
         let (mut waits, mut timeout, mut tell) = (Vec::new(), None, None);
         let mut about = ResourceMapping::at(at);
-        let own = |name: &str| keys::ACTION.owns(name);
-        for (name, value) in tree.members().iter().filter(|(name, _)| own(name)) {
-            let place = at.child(name);
-            match name.as_ref() {
-                "wait" => waits = self.waits(value, &place).unwrap_or_default(),
-                "attributes" => about.attributes = self.attributes(value, &place),
-                "timeout" => timeout = self.seconds(value, &place),
-                _ => tell = Some(self.strings(value, &place, "the path of a response property")),
+        for (key, value, place) in stated::<Key>(tree, at) {
+            match key {
+                Key::Wait => waits = self.waits(value, &place).unwrap_or_default(),
+                Key::Attributes => about.attributes = self.attributes(value, &place),
+                Key::Timeout => timeout = self.seconds(value, &place),
+                Key::Tell => {
+                    tell = Some(self.strings(value, &place, "the path of a response property"))
+                }
             }
         }
         for wait in &waits {
@@ -96,7 +97,7 @@ impl Reader<'_> {
         }
         let operation = match tree {
             Tree::Object(_) => {
-                self.members(tree, at, &keys::ACTION);
+                self.check_keys(tree, at, &keys::ACTION);
                 self.operation(&crate::mapping::read::shape::part(tree, &keys::CALL), at)
             }
             other => self.operation(other, at),
@@ -129,31 +130,35 @@ impl Reader<'_> {
         all.collect()
     }
 
+    fn ephemeral_call(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+        about: &mut ResourceMapping,
+    ) -> Option<OperationMapping> {
+        let operation = self.operation(tree, at);
+        if operation.call.is_none() {
+            self.reject(at, tree, CALL);
+            return None;
+        }
+        about.collect_error(tree, at);
+        Some(operation)
+    }
+
     fn one_ephemeral(&mut self, tree: &Tree, at: &Position) -> Option<EphemeralMapping> {
+        use keys::EphemeralKey as Key;
         let (mut open, mut renew, mut close, mut expires) = (None, None, None, None);
         let mut about = ResourceMapping::at(at);
         if tree.as_str().is_some() {
             open = Some(self.operation(tree, at));
         } else {
-            for (key, value, place) in self.members(tree, at, &keys::EPHEMERAL) {
-                if key == "attributes" {
-                    about.attributes = self.attributes(value, &place);
-                    continue;
-                }
-                if key == "expires" {
-                    expires = self.placed(value, place);
-                    continue;
-                }
-                let operation = self.operation(value, &place);
-                if operation.call.is_none() {
-                    self.reject(&place, value, CALL);
-                    continue;
-                }
-                about.collect_error(value, &place);
+            for (key, value, place) in self.members::<Key>(tree, at) {
                 match key {
-                    "open" => open = Some(operation),
-                    "renew" => renew = Some(operation),
-                    _ => close = Some(operation),
+                    Key::Attributes => about.attributes = self.attributes(value, &place),
+                    Key::Expires => expires = self.placed(value, place),
+                    Key::Open => open = self.ephemeral_call(value, &place, &mut about),
+                    Key::Renew => renew = self.ephemeral_call(value, &place, &mut about),
+                    Key::Close => close = self.ephemeral_call(value, &place, &mut about),
                 }
             }
         }

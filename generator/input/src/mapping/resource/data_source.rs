@@ -38,7 +38,7 @@ impl Reader<'_> {
         let call = if tree.as_str().is_some() {
             self.operation(tree, at)
         } else {
-            self.members(tree, at, &keys::DATA_SOURCE);
+            self.check_keys(tree, at, &keys::DATA_SOURCE);
             self.operation(&shape::part(tree, &keys::CALL), at)
         };
         if call.call.is_none() {
@@ -59,6 +59,7 @@ impl Reader<'_> {
 
     /// `false`, or `{one: {by: [id, name]}, many: {filters: [kind]}}` with `false` for either.
     pub(crate) fn data_sources(&mut self, tree: &Tree, at: &Position) -> DataSourcesMapping {
+        use keys::LookupsKey as Key;
         let mut sources = DataSourcesMapping::default();
         if tree.as_str() == Some("auto") {
             return sources;
@@ -67,10 +68,10 @@ impl Reader<'_> {
             (sources.one, sources.many) = (Lookups::None, Lookups::None);
             return sources;
         }
-        for (key, value, place) in self.members(tree, at, &keys::LOOKUPS) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "one" => sources.one = self.lookups(value, &place, &keys::ONE),
-                _ => sources.many = self.lookups(value, &place, &keys::MANY),
+                Key::One => sources.one = self.lookups(value, &place, &keys::ONE),
+                Key::Many => sources.many = self.lookups(value, &place, &keys::MANY),
             }
         }
         sources
@@ -79,7 +80,7 @@ impl Reader<'_> {
     /// `{one: {by: [slug]}}`
     pub(crate) fn default_lookups(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<String>> {
         let mut names = Vec::new();
-        for (_, value, place) in self.members(tree, at, &keys::DEFAULT_LOOKUPS) {
+        for (keys::DefaultLookupsKey::One, value, place) in self.members(tree, at) {
             match self.lookups(value, &place, &keys::ONE) {
                 Lookups::By(by) => names = by,
                 Lookups::None => self.reject(&place, value, "an object with `by`"),
@@ -94,7 +95,9 @@ impl Reader<'_> {
             return Lookups::None;
         }
         let mut lookups = Lookups::Auto;
-        for (key, value, place) in self.members(tree, at, block) {
+        self.check_keys(tree, at, block);
+        for (key, value) in tree.members().iter().filter(|(key, _)| block.owns(key)) {
+            let place = at.child(key);
             let mut names = Vec::new();
             for (element, position) in self.elements_of(value, &place, "a list of names") {
                 names.extend(self.placed(element, position));
@@ -105,7 +108,7 @@ impl Reader<'_> {
                     self.reject(&name.position, &found, "unique; remove the duplicate");
                 }
             }
-            let empty = names.is_empty() && key == "by";
+            let empty = names.is_empty() && &**key == "by";
             if !matches!(value, Tree::Array(_)) || empty {
                 self.reject(&place, value, "a list of attribute names");
                 continue;

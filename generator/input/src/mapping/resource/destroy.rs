@@ -24,7 +24,7 @@ impl Reader<'_> {
             return None;
         }
         let mut values = BTreeMap::new();
-        for (_, value, place) in self.members(tree, at, &keys::RESET) {
+        for (keys::ResetKey::Reset, value, place) in self.members(tree, at) {
             if value.members().is_empty() {
                 self.reject(&place, value, "a map from attributes to values");
             }
@@ -40,6 +40,7 @@ impl Reader<'_> {
 
     /// The responses that have this `meaning`: a status, or an object with `status` and `body`; several of them in a list.
     pub(crate) fn responses(&mut self, tree: &Tree, at: &Position, meaning: &str) -> Vec<Gone> {
+        use keys::GoneKey as Key;
         let mut gone = Vec::new();
         let mut all = Vec::from_iter(tree.elements_at(at));
         all.extend(tree.get("status").map(|_| (tree, at.clone())));
@@ -54,10 +55,10 @@ impl Reader<'_> {
             match element {
                 Tree::Object(_) => {
                     let mut stated = None;
-                    for (key, value, place) in self.members(element, &place, &keys::GONE) {
+                    for (key, value, place) in self.members::<Key>(element, &place) {
                         match key {
-                            "status" => stated = Some((value, place)),
-                            _ => found.body = value.to_json(),
+                            Key::Status => stated = Some((value, place)),
+                            Key::Body => found.body = value.to_json(),
                         }
                     }
                     match stated {
@@ -97,15 +98,16 @@ impl Reader<'_> {
 
     /// The name of an attribute, or an object with `field` and `values`.
     pub(crate) fn soft_delete(&mut self, tree: &Tree, at: &Position) -> Option<Placed<SoftDelete>> {
+        use keys::SoftDeleteKey as Key;
         let mut marker = SoftDelete {
             field: tree.as_str().unwrap_or_default().to_owned(),
             values: Vec::new(),
         };
         if marker.field.is_empty() {
-            for (key, value, place) in self.members(tree, at, &keys::SOFT_DELETE) {
+            for (key, value, place) in self.members::<Key>(tree, at) {
                 match key {
-                    "field" => marker.field = self.text(value, &place)?,
-                    _ => {
+                    Key::Field => marker.field = self.text(value, &place)?,
+                    Key::Values => {
                         let elements = self.elements_of(value, &place, "a list of values");
                         if elements.is_empty() {
                             self.reject(&place, value, "a list of values");

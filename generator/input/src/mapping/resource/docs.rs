@@ -1,6 +1,6 @@
 //! Parses the mapping's additions to a registry page: `description`, `docs` and `examples`.
 
-use crate::mapping::read::Reader;
+use crate::mapping::read::{Reader, stated};
 use crate::mapping::{Placed, keys};
 use crate::model::Page;
 use crate::source::{Position, Tree};
@@ -15,28 +15,26 @@ pub struct PageMapping {
 impl Reader<'_> {
     /// Reads these keys of an entry that has others too.
     pub(crate) fn page(&mut self, tree: &Tree, at: &Position) -> PageMapping {
+        use keys::PageKey as Key;
         let mut page = PageMapping::default();
-        for (key, value, place) in self.members(
-            &crate::mapping::read::shape::part(tree, &keys::PAGE),
-            at,
-            &keys::PAGE,
-        ) {
+        for (key, value, place) in stated::<Key>(tree, at) {
             match key {
-                "description" => page.description = self.text(value, &place),
-                "examples" => {
+                Key::Description => page.description = self.text(value, &place),
+                Key::Examples => {
                     page.example_files = self.strings(value, &place, "the path of a file")
                 }
-                _ => self.docs(value, &place, &mut page.content),
+                Key::Docs => self.docs(value, &place, &mut page.content),
             }
         }
         page
     }
 
     fn docs(&mut self, tree: &Tree, at: &Position, page: &mut Page) {
-        for (key, value, place) in self.members(tree, at, &keys::DOCS) {
+        use keys::DocsKey as Key;
+        for (key, value, place) in self.members::<Key>(tree, at) {
             match key {
-                "category" => page.category = self.line(value, &place).unwrap_or_default(),
-                _ => page.note = self.text(value, &place).unwrap_or_default(),
+                Key::Category => page.category = self.line(value, &place).unwrap_or_default(),
+                Key::Note => page.note = self.text(value, &place).unwrap_or_default(),
             }
         }
     }

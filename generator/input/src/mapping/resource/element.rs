@@ -22,14 +22,16 @@ impl Reader<'_> {
     pub(crate) fn element(&mut self, tree: &Tree, at: &Position) -> Option<ElementMapping> {
         const WANTED: &str =
             "an object: `{of: \"GET /…\", write: \"PUT /…\", at: PROPERTY, key: PROPERTY}`";
-        let mut found = [None, None, None, None];
-        for (key, value, position) in self.members(tree, at, &keys::ELEMENT) {
-            let index = keys::ELEMENT
-                .required
-                .iter()
-                .position(|known| *known == key)
-                .unwrap_or(0);
-            found[index] = self.placed(value, position);
+        use keys::ElementKey as Key;
+        let (mut of, mut write, mut list, mut key) = (None, None, None, None);
+        for (name, value, position) in self.members::<Key>(tree, at) {
+            let slot = match name {
+                Key::Of => &mut of,
+                Key::Write => &mut write,
+                Key::At => &mut list,
+                Key::Key => &mut key,
+            };
+            *slot = self.placed(value, position);
         }
         let complete = keys::ELEMENT
             .required
@@ -38,15 +40,12 @@ impl Reader<'_> {
         if !complete {
             self.reject(at, tree, WANTED);
         }
-        let [Some(of), Some(write), Some(list), Some(key)] = found else {
-            return None;
-        };
         Some(ElementMapping {
             position: at.clone(),
-            of,
-            write,
-            at: list,
-            key,
+            of: of?,
+            write: write?,
+            at: list?,
+            key: key?,
         })
     }
 }

@@ -27,28 +27,15 @@ const ID: &str = "the name of an attribute, a list of names, `header:NAME`, or a
                   create response such as `/data/id`";
 
 impl Reader<'_> {
-    pub(crate) fn identity(
-        &mut self,
-        key: &str,
-        tree: &Tree,
-        at: &Position,
-        identity: &mut IdentityMapping,
-    ) {
-        match key {
-            "id" => {
-                identity.id = self.id(tree, at).map(|value| Placed {
-                    value,
-                    position: at.clone(),
-                });
-            }
-            "find" => identity.find = Some(self.operation(tree, at)),
-            _ => {
-                let all = [OnConflict::Adopt, OnConflict::Error];
-                let (value, position) =
-                    (self.keyword(tree, at, ["adopt", "error"], all), at.clone());
-                identity.on_conflict = value.map(|value| Placed { value, position });
-            }
-        }
+    pub(crate) fn placed_id(&mut self, tree: &Tree, at: &Position) -> Option<Placed<Id>> {
+        let (value, position) = (self.id(tree, at)?, at.clone());
+        Some(Placed { value, position })
+    }
+
+    pub(crate) fn on_conflict(&mut self, tree: &Tree, at: &Position) -> Option<Placed<OnConflict>> {
+        let all = [OnConflict::Adopt, OnConflict::Error];
+        let (value, position) = (self.keyword(tree, at, ["adopt", "error"], all)?, at.clone());
+        Some(Placed { value, position })
     }
 
     fn id(&mut self, tree: &Tree, at: &Position) -> Option<Id> {

@@ -15,39 +15,27 @@ pub struct LayoutMapping {
 }
 
 impl Reader<'_> {
-    pub(crate) fn layout(
-        &mut self,
-        key: &str,
-        tree: &Tree,
-        at: &Position,
-        layout: &mut LayoutMapping,
-    ) {
-        match (key, tree.as_str()) {
-            ("takes_over", Some("sdkv2")) => layout.takes_over = Some(Predecessor::SdkV2),
-            ("takes_over", Some("framework")) => layout.takes_over = Some(Predecessor::Framework),
-            ("takes_over", _) => self.reject(at, tree, "`sdkv2` or `framework`"),
-            ("timeouts", _) => {
-                layout.timeouts_block = tree
-                    .get("block")
-                    .map(|flag| self.flag(flag, &at.child("block")));
-            }
-            _ => {
-                for (name, template) in
-                    self.entries_of(tree, at, "an object with templates by attribute")
-                {
-                    match template.as_str() {
-                        Some(text) => {
-                            drop(layout.derived.insert(name.to_string(), text.to_owned()))
-                        }
-                        None => self.reject(
-                            &at.child(name),
-                            template,
-                            "a template in quotes, such as `\"{stand}/{id}\"`",
-                        ),
-                    }
+    pub(crate) fn predecessor(&mut self, tree: &Tree, at: &Position) -> Option<Predecessor> {
+        let all = [Predecessor::SdkV2, Predecessor::Framework];
+        self.keyword(tree, at, ["sdkv2", "framework"], all)
+    }
+
+    pub(crate) fn timeouts_block(&mut self, timeouts: &Tree, at: &Position) -> Option<bool> {
+        Some(self.flag(timeouts.get("block")?, &at.child("block")))
+    }
+
+    pub(crate) fn derived(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, String> {
+        let mut derived = BTreeMap::new();
+        for (name, template) in self.entries_of(tree, at, "an object with templates by attribute") {
+            match template.as_str() {
+                Some(text) => drop(derived.insert(name.to_string(), text.to_owned())),
+                None => {
+                    let wanted = "a template in quotes, such as `\"{stand}/{id}\"`";
+                    self.reject(&at.child(name), template, wanted);
                 }
             }
         }
+        derived
     }
 
     pub(crate) fn nesting(&mut self, tree: &Tree, at: &Position) -> Option<Nesting> {

@@ -1,8 +1,8 @@
 //! The keys of a resource about its state: `import`, `identity`, `schema_version`, `upgrades` and
 //! `moved_from`.
 
-use crate::mapping::Placed;
 use crate::mapping::read::Reader;
+use crate::mapping::{Placed, keys};
 use crate::model::{LAST_VERSION, Migration};
 use crate::naming;
 use crate::source::{Position, Tree};
@@ -24,38 +24,21 @@ pub struct StateMapping {
 const PATH: &str = "the path of an attribute, such as `recipe.steps` or `prices.*.net`";
 
 impl Reader<'_> {
-    pub(crate) fn state(
-        &mut self,
-        key: &str,
-        tree: &Tree,
-        at: &Position,
-        state: &mut StateMapping,
-    ) {
-        match key {
-            "import" => {
-                state.import = self.one_or_more(
-                    tree,
-                    at,
-                    "an import ID format in quotes, such as `\"{stand}/{id}\"`",
-                );
-            }
-            "identity" => state.identity = self.one_or_more(tree, at, "the name of an attribute"),
-            "moved_from" => {
-                state.moved_from = self.one_or_more(tree, at, "a resource's former name")
-            }
-            "schema_version" => state.schema_version = self.schema_version(tree, at),
-            _ => {
-                for (key, steps) in self.entries_of(tree, at, "an object with steps by version") {
-                    let at = at.child(key);
-                    // The key is the version of the stored state, as in the plugin framework.
-                    let version = self.schema_version(&Tree::String(key.clone()), &at) + 1;
-                    state.upgrades.insert(version, self.migrations(steps, &at));
-                }
-            }
+    pub(crate) fn import_formats(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
+        let wanted = "an import ID format in quotes, such as `\"{stand}/{id}\"`";
+        self.one_or_more(tree, at, wanted)
+    }
+
+    pub(crate) fn upgrades(&mut self, tree: &Tree, at: &Position, state: &mut StateMapping) {
+        for (key, steps) in self.entries_of(tree, at, "an object with steps by version") {
+            let at = at.child(key);
+            // The key is the version of the stored state, as in the plugin framework.
+            let version = self.schema_version(&Tree::String(key.clone()), &at) + 1;
+            state.upgrades.insert(version, self.migrations(steps, &at));
         }
     }
 
-    fn one_or_more(&mut self, tree: &Tree, at: &Position, wanted: &str) -> Vec<String> {
+    pub(crate) fn one_or_more(&mut self, tree: &Tree, at: &Position, wanted: &str) -> Vec<String> {
         match tree.as_str() {
             Some(one) => vec![one.to_owned()],
             None => self
@@ -66,7 +49,7 @@ impl Reader<'_> {
         }
     }
 
-    fn schema_version(&mut self, tree: &Tree, at: &Position) -> i64 {
+    pub(crate) fn schema_version(&mut self, tree: &Tree, at: &Position) -> i64 {
         if let Tree::Number(digits) | Tree::String(digits) = tree
             && let Ok(version) = digits.parse()
             && (0..=LAST_VERSION).contains(&version)
@@ -82,13 +65,14 @@ impl Reader<'_> {
     }
 
     fn migrations(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<Migration>> {
+        use keys::UpgradeKey as Key;
         let mut steps = Vec::new();
-        for (key, value, place) in self.members(tree, at, &crate::mapping::keys::UPGRADE) {
+        for (key, value, place) in self.members::<Key>(tree, at) {
             let step: fn(String) -> Migration = match key {
-                "drop" => Migration::Drop,
-                "wrap" => Migration::Wrap,
-                "unwrap" => Migration::Unwrap,
-                _ => {
+                Key::Drop => Migration::Drop,
+                Key::Wrap => Migration::Wrap,
+                Key::Unwrap => Migration::Unwrap,
+                Key::Rename | Key::Move | Key::Convert => {
                     for (path, to) in self.entries_of(value, &place, "an object with paths as keys")
                     {
                         let position = place.child(path);
@@ -110,10 +94,11 @@ impl Reader<'_> {
 }
 
 /// The migration for `path: to` under `key`. The error describes a valid `to`.
-fn migration(key: &str, path: &str, to: &str) -> Result<Migration, &'static str> {
+fn migration(key: keys::UpgradeKey, path: &str, to: &str) -> Result<Migration, &'static str> {
+    use keys::UpgradeKey as Key;
     let from = path.to_owned();
     let to = match (key, path.rsplit_once('.')) {
-        ("convert", _) => {
+        (Key::Convert, _) => {
             let is_type = |name| ["string", "int", "number", "bool"].contains(&name);
             return match to.split_once("_to_").filter(|(source, _)| is_type(*source)) {
                 Some((_, "string")) => Ok(Migration::ToString(from)),
@@ -126,10 +111,10 @@ fn migration(key: &str, path: &str, to: &str) -> Result<Migration, &'static str>
                 ),
             };
         }
-        ("rename", _) if !naming::is_legal(to) => {
+        (Key::Rename, _) if !naming::is_legal(to) => {
             return Err("renamed to a plain attribute name; use `move` for a path");
         }
-        ("rename", Some((parent, _))) => format!("{parent}.{to}"),
+        (Key::Rename, Some((parent, _))) => format!("{parent}.{to}"),
         _ if to.is_empty() => return Err(PATH),
         _ => to.to_owned(),
     };

@@ -18,41 +18,11 @@ use crate::lower::locked::Lock;
 use crate::lower::overrides::renaming;
 use crate::lower::reference::lookup;
 use crate::mapping::Mapping;
+use crate::mapping::keys::{self as table, Block, Trait, Value};
 use crate::model::{self, AttributeMap, Body, Fact, Method, PlanRule, Presence, Provider, Reason};
 use crate::source::{Pointer, Position, Tree};
 use std::cell::LazyCell;
 use std::rc::Rc;
-
-/// Keys that are not checked: they take effect outside the lowering of their type, or they name an operation, a type or
-/// an attribute to pin it against changes in the document.
-const UNCHECKED: [&str; 18] = [
-    "inferred",
-    "safeguards",
-    "at",
-    "call",
-    "into",
-    "list",
-    "skip",
-    "element",
-    "description",
-    "docs",
-    "example",
-    "examples",
-    "import",
-    "identity",
-    "schema_version",
-    "upgrades",
-    "moved_from",
-    "takes_over",
-];
-
-/// Keys whose children are operations, attributes or sets with keys of their own.
-const GROUPS: [&str; 4] = ["then", "read", "attributes", "members"];
-
-/// The keys of an entry that describe an operation.
-const OPERATIONS: [&str; 11] = [
-    "create", "read", "update", "delete", "list", "find", "add", "remove", "open", "renew", "close",
-];
 
 /// The most attributes that are lowered again to check the `attributes` of one entry. An entry that is drafted from
 /// another provider can have keys for a thousand attributes, which would take minutes.
@@ -88,7 +58,10 @@ pub fn report(
         if !is_subject(mapping, &name) {
             continue;
         }
-        let mut keys = keys(entry, &Pointer::root());
+        let Some((_, of)) = table::at(&Vec::from_iter(position.pointer.segments())) else {
+            continue;
+        };
+        let mut keys = keys(of, entry, &Pointer::root());
         let stated = mapping
             .resources
             .get(&name)
@@ -161,36 +134,38 @@ fn count(attributes: &AttributeMap) -> usize {
     attributes.len() + nested.map(|members| count(members)).sum::<usize>()
 }
 
-/// The pointers of the checkable keys of an entry, or of an operation, attribute or set in it.
-fn keys(object: &Tree, at: &Pointer) -> Vec<Pointer> {
+/// The pointers of the checkable keys in an entry, or in an operation, attribute or set of it, which has the type `of`.
+fn keys(of: &Value, tree: &Tree, at: &Pointer) -> Vec<Pointer> {
+    match of {
+        Value::Object(block) => keys_of_block(block, tree, at),
+        Value::Either(all) => all.iter().flat_map(|one| keys(one, tree, at)).collect(),
+        Value::List(element) => {
+            let elements = tree.elements().iter().enumerate();
+            elements
+                .flat_map(|(index, one)| keys(element, one, &at.child(&index.to_string())))
+                .collect()
+        }
+        Value::Map(entry) => {
+            let entries = tree.members().iter();
+            entries
+                .flat_map(|(name, one)| keys(entry, one, &at.child(name)))
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn keys_of_block(block: &Block, object: &Tree, at: &Pointer) -> Vec<Pointer> {
     let mut all = Vec::new();
-    for (key, value) in object.members() {
-        let (key, place) = (&**key, at.child(key));
-        let is_step = OPERATIONS.contains(&key) && !at.as_str().starts_with("/attributes");
-        if is_step && !matches!(value, Tree::Array(_)) {
-            all.extend(keys(value, &place));
-        } else if GROUPS.contains(&key) && *at == Pointer::root() {
-            let elements = value
-                .elements()
-                .iter()
-                .enumerate()
-                .map(|(index, one)| (index.to_string(), one));
-            let members = value
-                .members()
-                .iter()
-                .map(|(name, one)| (name.to_string(), one));
-            all.extend(
-                elements
-                    .chain(members)
-                    .flat_map(|(step, one)| keys(one, &place.child(&step))),
-            );
-        } else if key == "read" && value.as_str() == Some("always") && object.get("from").is_some()
-        {
-            // This key is implied, but the provider's errors suggest it.
-        } else if key == "deprecated" && *at == Pointer::root() {
-            // A resource gets its deprecation after it is lowered.
-        } else if !UNCHECKED.contains(&key) || key == "description" && *at != Pointer::root() {
-            all.push(place);
+    for (name, value) in object.members() {
+        let Some(key) = block.key(name) else { continue };
+        // Beside `from`, this key is implied, but the provider's errors suggest it.
+        let is_implied =
+            key.name == "read" && value.as_str() == Some("always") && object.get("from").is_some();
+        if key.is_operation() || key.is(Trait::Group) {
+            all.extend(keys(&key.value, value, &at.child(name)));
+        } else if !key.is(Trait::Unchecked) && !is_implied {
+            all.push(at.child(name));
         }
     }
     all
