@@ -164,7 +164,7 @@ part_upgrades() {
   check "real documents under the last release's locks" scripts/check/released-locks "$CORPUS"/labelled/*.json.gz
 }
 
-# docs/reference/measurements/providers.md explains the pairs that are not kept.
+# Two pairs are not kept: a create gains a summary that shows an action, and a constant of a create becomes an argument that replaces.
 growth() {
   scripts/check/grown-documents | tee "${scratch:?}/growth.log"
   grep -qE '^(7[89]|80) of 80 kept; regeneration stopped 0;' "$scratch/growth.log"

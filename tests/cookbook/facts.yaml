@@ -1,5 +1,5 @@
-# For each heading of docs/guides/cookbook.md: what the model has with that recipe and lacks without it, by JSON pointer.
-The API changes the case of a value:
+# For each recipe of docs/guides/cookbook.md that is no exercise: what the model has with that recipe and lacks without it, by JSON pointer.
+The server lowercases a name, or changes its case:
   /resources/hosting_site/attributes/name/equality: "case_insensitive"
 A list comes back in another order:
   /resources/hosting_site/attributes/aliases/equality: "unordered"
@@ -66,7 +66,7 @@ Parallel requests fail:
   /connection/rate_limit: [5, 1]
 The API key needs a prefix:
   /authentication/0/prefix: "Token "
-Upload a file without keeping it in the state:
+Keep a password or a file out of the state:
   /resources/hosting_bundle/attributes/archive/write_only: true
   /resources/hosting_bundle/versions: {"archive": "archive_version"}
 Rotate a key in place:

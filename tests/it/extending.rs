@@ -7,10 +7,7 @@ use std::process::Command;
 use tempfile::TempDir;
 use tests::build;
 
-const PAGE: &str = concat!(
-    include_str!("../../docs/guides/hooks.md"),
-    include_str!("../../docs/guides/custom-resource.md")
-);
+const PAGE: &str = include_str!("../../docs/guides/rust.md");
 
 fn blocks(fence: &str) -> impl Iterator<Item = &str> {
     let starts = PAGE.split(fence).skip(1);

@@ -290,18 +290,11 @@ fn the_schema_accepts_every_mapping_that_the_reader_accepts() {
 fn the_examples_of_the_guide_are_valid() {
     let schema = validator();
     let prefixes = [
-        "guides/custom-resource",
-        "guides/authentication",
-        "guides/draft",
-        "guides/hooks",
-        "guides/live",
-        "guides/mapping",
-        "guides/regenerate",
-        "guides/secrets",
+        "guides/",
+        "reference/breaking-changes",
         "reference/hooks",
         "reference/inference",
         "reference/mapping",
-        "reference/regeneration",
         "reference/runtime",
         "reference/testing",
     ];

@@ -1,10 +1,7 @@
 //! `gen guide`: prints a part of the manual.
 
-use super::{DONE, report};
+use super::{DONE, pages, report};
 
-const MAPPING: &str = include_str!("../../mapping.md");
-const REVIEW: &str = include_str!("../../review.md");
-const LIVE: &str = include_str!("../../live.md");
 const END: &str = "<!-- end of gen guide -->";
 
 #[derive(Debug, clap::Args)]
@@ -29,11 +26,21 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 /// The part of the topic's page that needs no other page.
 pub fn text(topic: Topic) -> String {
-    let page = match topic {
-        Topic::Mapping => MAPPING,
-        Topic::Review => REVIEW,
-        Topic::Live => LIVE,
+    let guide = match topic {
+        Topic::Mapping => start(pages::MAPPING).to_owned() + &recipe_titles(),
+        Topic::Review => start(pages::REVIEW).to_owned(),
+        Topic::Live => pages::section(pages::TEST, "## Test on a real server").join("\n"),
     };
-    let (guide, _) = page.split_once(END).unwrap_or((page, ""));
     format!("{}\n", guide.trim_end())
+}
+
+fn start(page: &str) -> &str {
+    page.split_once(END).map_or(page, |(start, _)| start)
+}
+
+fn recipe_titles() -> String {
+    let titles = String::from_iter(pages::recipes().map(|(title, _)| format!("- {title}\n")));
+    format!(
+        "## Recipes\n\n`gen explain 'SOME WORDS'` prints the lines for a symptom, such as these:\n\n{titles}"
+    )
 }

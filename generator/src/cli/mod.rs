@@ -9,7 +9,7 @@
 //! | Which write, install or serve it? | `provider`, `install`, `preview` |
 //! | Which executable serves an installed model? | `runtime` |
 //! | Which use an API, or a mock of it? | `test`, `mock`, `import` |
-//! | Which print the manual? | `guide`, `manual`, `skill` |
+//! | Which print the manual? | `guide`, `manual`, `skill`, with its `pages` |
 //! | Which previous model does a run continue? | `crate_lock`, `regenerate`, `unused_lock` |
 //! | What do `--sdk`, `--beside` and `--watch` do? | `sdk`, `beside`, `watch` |
 //! | Which hand-written code is missing, or has changed? | `stubs`, `hand_written`, `rust_code` |
@@ -35,6 +35,7 @@ mod install;
 mod manual;
 mod mock;
 mod overview;
+mod pages;
 mod preview;
 mod print;
 mod progress;

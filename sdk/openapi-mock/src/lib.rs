@@ -3,7 +3,7 @@
 //! It shares no code with the generator, so it can catch the generator's mistakes. A request is matched
 //! to a `route`, decoded by [`codec`], checked by `validate`, applied to the `store` by `read` or
 //! `write`, and shaped by `respond`. `stated` serves the resources that a mapping corrects.
-//! `docs/reference/mock.md` describes the behaviour.
+//! The crate's `README.md` describes the behaviour.
 //!
 //! | Question | Modules |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! A provider for notes in a folder: the one that the guide (`docs/guides/sdk.md`) is about.
+//! A provider for notes in a folder: the one that the guide (`guide.md`) is about.
 
 use std::path::PathBuf;
 use std::process::ExitCode;

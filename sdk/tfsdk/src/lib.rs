@@ -2,7 +2,8 @@
 //!
 //! Implement [`provider::Provider`], a [`resource::ResourceType`] and [`resource::Resource`] for
 //! each resource type, and a [`data_source::DataSourceType`] for each data source, then call
-//! `serve`. The engine enforces Terraform's rules for plans and states.
+//! `serve`. The engine enforces Terraform's rules for plans and states. The crate's `guide.md` builds a provider,
+//! and its `framework.md` has the equivalent of each feature of HashiCorp's framework.
 //!
 //! | Question | Modules |
 //! | --- | --- |
@@ -60,5 +61,5 @@ pub use tfsdk_derive::Model;
 
 /// The code of the guide, which is compiled as a test.
 #[cfg(doctest)]
-#[doc = include_str!("../../../docs/guides/sdk.md")]
+#[doc = include_str!("../guide.md")]
 mod guide {}

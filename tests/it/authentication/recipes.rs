@@ -1,4 +1,4 @@
-//! The signing recipes of `docs/guides/signing.md`, compiled as they are printed there.
+//! The signing recipes of `docs/guides/rust.md`, compiled as they are printed there.
 
 use super::*;
 use std::path::{Path, PathBuf};
@@ -6,12 +6,12 @@ use std::process::Command;
 use tests::build;
 use tests::real_server::RealServer;
 
-const PAGE: &str = include_str!("../../../docs/guides/signing.md");
+const PAGE: &str = include_str!("../../../docs/guides/rust.md");
 
 /// The code block in `language` below `heading`.
 fn block(heading: &str, language: &str) -> &'static str {
     let (_, section) = PAGE
-        .split_once(&format!("\n## {heading}\n"))
+        .split_once(&format!("\n### {heading}\n"))
         .expect(heading);
     let (_, code) = section
         .split_once(&format!("```{language}\n"))

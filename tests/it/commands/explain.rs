@@ -230,6 +230,7 @@ fn a_symptom_in_a_reviewers_words_leads_to_its_fix() {
             "stop a running pipeline before a change of its code",
             "requires: {status: stopped}",
         ),
+        ("server lowercases the name", "equal: case_insensitive"),
         ("reading the links back", "into: groups"),
         ("ids are only the ends of IRIs", r#"split("/")"#),
         (

@@ -20,19 +20,32 @@ fn without_document(arguments: &[&str]) -> String {
 #[test]
 fn the_guide_is_the_short_start_of_the_manual() {
     let guide = without_document(&["guide"]);
-    assert!(include_str!("../../../docs/guides/mapping.md").starts_with(&guide));
+    let (start, titles) = guide.split_once("## Recipes").unwrap();
+    assert!(include_str!("../../../docs/guides/mapping.md").starts_with(start));
     assert!(guide.split_whitespace().count() < 1500);
-    assert_has(
-        &guide,
-        &["## The loop", "## Four ideas", "## Recipes", "sets: {"],
-    );
+    assert_has(start, &["## The loop", "## Four ideas"]);
+    assert_has(titles, &["- Deleted objects can still be read\n"]);
+}
+
+#[test]
+fn every_topic_has_its_section() {
+    let index: serde_json::Value =
+        serde_json::from_str(&without_document(&["explain", "--format=json"])).unwrap();
+    let listed = index["topics"].as_array().unwrap().iter();
+    let names = listed.map(|entry| entry["topic"].as_str().unwrap());
+    let topics = names.filter(|name| *name == name.to_lowercase());
+    for topic in topics.chain(["review-fixes", "project-files"]) {
+        let text = without_document(&["explain", topic]);
+        let is_section = text.starts_with('#') && text.lines().count() > 4;
+        assert!(is_section, "{topic}: {text}");
+    }
 }
 
 #[test]
 fn each_block_of_the_guide_has_valid_keys_and_values() {
     let guide = without_document(&["guide"]);
     let blocks = Vec::from_iter(guide.split("```yaml\n").skip(1));
-    assert!(blocks.len() > 5);
+    assert!(blocks.len() > 1);
     for block in blocks {
         let (text, _) = block.split_once("```").unwrap();
         let (sources, mut sink) = (Sources::default(), Sink::default());

@@ -47,13 +47,13 @@ fn printed(project: &Project, line: &str) -> String {
 #[test]
 fn the_sessions_of_the_reference_print_their_samples() {
     for page in [
-        "inference.md",
-        "mapping/requests.md",
-        "regeneration/breaking.md",
-        "review/sheets.md",
-        "runtime/removal.md",
+        "guides/review.md",
+        "reference/breaking-changes.md",
+        "reference/inference.md",
+        "reference/mapping/requests.md",
+        "reference/runtime/lifecycle.md",
     ] {
-        let text = pages(&format!("reference/{page}"));
+        let text = pages(page);
         let (_, rest) = text.split_once("```console\n$ ").expect(page);
         let (session, _) = rest.split_once("```").expect(page);
         let project = Project::new(COOKBOOK);

@@ -240,7 +240,7 @@ fn explain_lists_its_topics_and_has_each() {
     assert_has(&index, &["logins", "versions", "overrides", "soft_delete"]);
     for (subject, parts) in [
         ("project", ["`ref_root`", "--no-lock"]),
-        ("project-files", ["mapping.yml", "node_modules"]),
+        ("project-files", ["mapping.yml", "`crate`"]),
         ("login", ["expires_in", "POST /login"]),
         ("versions", ["If-Match", "`etag` ("]),
         ("overrides", ["not_applicable", "`excludes`"]),

@@ -82,9 +82,9 @@ fn store_flag(api: &mut Api) {
 }
 
 #[test]
-fn the_manual_lists_every_adaptation() {
+fn the_table_lists_every_adaptation() {
     let manual =
-        std::fs::read_to_string(tests::build::root().join("docs/reference/runtime/adaptations.md"))
+        std::fs::read_to_string(tests::build::root().join("sdk/tfsdk-rest/adaptations.md"))
             .unwrap();
     let table = manual
         .lines()

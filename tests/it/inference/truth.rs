@@ -1,4 +1,4 @@
-//! Inference against the resources of hand-written providers. `docs/reference/measurements/inference.md` defines the figures.
+//! Inference against the resources of hand-written providers. `docs/reference/measurements.md` defines the figures.
 
 use super::{assert_listing_changes_nothing, model};
 use generator::infer::{key, line, with_version_of};
@@ -242,7 +242,7 @@ fn table() {
 #[ignore = "needs the corpus"]
 fn the_documented_figures_hold_for_the_smaller_apis() {
     let page = std::fs::read_to_string(
-        tests::build::root().join("docs/reference/measurements/inference.md"),
+        tests::build::root().join("docs/reference/measurements.md"),
     )
     .expect("the page");
     for api in ["grafana-cloud", "hcloud", "prefect", "stackit"] {
@@ -252,7 +252,7 @@ fn the_documented_figures_hold_for_the_smaller_apis() {
         let row = format!("| {api} | {} |", cells.join(" | "));
         assert!(
             page.contains(&row),
-            "docs/reference/measurements/inference.md lacks `{row}`; see scripts/measure/truth"
+            "docs/reference/measurements.md lacks `{row}`; see scripts/measure/truth"
         );
     }
     assert_listing_changes_nothing(|mapping| provider("stackit", mapping).expect("a provider"));

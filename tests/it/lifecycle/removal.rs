@@ -1,4 +1,4 @@
-//! What becomes of a value that is removed from the configuration: `docs/reference/runtime/removal.md` says it.
+//! What becomes of a value that is removed from the configuration: `docs/reference/runtime/lifecycle.md` says it.
 
 use super::{api, core, stand};
 use serde_json::json;

@@ -7,14 +7,14 @@ use std::path::Path;
 fn no_fault_makes_the_state_lie() {
     let matrix = faults::run().unwrap();
     assert!(matrix.wrong.is_empty(), "{}", matrix.wrong.join("\n"));
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/faults.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("matrix.md");
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(&path, &matrix.text).unwrap();
     }
     let committed = std::fs::read_to_string(&path).unwrap_or_default();
     assert!(
         committed == matrix.text,
-        "docs/reference/faults.md is not what came out; run `UPDATE=1 cargo test -p faults -- --ignored`:\n{}",
+        "matrix.md is not what came out; run `UPDATE=1 cargo test -p faults -- --ignored`:\n{}",
         matrix.text
     );
 }

@@ -1,11 +1,10 @@
 //! `gen explain G403`: the section of the diagnostics reference for one code.
 
 use crate::cli::arguments::Format;
+use crate::cli::pages::DIAGNOSTICS;
 use crate::cli::{DONE, report};
 use crate::diagnostic::Code;
 use crate::files::Problem;
-
-const REFERENCE: &str = include_str!("../../../diagnostics.md");
 
 /// Whether `subject` has the shape of a code, such as `G403`.
 pub fn is_code(subject: &str) -> bool {
@@ -33,7 +32,7 @@ pub fn explain(code: &str, format: Format) -> u8 {
 }
 
 fn section(code: &str) -> Option<(&'static str, &'static str)> {
-    let mut sections = REFERENCE.split("\n## ");
+    let mut sections = DIAGNOSTICS.split("\n## ");
     let section = sections.find_map(|section| section.strip_prefix(code)?.strip_prefix(": "))?;
     let (title, text) = section.split_once('\n')?;
     Some((title.trim(), text.trim()))
@@ -49,6 +48,6 @@ mod tests {
             let found = section(code.as_str());
             assert!(found.is_some_and(|(_, text)| !text.is_empty()), "{code:?}");
         }
-        assert_eq!(REFERENCE.matches("\n## ").count(), Code::ALL.len());
+        assert_eq!(DIAGNOSTICS.matches("\n## ").count(), Code::ALL.len());
     }
 }

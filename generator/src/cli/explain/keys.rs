@@ -2,12 +2,10 @@
 //! below it, and the cookbook's recipes that use it. JSON and `--verbose` have them all.
 
 use crate::cli::arguments::{Format, InputArguments};
-use crate::cli::report;
+use crate::cli::{pages, report};
 use crate::diagnostic::nearest;
 use crate::mapping::KeyHelp;
 use serde_json::json;
-
-pub const COOKBOOK: &str = include_str!("../../../cookbook.md");
 
 /// Keys such as `attributes` are in most recipes.
 const MOST_RECIPES: usize = 3;
@@ -135,22 +133,17 @@ fn as_json(help: &KeyHelp) -> serde_json::Value {
 
 /// Titles and texts.
 fn recipes(help: &KeyHelp) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let sections = COOKBOOK
-        .split("\n## ")
-        .flat_map(|chapter| chapter.split("\n### ").skip(1));
-    let sections = sections.filter(|section| {
-        let mapping = section
+    let using = pages::recipes().filter(|(_, text)| {
+        let mapping = text
             .split("```")
             .find_map(|part| part.strip_prefix("yaml\n"));
         mapping.is_some_and(|mapping| help.is_used_in(mapping))
     });
-    let titled = sections.filter_map(|section| section.split_once('\n'));
-    titled
-        .map(|(title, text)| (title, text.trim()))
-        .take(MOST_RECIPES)
+    using.take(MOST_RECIPES)
 }
 
 pub fn indented(text: &str) -> String {
-    let lines = text.lines().filter(|line| !line.starts_with("```"));
+    let is_for_the_book = |line: &str| line.starts_with("```") || line.starts_with("[Tested example]");
+    let lines = text.lines().filter(|line| !is_for_the_book(line));
     String::from_iter(lines.map(|line| format!("    {line}").trim_end().to_owned() + "\n"))
 }

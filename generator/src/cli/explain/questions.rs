@@ -1,10 +1,9 @@
 //! `gen explain state.unawaited`: the row of the reference for the id of a question or a remark.
 
+use crate::cli::pages::QUESTIONS;
 use serde::Serialize;
 use std::fmt;
 use tfsdk_conventions::suggestion::{Suggestion, Value};
-
-const REFERENCE: &str = include_str!("../../../findings.md");
 
 #[derive(Serialize)]
 pub struct Meaning {
@@ -17,7 +16,7 @@ pub struct Meaning {
 /// `id` may go on with an attribute, as in `secret.shown/md5`.
 pub fn meaning(id: &str) -> Option<Meaning> {
     let kind = id.split('/').next()?;
-    REFERENCE.lines().find_map(|row| {
+    QUESTIONS.lines().find_map(|row| {
         let mut cells = row.strip_prefix("| `")?.split('|').map(str::trim);
         let mut ids = cells.next()?.split(", ").map(|id| id.trim_matches('`'));
         Some(Meaning {

@@ -2,13 +2,12 @@
 //!
 //! A word counts the more, the fewer passages have it, and twice in a title. Words are compared by their stems.
 
-use super::keys::{COOKBOOK, indented};
+use super::keys::indented;
+use crate::cli::pages;
 use crate::mapping::KeyHelp;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
-
-const FIXES: &str = include_str!("../../../review-fixes.md");
 
 const MOST_FIXES: usize = 4;
 const MOST_RECIPES: usize = 2;
@@ -43,30 +42,14 @@ pub fn is_symptom(subject: &str) -> bool {
 pub fn search(symptom: &str) -> Matches {
     let words = stems(symptom);
     Matches {
-        fixes: best(&words, fixes(), MOST_FIXES),
-        recipes: best(&words, recipes(), MOST_RECIPES),
+        fixes: best(&words, passages(pages::fixes()), MOST_FIXES),
+        recipes: best(&words, passages(pages::recipes()), MOST_RECIPES),
         keys: best(&words, keys(), MOST_KEYS),
     }
 }
 
-/// The rows of the page's tables.
-fn fixes() -> Vec<Passage> {
-    let rows = FIXES.lines().filter_map(|line| {
-        let cells = line.strip_prefix("| ")?.strip_suffix(" |")?;
-        let (title, text) = cells.split_once(" | ")?;
-        text.contains('`').then_some(Passage { title, text })
-    });
-    rows.collect()
-}
-
-fn recipes() -> Vec<Passage> {
-    let chapters = COOKBOOK.split("\n## ");
-    let sections = chapters.flat_map(|chapter| chapter.split("\n### ").skip(1));
-    let titled = sections.filter_map(|section| section.split_once('\n'));
-    Vec::from_iter(titled.map(|(title, text)| Passage {
-        title,
-        text: text.trim(),
-    }))
+fn passages(titled: impl Iterator<Item = (&'static str, &'static str)>) -> Vec<Passage> {
+    Vec::from_iter(titled.map(|(title, text)| Passage { title, text }))
 }
 
 fn keys() -> Vec<Passage> {
@@ -131,7 +114,7 @@ impl fmt::Display for Matches {
         }
         writeln!(
             out,
-            "If nothing fits, try other words, or read all fixes with `gen explain review-fixes`. Try a line with `gen set --dry-run 'LINE'`."
+            "If nothing fits, try other words, or read all fixes with `gen explain cookbook`. Try a line with `gen set --dry-run 'LINE'`."
         )
     }
 }

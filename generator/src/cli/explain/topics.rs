@@ -1,99 +1,132 @@
 //! `gen explain logins`: the subjects that are not one mapping key, each a section of the manual, and the list of all.
 
 use super::keys;
+use crate::cli::pages;
 use crate::mapping::KeyHelp;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
 
-const TOPICS: [Topic; 12] = [
+const TOPICS: [Topic; 16] = [
     Topic {
-        name: "projects",
-        aliases: &["project", "gen.project.yaml"],
-        summary: "How commands share one document, mapping and lock",
-        page: include_str!("../../../project.md"),
-        heading: "# Projects",
+        name: "cookbook",
+        aliases: &["review-fixes", "troubleshooting"],
+        summary: "Every recipe and fix, by symptom",
+        page: pages::COOKBOOK,
+        heading: "# Cookbook",
+        key: None,
+    },
+    Topic {
+        name: "mapping-requests",
+        aliases: &[],
+        summary: "Bodies, placeholders, parameters, ids and property paths",
+        page: pages::REQUESTS,
+        heading: "# Requests",
+        key: None,
+    },
+    Topic {
+        name: "several-requests",
+        aliases: &[],
+        summary: "Follow-up requests, further reads, switched values and members",
+        page: pages::SEVERAL_REQUESTS,
+        heading: "# Several requests for one object",
+        key: None,
+    },
+    Topic {
+        name: "mapping-attributes",
+        aliases: &[],
+        summary: "Types, undocumented properties, collections, variants and rules",
+        page: pages::ATTRIBUTES,
+        heading: "# Attributes",
+        key: None,
+    },
+    Topic {
+        name: "authentication",
+        aliases: &[],
+        summary: "Credentials, OAuth 2 and logins",
+        page: pages::AUTHENTICATION,
+        heading: "# Authenticate",
         key: None,
     },
     Topic {
         name: "logins",
-        aliases: &["login", "session", "authentication"],
-        summary: "Tokens from a login operation, OAuth 2 or a command",
-        page: include_str!("../../../tokens.md"),
-        heading: "# Tokens",
+        aliases: &["login", "session"],
+        summary: "A token or a session from a login operation",
+        page: pages::AUTHENTICATION,
+        heading: "## Log in",
         key: Some("auth.call"),
     },
     Topic {
         name: "versions",
         aliases: &["version", "revision", "if-match", "concurrency"],
         summary: "Versions of objects: ETags, revisions and concurrent changes",
-        page: include_str!("../../../concurrency.md"),
+        page: pages::DRIFT,
         heading: "## Concurrent changes",
         key: Some("etag"),
-    },
-    OVERRIDES,
-    Topic {
-        name: "project-files",
-        aliases: &[],
-        summary: "Where each command looks for the project, its files and its lock",
-        page: include_str!("../../../project-files.md"),
-        heading: "# Project files",
-        key: None,
     },
     Topic {
         name: "review-sheets",
         aliases: &[],
         summary: "The rows and phrases that `gen review` prints",
-        page: include_str!("../../../review-sheets.md"),
-        heading: "# Sheets",
+        page: pages::REVIEW,
+        heading: "## Read a sheet",
         key: None,
     },
-    Topic {
-        name: "review-fixes",
-        aliases: &[],
-        summary: "Fixes to try before you give up on a fault",
-        page: include_str!("../../../review-fixes.md"),
-        heading: "# Fix a stubborn fault",
-        key: None,
-    },
-    Topic {
-        name: "mapping-requests",
-        aliases: &[],
-        summary: "Property paths, parameters, bodies, placeholders and ids",
-        page: include_str!("../../../mapping-requests.md"),
-        heading: "# Requests",
-        key: None,
-    },
-    Topic {
-        name: "mapping-attributes",
-        aliases: &[],
-        summary: "Spellings, types, undocumented properties and references",
-        page: include_str!("../../../mapping-attributes.md"),
-        heading: "# Attributes",
-        key: None,
-    },
+    OVERRIDES,
     Topic {
         name: "live-values",
         aliases: &[],
         summary: "The rule for each obstacle of the live test, and fixtures",
-        page: include_str!("../../../live-values.md"),
-        heading: "# Give values to the live test",
+        page: pages::TEST,
+        heading: "## Values for the live test",
         key: None,
     },
     Topic {
         name: "live-report",
         aliases: &[],
-        summary: "The rarer lines of the live test's report",
-        page: include_str!("../../../live-report.md"),
-        heading: "# Read the live test's report",
+        summary: "The live test's checks and codes, and what `--fix` writes",
+        page: pages::TEST,
+        heading: "## The live test's report",
         key: None,
     },
     Topic {
         name: "live-runs",
         aliases: &[],
         summary: "Saving requests, stale results, and the live test in CI",
-        page: include_str!("../../../live-runs.md"),
-        heading: "# Save requests, and repeat a live test",
+        page: pages::TEST,
+        heading: "## Repeat a live test",
+        key: None,
+    },
+    Topic {
+        name: "projects",
+        aliases: &["project", "project-files", "gen.project.yaml"],
+        summary: "The files that all commands share",
+        page: pages::FILES,
+        heading: "# Projects and their files",
+        key: None,
+    },
+    Topic {
+        name: "lock-file",
+        aliases: &["lock", "model.yaml"],
+        summary: "What keeps the names and types of a released provider",
+        page: pages::OVERVIEW,
+        heading: "## The lock",
+        key: None,
+    },
+    Topic {
+        name: "upgrading",
+        aliases: &[],
+        summary: "What a newer `gen` keeps working, and the versions of Terraform",
+        page: pages::VERSIONING,
+        heading: "# Upgrading `gen`",
+        key: None,
+    },
+    Topic {
+        name: "limits",
+        aliases: &[],
+        summary: "What `gen`, its tests and its providers cannot do",
+        page: pages::LIMITS,
+        heading: "# Limits",
         key: None,
     },
 ];
@@ -102,7 +135,7 @@ const OVERRIDES: Topic = Topic {
     name: "overrides",
     aliases: &["overrides.yaml"],
     summary: "Your own values and skips for `gen test`",
-    page: include_str!("../../../overrides.md"),
+    page: pages::OVERRIDES,
     heading: "# Overrides",
     key: None,
 };
@@ -146,21 +179,8 @@ struct Topic {
 }
 
 impl Topic {
-    /// The lines from the heading to the next one of its level or above.
     fn section(&self) -> Vec<&'static str> {
-        let own_level = heading_level(self.heading).unwrap_or_default();
-        let mut lines = Vec::new();
-        let mut is_in_code = false;
-        for line in self.page.lines().skip_while(|line| *line != self.heading) {
-            is_in_code ^= line.starts_with("```");
-            let begins_section =
-                !is_in_code && heading_level(line).is_some_and(|level| level <= own_level);
-            if begins_section && !lines.is_empty() {
-                break;
-            }
-            lines.push(line);
-        }
-        lines
+        pages::section(self.page, self.heading)
     }
 
     fn article(&self) -> Article {
@@ -173,12 +193,6 @@ impl Topic {
             text,
         }
     }
-}
-
-fn heading_level(line: &str) -> Option<usize> {
-    let title = line.trim_start_matches('#');
-    let level = line.len() - title.len();
-    (level > 0 && title.starts_with(' ')).then_some(level)
 }
 
 #[derive(Serialize)]

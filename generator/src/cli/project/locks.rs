@@ -1,4 +1,11 @@
 //! Finds the lock of a project, and reports a provider that differs from it.
+//!
+//! The first of these is the lock:
+//!
+//! 1. The crate that the key `crate` of `gen.project.yaml` names.
+//! 2. A crate in the project's folder, in `generated/terraform-provider-NAME` or in `terraform-provider-NAME`.
+//! 3. The only crate in other subfolders, two levels down, except hidden ones, `target`, `vendor` and `node_modules`.
+//! 4. The lock file of `gen install`.
 
 use super::crates::{Crates, MODEL};
 use super::remember::relative_folder;

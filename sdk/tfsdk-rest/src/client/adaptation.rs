@@ -11,10 +11,10 @@ macro_rules! adaptations {
         }
 
         impl Adaptation {
-            /// Every adaptation, in the order of the manual.
+            /// Every adaptation, in the order of `adaptations.md`.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// The stable name that the log and the manual use, such as `restore_reset`.
+            /// The stable name that the log uses, such as `restore_reset`.
             pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*

@@ -1,4 +1,4 @@
-//! `docs/reference/framework.md` names tests; there are such tests.
+//! `framework.md` names tests; there are such tests.
 
 use std::fs;
 use std::path::Path;
@@ -15,7 +15,7 @@ fn links(page: &str) -> Vec<(String, String)> {
 
 #[test]
 fn each_feature_is_shown_by_a_test_that_exists() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference");
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(docs.join("framework.md")).unwrap();
     let links = links(&page);
     assert!(links.len() > 70, "{} links", links.len());
@@ -29,7 +29,7 @@ fn each_feature_is_shown_by_a_test_that_exists() {
 /// Every row of a table but its head ends with a test.
 #[test]
 fn no_row_is_without_a_test() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference");
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(docs.join("framework.md")).unwrap();
     let rows = page.lines().filter(|line| line.starts_with("| "));
     let heads = ["| Go | here", "| --- |"];

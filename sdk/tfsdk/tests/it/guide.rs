@@ -1,4 +1,4 @@
-//! The guide (`docs/guides/sdk.md`) does what it says: its provider is that of `examples/notes.rs`, and
+//! The guide (`guide.md`) does what it says: its provider is that of `examples/notes.rs`, and
 //! its configuration is applied by a real Terraform.
 
 use serde_json::json;
@@ -11,7 +11,7 @@ use tfsdk_testing::{Core, Cycle};
 
 /// The blocks of code in the guide, by language.
 fn blocks(language: &str) -> Vec<String> {
-    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/guides/sdk.md");
+    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("guide.md");
     let guide = fs::read_to_string(guide).unwrap();
     let parts: Vec<_> = guide.split("```").collect();
     let inside = parts.iter().skip(1).step_by(2);

@@ -1,5 +1,5 @@
 //! The core objects of four servers through `gen preview` and Terraform, with only authentication mapped and
-//! with a short mapping. `docs/reference/measurements/servers.md` defines when an object is clean.
+//! with a short mapping. `docs/reference/measurements.md` defines when an object is clean.
 //!
 //! `SERVER.yaml` has the objects and which of them are not clean; `SERVER.mapping.yaml` is the short mapping.
 

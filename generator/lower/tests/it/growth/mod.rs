@@ -188,7 +188,7 @@ fn grown(case: &Path) -> (Vec<String>, usize) {
     (all, pairs)
 }
 
-/// The starts of the faults that docs/reference/regeneration/changes.md lists as limits. Each must occur.
+/// The starts of the faults that an addition to a document is known to cause. Each must occur.
 const LIMITS: [&str; 7] = [
     // A new summary shows that the create does harm.
     "actions-are-no-creates Words: resource `acme_settlement` was removed",

@@ -50,7 +50,7 @@ fn unsupported(
             "is not supported: it is AWS Signature Version 4, not an API key".to_owned(),
             format!(
                 "add {hook} to the mapping and sign requests in the Rust file that this creates; \
-                 docs/guides/signing.md has the code"
+                 docs/guides/rust.md has the code"
             ),
         ),
         (Some(Mechanism::Signature(place)), _) => (
