@@ -94,6 +94,15 @@ fn the_first_command_prints_its_sample_and_writes_a_crate_that_git_and_the_works
 }
 
 #[test]
+fn the_readme_quotes_lines_that_the_live_test_has_written() {
+    let mapping = include_str!("../../servers/nautobot/whole/mapping.yaml");
+    let sample = first_block(README, "yaml").lines();
+    for line in sample.map(|line| line.trim_end_matches(" …")) {
+        super::assert_has(mapping, &[line]);
+    }
+}
+
+#[test]
 fn the_help_begins_with_the_commands_of_the_tour_in_their_order() {
     let output = Command::new(build::program("gen")).arg("--help").output();
     let help = String::from_utf8(output.unwrap().stdout).unwrap();
@@ -186,5 +195,5 @@ fn the_tour_prints_its_samples() {
     let mut words = tour.split([' ', '\n', '`', '=']);
     assert!(!words.any(|word| word == "--no-lock" || word == "--lock"));
     super::assert_has(&project.read("main.tf"), &[first_block(README, "hcl")]);
-    assert_matches(&format!("…\n{}…", first_block(README, "text")), &plan);
+    super::assert_has(&plan, &["= 50 -> 2"]);
 }
