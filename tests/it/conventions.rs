@@ -8,6 +8,7 @@ mod lexicon;
 mod licences;
 mod links;
 mod lowering;
+mod manual;
 mod maps;
 mod reasons;
 mod runtime;

@@ -85,7 +85,9 @@ fn each_exercise_has_a_recipe_with_its_mapping() {
     assert_eq!(PAGE.matches(EXERCISES).count(), exercises.len());
     for exercise in exercises {
         let name = exercise.file_name().display().to_string();
-        let recipe = recipes.iter().find(|one| one.exercise == Some(name.as_str()));
+        let recipe = recipes
+            .iter()
+            .find(|one| one.exercise == Some(name.as_str()));
         let mapping = std::fs::read_to_string(exercise.path().join("mapping.yaml")).unwrap();
         let lines = mapping.split_inclusive('\n');
         let shown = String::from_iter(lines.filter(|line| !line.starts_with("version:")));

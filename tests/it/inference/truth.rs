@@ -241,10 +241,8 @@ fn table() {
 #[test]
 #[ignore = "needs the corpus"]
 fn the_documented_figures_hold_for_the_smaller_apis() {
-    let page = std::fs::read_to_string(
-        tests::build::root().join("docs/reference/measurements.md"),
-    )
-    .expect("the page");
+    let page = std::fs::read_to_string(tests::build::root().join("docs/reference/measurements.md"))
+        .expect("the page");
     for api in ["grafana-cloud", "hcloud", "prefect", "stackit"] {
         let cells = measure(api)
             .shares

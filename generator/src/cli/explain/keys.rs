@@ -143,7 +143,8 @@ fn recipes(help: &KeyHelp) -> impl Iterator<Item = (&'static str, &'static str)>
 }
 
 pub fn indented(text: &str) -> String {
-    let is_for_the_book = |line: &str| line.starts_with("```") || line.starts_with("[Tested example]");
+    let is_for_the_book =
+        |line: &str| line.starts_with("```") || line.starts_with("[Tested example]");
     let lines = text.lines().filter(|line| !is_for_the_book(line));
     String::from_iter(lines.map(|line| format!("    {line}").trim_end().to_owned() + "\n"))
 }
