@@ -101,9 +101,12 @@ rows:
         /jobs/{id}/status: &poll {parameters: *id, get: {responses: {"200": *status}}}
     wanted: ["acme_kiln waits after delete: /jobs/{id}/status…"]
   - name: the jobs of users
-    patch: {paths: {"/kilns/{id}": *accepted, "/jobs/{id}/status": *poll, /jobs: {post: *bare}}}
-    locked: {paths: {/jobs: null}}
+    patch: &started_by_users {paths: {"/kilns/{id}": *accepted, "/jobs/{id}/status": *poll, /jobs: {post: *bare}}}
     wanted: &unpolled ["no acme_kiln waits after delete: /jobs"]
+  - name: a locked task that users can now start too
+    patch: *started_by_users
+    locked: {paths: {/jobs: null}}
+    wanted: ["acme_kiln waits after delete: /jobs/{id}/status…"]
   - name: the object's own status
     patch: {paths: {"/kilns/{id}": *accepted, "/jobs/{id}/status": *poll, "/kilns/{id}/status": *poll}}
     wanted: *unpolled

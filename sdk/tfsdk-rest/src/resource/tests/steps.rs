@@ -153,6 +153,7 @@ static SILENCES: Resource = Resource::new("kiosk_silence", SILENCE, &POSTED);
 #[tokio::test]
 async fn an_update_may_answer_with_another_id() {
     let mock = Mock::start(|call| match call.line.as_str() {
+        "GET /silence/old" => answer(200, r#"{"id": "old", "comment": "a"}"#),
         "GET /silence/new" => answer(200, r#"{"id": "new", "comment": "b"}"#),
         "POST /silences" => answer(200, r#"{"id": "new"}"#),
         _ => answer(404, ""),
@@ -188,9 +189,10 @@ async fn another_id_than_planned_is_stored_with_an_error() {
         .create(post("/silences"))
         .read(get("/silence/{id}"))
         .update(put("/silence/{id}"));
-    let mock = Mock::start(|call| match call.line.starts_with("PUT") {
-        true => answer(200, r#"{"id": "new", "comment": "b"}"#),
-        false => answer(404, ""),
+    let mock = Mock::start(|call| match call.line.as_str() {
+        "GET /silence/old" if call.before == 0 => answer(200, r#"{"id": "old", "comment": "a"}"#),
+        "PUT /silence/old" => answer(200, r#"{"id": "new", "comment": "b"}"#),
+        _ => answer(404, ""),
     })
     .await;
     let front = Front::new(&RESOURCE, &mock).await;

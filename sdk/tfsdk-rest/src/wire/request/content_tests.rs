@@ -101,7 +101,7 @@ fn cookies_travel_in_one_header() {
         panic!("{:?}", request.headers);
     };
     assert_eq!(name, "cookie");
-    assert_eq!(value, "mode=a%3Bb; name=a%0D%0Ab; tags=x%2Cy%3Dz");
+    assert_eq!(value, "mode=a%3Bb; name=a%0D%0Ab; tags=x,y%3Dz");
 }
 
 static COMMANDS: Operation = patch("/a").media_type("application/json-patch+json");

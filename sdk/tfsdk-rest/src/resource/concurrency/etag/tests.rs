@@ -103,12 +103,13 @@ async fn a_version_in_the_body_is_renewed_too() {
     static VERSIONED: Resource =
         cup(&READ.update(patch("/cups/{id}").if_match(IfMatch::Field("revision"))));
     let mock = Mock::start(|call| match &call.line[..3] {
-        "GET" => stored("Tea", Some("hot"), call.before),
+        "GET" => stored("Tea", Some("hot"), call.before.min(1)),
         _ if call.body.contains(r#""revision":1"#) => stored("Tea", None, 2),
         _ => answer(409, ""),
     })
     .await;
     assert_eq!(remove_note(&VERSIONED, &mock).await, "");
+    assert_eq!(conditions(&mock).len(), 2);
 }
 
 #[tokio::test]
