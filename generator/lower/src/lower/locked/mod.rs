@@ -158,8 +158,19 @@ impl<'a> Lock<'a> {
         types: fn(&Provider) -> &BTreeMap<String, T>,
         is_same: impl FnOnce(&T) -> bool,
     ) -> Option<&'a T> {
+        self.differing_from(name, name, types, is_same)
+    }
+
+    /// As [`Self::differing`], for a type that the lock has as `locked_name`.
+    fn differing_from<T>(
+        &self,
+        locked_name: &str,
+        name: &str,
+        types: fn(&Provider) -> &BTreeMap<String, T>,
+        is_same: impl FnOnce(&T) -> bool,
+    ) -> Option<&'a T> {
         let previous = self.previous?;
-        let type_name = format!("{}_{name}", previous.model.name);
+        let type_name = format!("{}_{locked_name}", previous.model.name);
         if self.is_updated(name) || is_same(types(previous.model).get(&type_name)?) {
             return None;
         }

@@ -9,6 +9,7 @@
 //!
 //! | Question | Module |
 //! | --- | --- |
+//! | Which name had it in the lock? | `renamed` |
 //! | How often is the resource lowered and merged, and with which entry? | `attempt` |
 //! | What becomes of mapping lines for attributes that only the lock has? | `deferred` |
 //! | In which order are its parts merged? | `merge` |
@@ -26,6 +27,7 @@ mod key;
 mod merge;
 mod paths;
 mod references;
+mod renamed;
 mod requests;
 mod soft_delete;
 mod waits;
@@ -89,7 +91,10 @@ fn try_merge(
 ) -> Option<Trial<Resource>> {
     let (context, proposal) = (subject.context, subject.proposal);
     let is_same = |locked: &Resource| inferred.is_some_and(|inferred| is_same(locked, inferred));
-    let locked = lock.differing(&proposal.name, |model| &model.resources, is_same)?;
+    let name = proposal.name.as_str();
+    let former = renamed::former_name(subject, lock).filter(|_| variant.is_none());
+    let locked_name = former.unwrap_or(name);
+    let locked = lock.differing_from(locked_name, name, |model| &model.resources, is_same)?;
     // The locked create would overwrite an existing object, so nothing of it is kept.
     if operations::only_edited(context, &lock.index, locked, proposal) {
         return None;
