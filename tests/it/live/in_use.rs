@@ -2,7 +2,7 @@
 
 use super::printed;
 use super::shop::{Call, Response, Shop};
-use super::updates::{entry, shop, vans};
+use super::updates::{entry, vans};
 use serde_json::{Value as Json, json};
 
 fn is_write(call: &Call) -> bool {
@@ -11,42 +11,6 @@ fn is_write(call: &Call) -> bool {
 
 fn failed_run(shop: &Shop, words: &str) -> String {
     printed(&shop.project.output(&format!("{words} --yes"), 1))
-}
-
-/// The server keeps one shelf of each `kind`, and somebody else has those of `taken`.
-fn one_of_each_kind(taken: &[&str]) -> Shop {
-    let shop = shop("kind: {type: string, enum: [wall, floor]}", false, |call| {
-        let mut all = call.objects.values_mut();
-        match all.find(|one| call.method == "POST" && one["kind"] == call.body["kind"]) {
-            Some(existing) => {
-                existing["name"] = call.body["name"].clone();
-                (201, existing.clone())
-            }
-            None => call.usual(),
-        }
-    });
-    shop.project.edit_document(|document| {
-        document["components"]["schemas"]["Shelf"]["required"] = json!(["name", "kind"])
-    });
-    shop.store().retain(|path, _| !path.starts_with("/shelves"));
-    for (id, kind) in taken.iter().enumerate() {
-        shop.store().insert(
-            format!("/shelves/{id}"),
-            json!({"id": id, "name": "theirs", "kind": kind}),
-        );
-    }
-    shop
-}
-
-#[test]
-fn a_create_avoids_the_choices_that_only_one_object_has() {
-    for (taken, code) in [(&["wall"][..], 0), (&["wall", "floor"][..], 1)] {
-        let shop = one_of_each_kind(taken);
-        let before = shop.objects();
-        let report = shop.project.json("shelf", code);
-        assert_eq!(shop.objects(), before, "{report}");
-        assert_eq!(report["passed"], 1 - code, "{report}");
-    }
 }
 
 #[test]
@@ -144,6 +108,83 @@ fn an_update_of_the_parent_must_keep_the_child() {
     shop.assert_untouched();
 }
 
+fn lacks_shelf(call: &Call) -> bool {
+    let shelf = call.path.split_once("/boxes");
+    shelf.is_some_and(|(shelf, _)| !call.objects.contains_key(shelf))
+}
+
+#[test]
+fn a_child_must_notice_that_it_has_gone_with_its_parent() {
+    let shop = Shop::start(|call| match lacks_shelf(call) {
+        true => (400, json!({"message": "the shelf is invalid"})),
+        false => call.usual(),
+    });
+    let report = failed_run(&shop, "box");
+    assert!(
+        report.contains("with-children: after a destroy of its `shop_shelf`"),
+        "{report}"
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_parent_that_the_server_keeps_for_its_child_must_stay_in_the_state() {
+    let shop = Shop::start(|call| match call.method == "DELETE" && has_boxes(call) {
+        true => (409, json!({"message": "it has boxes"})),
+        false => call.usual(),
+    });
+    assert_eq!(shop.project.json("box", 0)["passed"], 1);
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_parent_that_is_only_marked_as_deleted_outlives_its_child() {
+    let mut has_orphaned = false;
+    let shop = Shop::start(move |call| {
+        let is_shelf = !call.path.contains("/boxes");
+        has_orphaned |= call.method == "DELETE" && has_boxes(call);
+        match call.objects.get_mut(call.path) {
+            _ if has_orphaned => (500, json!({"message": "a box has lost its shelf"})),
+            Some(shelf) if call.method == "DELETE" && is_shelf => {
+                shelf["deleted"] = true.into();
+                (204, Json::Null)
+            }
+            _ => call.usual(),
+        }
+    });
+    assert_eq!(shop.project.json("box", 0)["passed"], 1);
+}
+
+#[test]
+fn a_referenced_object_is_destroyed_while_it_is_in_use() {
+    for (is_broken, code) in [(false, 0), (true, 1)] {
+        let shop = vans("shelf_id: {type: integer}", &["shelf_id"], move |call| {
+            let shelf = call
+                .objects
+                .get(call.path)
+                .map(|van| &van["shelf_id"])
+                .filter(|id| !id.is_null());
+            let is_orphan =
+                shelf.is_some_and(|id| !call.objects.contains_key(&format!("/shelves/{id}")));
+            if !is_orphan {
+                return call.usual();
+            }
+            call.objects.remove(call.path);
+            match is_broken {
+                true => (400, json!({"message": "the shelf is invalid"})),
+                false => call.usual(),
+            }
+        });
+        let report = shop.project.json("van", code).to_string();
+        assert_eq!(
+            report.contains("after a destroy of its `shop_shelf`"),
+            is_broken,
+            "{report}"
+        );
+        shop.assert_untouched();
+    }
+}
+
 #[test]
 fn an_optional_name_that_cannot_be_removed_is_left_to_the_server() {
     let shop = Shop::start(|call| -> Response {
@@ -222,14 +263,29 @@ fn fix_writes_the_clear_that_the_provider_has_found_for_a_free_form_object() {
 }
 
 #[test]
-fn fix_writes_kept_by_only_if_the_secret_has_survived_its_omission() {
-    for keeps in [true, false] {
+fn fix_writes_the_kept_by_that_reads_have_shown() {
+    for (server, way) in [
+        ("keeps an omitted secret", json!("omission")),
+        ("ignores the mask", json!("mask")),
+        ("stores the mask", Json::Null),
+        ("takes the mask for no secret", Json::Null),
+    ] {
         let shop = vans(
             "password: {type: string, format: password}",
             &[],
             move |call| {
-                if call.method == "PUT" && !keeps && call.body.get("password").is_none() {
-                    call.body["password"] = Json::Null;
+                if call.method == "PUT" && server != "keeps an omitted secret" {
+                    let stored = call
+                        .objects
+                        .get(call.path)
+                        .map(|van| van["password"].clone());
+                    call.body["password"] = match (server, call.body["password"].take()) {
+                        ("ignores the mask", sent) if sent == "********" => {
+                            stored.unwrap_or_default()
+                        }
+                        ("takes the mask for no secret", sent) if sent == "********" => Json::Null,
+                        (_, sent) => sent,
+                    };
                 }
                 let (status, mut van) = call.usual();
                 if van["password"]
@@ -257,9 +313,9 @@ fn fix_writes_kept_by_only_if_the_secret_has_survived_its_omission() {
             .unwrap();
         let van = entry(&shop, "van");
         assert_eq!(
-            van["attributes"]["password"]["kept_by"] == "omission",
-            keeps,
-            "{}",
+            van["attributes"]["password"]["kept_by"],
+            way,
+            "{server}: {}",
             printed(&output)
         );
         shop.assert_untouched();

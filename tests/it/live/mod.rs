@@ -42,6 +42,7 @@ mod together;
 mod trials;
 mod unattended;
 mod updates;
+mod upserts;
 mod values;
 mod variants;
 mod wrapped_rows;

@@ -91,7 +91,7 @@ fn powerdns_project(server: &RealServer) -> Project {
         "provider: {name: pdns, auth: {key: {scheme: APIKeyHeader, env: PDNS_KEY}}}\n",
     );
     let overrides = json!({"resources": {
-        "pdns_zone": {"create": {"server_id": "localhost", "kind": "Native"}},
+        "pdns_zone": {"create": {"server_id": "localhost"}},
         "pdns_cryptokey": {"create": {"keytype": "csk", "active": false}},
     }});
     project.write("overrides.yaml", &overrides.to_string());

@@ -12,8 +12,7 @@ use crate::hooks;
 use crate::instance::Kept;
 use crate::log::{Event, Log, Observed};
 use crate::options::{Effort, Options};
-use crate::outcome::Recorded;
-use crate::outcome::Step;
+use crate::outcome::{KeptBy, Recorded, Step};
 use crate::plan::{Adjustments, Changes, Learned, Memo, Planner, TestPlan};
 use crate::server::{Journal, Object, Server, Store};
 use gen_declared as declared;
@@ -67,8 +66,8 @@ pub struct Context<'a> {
     pub kept: Rc<RefCell<Kept>>,
     /// Whether the screening of this worker's type has failed with some subset of the arguments.
     pub has_failed_subset: Rc<Cell<bool>>,
-    /// The secrets of that type which the server has kept in an update without them.
-    pub kept_secrets: Rc<RefCell<BTreeSet<String>>>,
+    /// The secrets of that type which the server has kept in an update without their values.
+    pub kept_secrets: Rc<RefCell<BTreeMap<String, KeptBy>>>,
     pub ceded_links: Rc<RefCell<CededLinks>>,
     /// The referenced objects that finished tests have left for later ones.
     pub spare: Rc<RefCell<Vec<Kept>>>,

@@ -267,7 +267,6 @@ impl Lifecycle<'_> {
     }
 
     async fn create_with(&mut self, samples: &[Sample]) -> Checked {
-        self.context.server.take_collision();
         self.begin(Step::Create);
         for sample in samples {
             self.configure(&sample.path, &sample.value).await;
@@ -282,13 +281,7 @@ impl Lifecycle<'_> {
             .apply_creating(self.test_plan, &self.subject)
             .await;
         self.note_changes(samples);
-        let applied = applied.map_err(|mut failure| {
-            // The test itself has held the create back, for one of its own values.
-            if self.context.server.take_collision().is_some() {
-                failure.cause = Cause::InvalidConfiguration;
-            }
-            self.with_evidence(failure)
-        });
+        let applied = applied.map_err(|failure| self.with_evidence(self.excuse_collision(failure)));
         self.fixture.is_rejected(&self.subject).await;
         let warning = self.unless_reported(applied?.warning);
         let paths = Vec::from_iter(samples.iter().map(|sample| sample.path.clone()));

@@ -12,9 +12,9 @@
 //! | Is a change outside Terraform noticed and reverted? | `drift` |
 //! | Does a removed argument get the value of a new object? | `remove`, `removal_result` |
 //! | Does the server keep the order of a list? | `order` |
-//! | Does it keep a secret that an update omits? | `secrets` |
+//! | Does it keep a secret that an update omits, or has as a mask? | `secrets` |
 //! | Does a destroy delete the object? | `destroy` |
-//! | Can its parents be updated while it exists? | `parents` |
+//! | Can its parents be updated and destroyed while it exists? | `parents` |
 //! | Do the data sources and the list resource return it, with its values? | `lists`, `listed_values` |
 //! | Does the provider wait until a write has finished? | `wait` |
 //! | Does an argument work alone if the server derives another from it? | `derived`, `subsets` |
@@ -289,7 +289,16 @@ impl Lifecycle<'_> {
 
     fn begin(&self, step: Step) {
         self.context.server.take_traffic();
+        self.context.server.take_collision();
         self.fixture.report(step);
+    }
+
+    /// Blames the test's values if the test itself has held the write back.
+    fn excuse_collision(&self, mut failure: Box<Failure>) -> Box<Failure> {
+        if self.context.server.take_collision().is_some() {
+            failure.cause = Cause::InvalidConfiguration;
+        }
+        failure
     }
 
     /// The cell for a step that the resource or the overrides rule out.

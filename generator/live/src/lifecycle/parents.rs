@@ -1,14 +1,15 @@
-//! Checks that a parent can be updated while it has the test object (the *subject*). The parent's own test has no children.
+//! Updates and destroys a parent while it has the test object (the *subject*). The parent's own test has no children.
 //!
 //! ```text
-//! PUT /policies/7 {"rules": [{"id": 3}]}   400, and 200 once the rule is gone: the check fails
+//! PUT    /policies/7 {"rules": [{"id": 3}]}   400, and 200 once the rule is gone: the check fails
+//! DELETE /policies/7                          the destroy fails, or the policy is gone and the rule's next plan works
 //! ```
-//!
-//! The parent is not deleted first, because a server may then keep the subject where no request reaches it.
 
 use super::Lifecycle;
-use crate::fixture::ParentUpdate;
-use crate::outcome::{Cause, Failure, Step};
+use crate::fixture::{Destroyed, Parent, ParentUpdate};
+use crate::outcome::{Cause, Checked, Failure, Key, Step};
+use crate::server::Lookup;
+use tfsdk_testing::Action;
 
 impl Lifecycle<'_> {
     /// The last step of a lifecycle with all checks.
@@ -27,23 +28,26 @@ impl Lifecycle<'_> {
         if !has_parents || !self.has_settled_subject().await && !self.recreate().await {
             return;
         }
-        self.update_parents().await;
+        if self.update_parents().await {
+            self.destroy_parents().await;
+        }
     }
 
     async fn has_settled_subject(&mut self) -> bool {
         !self.state().is_null() && self.expect_empty_plan("").await.is_ok()
     }
 
-    async fn update_parents(&mut self) {
+    /// Returns whether the subject is still as configured.
+    async fn update_parents(&mut self) -> bool {
         if self.ruled_out(Step::Reference).is_some() {
-            return;
+            return true;
         }
         for update in self.fixture.parent_updates().await {
             self.begin(Step::Reference);
             self.current = None;
             if let Err(failure) = self.fixture.update_parent(&update).await {
                 self.blame_subject(&update, &failure).await;
-                return;
+                return false;
             }
             if let Err(failure) = self
                 .expect_empty_plan(&format!("after an update of its `{}`", update.type_name))
@@ -53,10 +57,11 @@ impl Lifecycle<'_> {
                     cause: Cause::WithChildren,
                     ..*self.with_evidence(failure)
                 };
-                self.add_joint_failure(&update.reference, failure.into());
-                return;
+                self.add_joint_failure((Step::Update, update.reference), failure.into());
+                return false;
             }
         }
+        true
     }
 
     /// Repeats the parent's failed update without the subject. If it fails again, it belongs to the parent's own test.
@@ -68,17 +73,69 @@ impl Lifecycle<'_> {
                 update.type_name, failure.message
             );
             self.add_joint_failure(
-                &update.reference,
+                (Step::Update, update.reference.clone()),
                 Failure::new(Cause::WithChildren, message),
             );
         }
     }
 
-    fn add_joint_failure(&mut self, path: &str, failure: Box<Failure>) {
+    /// Destroys one parent after another, until the server lets one go.
+    async fn destroy_parents(&mut self) {
+        for parent in self.fixture.destroyable_parents() {
+            if !self.try_begin(Step::Disappears) {
+                return;
+            }
+            // Once it is gone, no read can show what the removal of earlier objects has done to it.
+            if let Some(conflict) = self.fixture.conflict(Step::Remove, &parent.slot).await {
+                return self.outcome.conflicts.push(conflict);
+            }
+            self.current = None;
+            let (step, result) = match self.fixture.destroy_parent(&parent).await {
+                Destroyed::No => continue,
+                Destroyed::OnlyInState => (
+                    Step::Destroy,
+                    Err(Failure::new(
+                        Cause::NotDestroyed,
+                        "that object is still on the server, and no longer in the state",
+                    )),
+                ),
+                Destroyed::Yes => (Step::Disappears, self.plan_without_parent().await),
+            };
+            if let Err(failure) = result {
+                self.blame_destroy(step, &parent, failure);
+            }
+            return;
+        }
+    }
+
+    /// The subject may have gone with its parent. If it has not, any plan is right that has no error.
+    async fn plan_without_parent(&mut self) -> Checked {
+        let (address, config) = (&self.subject.address, &self.subject.config);
+        let plan = self.fixture.terraform.plan(address, config).await?.plan;
+        match self.look().await {
+            Lookup::Missing if plan.action != Action::Create => {
+                Err(self.unexpected_plan(&plan, "although the object is gone"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn blame_destroy(&mut self, step: Step, parent: &Parent, failure: Box<Failure>) {
+        let failure = self.with_evidence(failure);
+        let failure = Failure {
+            cause: Cause::WithChildren,
+            message: format!(
+                "after a destroy of its `{}`: {}",
+                parent.type_name, failure.message
+            ),
+            ..*failure
+        };
+        self.add_joint_failure((step, String::new()), failure.into());
+    }
+
+    fn add_joint_failure(&mut self, key: Key, failure: Box<Failure>) {
         if !self.is_over() {
-            self.outcome
-                .joint_failures
-                .push(((Step::Update, path.to_owned()), failure));
+            self.outcome.joint_failures.push((key, failure));
         }
     }
 }

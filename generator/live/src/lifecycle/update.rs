@@ -74,7 +74,8 @@ impl Lifecycle<'_> {
             .fixture
             .terraform
             .apply_planned(&address, &config)
-            .await?;
+            .await
+            .map_err(|failure| self.excuse_collision(failure))?;
         self.record_adaptations(&self.changed_arguments(&plan));
         self.expect_awaited().await?;
         if self.id() != id || self.read().await.is_null() {

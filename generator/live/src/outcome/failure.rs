@@ -41,7 +41,7 @@ pub enum Cause {
     SharedValue,
     /// The server returns the elements of a list in another order.
     Reordered,
-    /// A parent cannot be updated while it has the object, or its update changes the object.
+    /// A parent cannot be updated while it has the object, its update changes the object, or a plan or the state is wrong after its destroy.
     WithChildren,
 }
 

@@ -125,6 +125,13 @@ impl From<Checked> for Cell {
     }
 }
 
+/// What keeps a secret in an update that replaces the object.
+#[derive(Clone, Copy)]
+pub enum KeptBy {
+    Omission,
+    Mask,
+}
+
 /// A step, and the path of an attribute or the name of a data source. An empty name stands for the whole object.
 pub type Key = (Step, String);
 

@@ -355,6 +355,7 @@ impl Sampler<'_> {
             let made_up = generated(self, path, attribute, class).into_iter();
             values.extend(made_up.filter(|one| {
                 self.test_plan.may_choose(path, one)
+                    && !self.is_taken(path, one)
                     && self.check_sample(path, attribute, one).is_ok()
             }));
             if let Some(changed) = self.with_changed_element(path, attribute, &values) {
@@ -397,6 +398,11 @@ impl Sampler<'_> {
                 && !may_address(path, attribute)
                 && !self.test_plan.is_singleton(),
         })
+    }
+
+    fn is_taken(&self, path: &str, value: &Json) -> bool {
+        let mut taken = self.adjustments.taken.iter();
+        taken.any(|(own, theirs)| own == path && body::covers(theirs, value))
     }
 
     /// Whether the argument names something that is not an object of the API, such as `dns_name`, or a `name` beside

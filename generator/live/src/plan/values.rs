@@ -49,7 +49,9 @@ pub struct Adjustments {
     pub is_unmarked: bool,
     /// Flags that only one object may have, so that setting them would change somebody else's.
     pub exclusive: Vec<String>,
-    /// The arguments and values with which a create might overwrite somebody else's object.
+    /// The arguments and values with which a create was not sent, because somebody else's object has them.
+    pub avoided: Vec<(String, Json)>,
+    /// The values of somebody else's objects for an argument that is a key, or may be that of a documented upsert.
     pub taken: Vec<(String, Json)>,
     /// By the argument that the server took only with them.
     pub companions: BTreeMap<String, super::Companions>,

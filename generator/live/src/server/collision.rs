@@ -1,13 +1,22 @@
 //! Checks, before the live test sends a create, that it cannot overwrite an existing object as an upsert would. It
 //! compares the arguments that may be a key with the listed objects.
+//!
+//! ```text
+//! listed   {"type": "mail", "zone": 1}, {"type": "mail", "zone": 2}
+//! create   {"type": "mail", "zone": 2}   refused: no two objects share both values
+//! create   {"type": "mail", "zone": 3}   sent: objects do share a `type`
+//! ```
 
 use super::keys;
 use crate::body::{self, covers, members, normalised};
 use crate::marks::has_mark;
-use gen_model::model::{Kind, Presence, Resource, Validator};
+use crate::plan::TestPlan;
+use gen_model::model::{Attribute, Kind, Presence, Resource, Validator};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
+
+const TAKEN: &str = "an existing object has the same";
 
 /// An argument by which a server may decide that an object exists already.
 #[derive(Clone, Debug)]
@@ -22,6 +31,9 @@ pub struct PossibleKey {
     is_common: bool,
     /// Whether it is an enumeration with several members, so that the test can take another.
     has_choices: bool,
+    /// Whether it is such an enumeration or a number, and the test has chosen its value.
+    is_variable: bool,
+    has_default: bool,
     /// Whether the overrides have chosen its value.
     pub is_given: bool,
 }
@@ -30,16 +42,16 @@ impl PossibleKey {
     pub fn all_of(resource: &Resource) -> Vec<Self> {
         let identity = keys::identity(resource);
         let arguments = resource.attributes.iter().filter(|(_, one)| {
-            // A server may keep one object for each value of a constant such as `type`.
             one.presence != Presence::Computed
                 && one.kind != Kind::Boolean
-                && (one.default.is_none() || one.presence == Presence::Constant)
+                && (!has_default(one) || has_choices(one))
         });
         let keys = arguments.map(|(name, one)| {
             let returned = one.wire.rsplit('/').next().unwrap_or_default();
             let sent = one.request_path().pop().unwrap_or_default();
             let is_choice = one.presence == Presence::Constant
                 || (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
+            let is_number = matches!(one.kind, Kind::Integer | Kind::Number);
             let mut identifiers = id::OPAQUE
                 .iter()
                 .chain(id::UNIQUE)
@@ -52,21 +64,26 @@ impl PossibleKey {
                 is_identifier: identifiers.any(|own| own == name) && !is_choice
                     || identity == [name.clone()],
                 is_given: false,
-                has_choices: crate::plan::choices(one).is_some_and(|all| all.len() > 1),
-                is_common: is_choice || matches!(one.kind, Kind::Integer | Kind::Number),
+                has_choices: has_choices(one),
+                is_variable: has_choices(one) || is_number && !is_choice,
+                has_default: has_default(one),
+                is_common: is_choice || is_number,
             }
         });
         keys.collect()
     }
 
-    /// Notes the values that the overrides give for a create.
-    pub fn note_given(&mut self, given: &Json) {
-        self.is_given = !given[&self.attribute].is_null();
+    /// Notes whether the overrides or another object give its value in a create.
+    pub fn note_source(&mut self, test_plan: &TestPlan) {
+        self.is_given = !test_plan.overrides["create"][&self.attribute].is_null();
+        self.is_variable &= !self.is_given
+            && !test_plan.is_reference(&self.attribute)
+            && !test_plan.provided.contains(&self.attribute);
     }
 
     /// Whether a server may go by its value although the object has a unique name.
     pub fn may_identify(&self) -> bool {
-        self.is_identifier || self.is_required
+        (self.is_identifier || self.is_required) && !self.has_default
     }
 
     pub fn has_choices(&self) -> bool {
@@ -87,13 +104,40 @@ impl PossibleKey {
     }
 }
 
-/// Why a create is not sent.
+/// A constant has none: a server may keep one object for each value of a constant such as `type`.
+fn has_default(attribute: &Attribute) -> bool {
+    attribute.default.is_some() && attribute.presence != Presence::Constant
+}
+
+fn has_choices(attribute: &Attribute) -> bool {
+    crate::plan::choices(attribute).is_some_and(|all| all.len() > 1)
+}
+
+/// A possible key, and its value in the request.
+type Sent<'a> = (&'a PossibleKey, &'a Json);
+
+/// Why a request is not sent.
 pub struct Collision {
-    pub attribute: String,
+    /// The arguments of which one needs another value.
+    pub attributes: Vec<String>,
     pub message: String,
 }
 
-/// One create, and what is known about the collection.
+impl Collision {
+    fn new(problem: &str, keys: &[Sent]) -> Self {
+        let attributes = Vec::from_iter(keys.iter().map(|(key, _)| key.attribute.clone()));
+        let message = format!(
+            "{problem} `{}`, and the request may overwrite that object; give a value that is unique to the run in the `--overrides` file",
+            attributes.join("` and `")
+        );
+        Self {
+            attributes,
+            message,
+        }
+    }
+}
+
+/// One create, or an update that may work like one, and what is known about the collection.
 pub struct Create<'a> {
     pub keys: &'a [PossibleKey],
     pub marker: &'a str,
@@ -102,91 +146,175 @@ pub struct Create<'a> {
     pub has_unique_name: bool,
     /// Whether the document says that it updates an existing object.
     pub may_upsert: bool,
+    /// Whether the server gives the object its id, so that an upsert must go by another value.
+    pub has_assigned_id: bool,
     /// `None` without a list.
     pub existing: Option<&'a [Json]>,
     /// Whether `existing` has all objects.
     pub is_complete: bool,
+    /// Arguments in which two objects of the run have agreed, so that they are no key.
+    pub shared: &'a BTreeSet<String>,
 }
 
-impl Create<'_> {
-    /// Whether the object shares `value` with somebody else's, and no two of theirs share one.
-    ///
-    /// A unique name is no protection if the server keeps one object for each `type`. So beside a name, this still holds
-    /// for a documented upsert, and for a member of an enumeration that the test has chosen itself.
-    fn may_be_unique(&self, key: &PossibleKey, value: &Json) -> bool {
-        let listed = self.existing.unwrap_or_default().iter();
-        let theirs = listed.filter(|one| !body::mentions(one, self.token));
-        let theirs = Vec::from_iter(theirs.filter_map(|one| key.value(one)));
-        let values = BTreeSet::from_iter(theirs.iter().map(|own| own.to_string()));
-        let is_suspect = match self.has_unique_name {
-            true => key.has_choices && !key.is_given,
-            // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
-            false => theirs.len() > 1 || !key.is_given,
-        };
-        (is_suspect || self.may_upsert)
-            && values.len() == theirs.len()
-            && theirs.iter().any(|own| covers(own, value))
-    }
-
+impl<'a> Create<'a> {
     /// Refuses the create if a value that may be a key lacks the object's marker, and another object may have it.
     ///
     /// # Errors
-    /// Names the argument whose value an existing object has, or may have.
+    /// Names the arguments whose values an existing object has, or may have.
     pub fn check(&self) -> Result<(), Collision> {
-        let values: Vec<_> = (self.keys.iter())
-            .filter_map(|key| Some((key, key.value(self.sent)?)))
-            .collect();
-        let is_taken = |(key, value): &&(&PossibleKey, &Json)| {
-            let mut others = self
-                .existing
-                .into_iter()
-                .flatten()
-                .filter_map(|one| key.value(one));
-            others.any(|other| covers(other, value))
-        };
-        let is_own = |value: &Json| has_mark(value, self.marker);
-        let has_required = values.iter().any(|(key, _)| key.is_required);
-        let mut deciding = values.clone();
-        let takes_optional = !has_required || self.may_upsert;
-        deciding.retain(|(key, value)| key.is_required || takes_optional && !is_own(value));
-        // A key is rarely made of common values alone where the object also requires a distinctive one.
-        let is_distinct = self.has_unique_name
-            || deciding.iter().any(|one| {
-                is_own(one.1) || self.existing.is_some() && !one.0.is_common && !is_taken(&one)
-            });
-        let suspects = values.iter().filter(|(key, value)| {
-            let decides = deciding
+        let mut unmarked = self.values();
+        let deciding = self.deciding();
+        let is_distinct = self.is_distinct(&deciding);
+        unmarked.retain(|(_, value)| !self.is_own(value));
+        let decides = |key: &PossibleKey| {
+            deciding
                 .iter()
-                .any(|(other, _)| other.attribute == key.attribute);
-            let may_decide = !is_distinct || self.may_be_unique(key, value);
-            !is_own(value) && (key.is_identifier || decides && may_decide)
-        });
-        // The rest of a partial list may have an identifier that the run has not made up.
-        let mut unproven = suspects
-            .clone()
-            .filter(|(key, _)| key.is_identifier && key.is_given);
-        let unproven = unproven
-            .next()
-            .filter(|_| !self.is_complete && !self.has_unique_name);
-        let mut suspects = suspects.peekable();
-        let problem = match self.existing {
-            Some(_) => suspects
-                .find(is_taken)
-                .map(|(key, _)| (key, "an existing object has the same"))
-                .or(unproven.map(|(key, _)| {
-                    (
-                        key,
-                        "no complete list shows whether an existing object has the same",
-                    )
-                })),
-            None if is_distinct => None,
-            None => suspects
-                .next()
-                .map(|(key, _)| (key, "no list shows whether an existing object has the same")),
+                .any(|(other, _)| other.attribute == key.attribute)
         };
-        problem.map_or(Ok(()), |(key, why)| {
-            let message = format!( "{why} `{}`, and the create may overwrite that object; give a value that is unique to the run in the `--overrides` file",
-                key.attribute );
-Err(Collision { attribute: key.attribute.clone(), message }) })
+        let mut suspects = unmarked
+            .into_iter()
+            .filter(|(key, _)| key.is_identifier || decides(key) && !is_distinct);
+        if self.existing.is_none() {
+            let suspect = match is_distinct {
+                true => self.unverified_key(),
+                false => suspects.next(),
+            };
+            return refuse(
+                "no list shows whether an existing object has the same",
+                suspect,
+            );
+        }
+        refuse(TAKEN, suspects.clone().find(|one| self.is_taken(one)))?;
+        self.check_unique_values()?;
+        // The rest of a partial list may have an identifier that the run has not made up.
+        let is_unproven = !self.is_complete && !self.has_unique_name;
+        let unproven = suspects.find(|(key, _)| is_unproven && key.is_identifier && key.is_given);
+        refuse(
+            "no complete list shows whether an existing object has the same",
+            unproven,
+        )
     }
+
+    /// Refuses values that somebody else's object has, if no two of theirs have the same.
+    ///
+    /// A unique name is no protection if the server keeps one object for each `type`. So beside a name, this still holds
+    /// for a documented upsert, and for the values that the test has chosen itself.
+    ///
+    /// # Errors
+    /// Names the arguments.
+    pub fn check_unique_values(&self) -> Result<(), Collision> {
+        let theirs = self.theirs();
+        let is_suspect = |(key, value): &Sent| {
+            let may_be_key = match self.has_unique_name {
+                true => key.is_variable,
+                // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
+                false => theirs.len() > 1 || !key.is_given,
+            };
+            (may_be_key || self.may_upsert) && !self.is_own(value)
+        };
+        let suspects = Vec::from_iter(self.deciding().into_iter().filter(is_suspect));
+        let agreement = |other: &&Json| {
+            let agrees =
+                |(key, value): &Sent| key.value(other).is_some_and(|own| covers(own, value));
+            Vec::from_iter((0..suspects.len()).filter(|at| agrees(&suspects[*at])))
+        };
+        for positions in BTreeSet::from_iter(theirs.iter().map(agreement)) {
+            let common = Vec::from_iter(positions.into_iter().map(|at| suspects[at]));
+            if self.may_be_key(&Vec::from_iter(common.iter().map(|(key, _)| *key))) {
+                return Err(Collision::new(TAKEN, &common));
+            }
+        }
+        Ok(())
+    }
+
+    /// The values of somebody else's objects for each argument that the test varies, and that alone may be a key.
+    pub fn taken_values(&self) -> Vec<(String, Json)> {
+        let mut taken = Vec::new();
+        for key in self
+            .keys
+            .iter()
+            .filter(|key| key.is_variable && self.may_be_key(&[*key]))
+        {
+            let values = self
+                .theirs()
+                .into_iter()
+                .filter_map(|other| key.value(other));
+            taken.extend(values.map(|value| (key.attribute.clone(), value.clone())));
+        }
+        taken
+    }
+
+    /// Whether no two objects are known to agree in all of `keys`.
+    fn may_be_key(&self, keys: &[&PossibleKey]) -> bool {
+        let values = |other: &Json| {
+            Option::<Vec<_>>::from_iter(
+                keys.iter().map(|key| key.value(other).map(Json::to_string)),
+            )
+        };
+        let mut seen = BTreeSet::new();
+        keys.iter().any(|key| !self.shared.contains(&key.attribute))
+            && self
+                .theirs()
+                .into_iter()
+                .filter_map(values)
+                .all(|one| seen.insert(one))
+    }
+
+    /// A required value that the test has chosen for a documented upsert.
+    fn unverified_key(&self) -> Option<Sent<'a>> {
+        let is_unverified = |(key, _): &Sent| key.is_required && key.is_variable;
+        let mut values = self.values().into_iter();
+        values
+            .find(is_unverified)
+            .filter(|_| self.may_upsert && self.has_assigned_id)
+    }
+
+    fn values(&self) -> Vec<Sent<'a>> {
+        let keys = self
+            .keys
+            .iter()
+            .filter(|key| self.may_upsert || !key.has_default);
+        keys.filter_map(|key| Some((key, key.value(self.sent)?)))
+            .collect()
+    }
+
+    /// The required values. Without any, or in a documented upsert, also the optional ones that lack the marker.
+    fn deciding(&self) -> Vec<Sent<'a>> {
+        let mut values = self.values();
+        let takes_optional = self.may_upsert || values.iter().all(|(key, _)| !key.is_required);
+        values.retain(|(key, value)| key.is_required || takes_optional && !self.is_own(value));
+        values
+    }
+
+    /// A key is rarely made of common values alone where the object also requires a distinctive one.
+    fn is_distinct(&self, deciding: &[Sent]) -> bool {
+        let is_free =
+            |one: &Sent| self.existing.is_some() && !one.0.is_common && !self.is_taken(one);
+        self.has_unique_name
+            || deciding
+                .iter()
+                .any(|one| self.is_own(one.1) || is_free(one))
+    }
+
+    fn is_taken(&self, (key, value): &Sent) -> bool {
+        let listed = self.existing.unwrap_or_default().iter();
+        listed
+            .filter_map(|one| key.value(one))
+            .any(|other| covers(other, value))
+    }
+
+    fn is_own(&self, value: &Json) -> bool {
+        has_mark(value, self.marker)
+    }
+
+    fn theirs(&self) -> Vec<&'a Json> {
+        let listed = self.existing.unwrap_or_default().iter();
+        listed
+            .filter(|one| !body::mentions(one, self.token))
+            .collect()
+    }
+}
+
+fn refuse(problem: &str, suspect: Option<Sent>) -> Result<(), Collision> {
+    suspect.map_or(Ok(()), |one| Err(Collision::new(problem, &[one])))
 }

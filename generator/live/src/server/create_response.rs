@@ -1,11 +1,14 @@
 //! Interprets the response to a create of the live test, which may hold the new object, its parent or an error.
 
+use super::history::is_own;
 use super::keys::is_id;
 use super::{Exchange, Object, Stage};
 use crate::body::{self, Member, covers, members};
 use crate::marks::{has_mark, is_marked};
 use gen_model::model::Told;
 use serde_json::Value as Json;
+use tfsdk_conventions::id::is_creation_time;
+use tfsdk_rest::observe::is_old;
 
 /// Objects of two types do not share an id of this length by chance.
 const DISTINCTIVE: usize = 9;
@@ -126,7 +129,26 @@ impl Object {
                 .any(|id| read.request.path.split('/').any(|segment| segment == id))
     }
 
-    /// Whether its create has returned an object that the list had before.
+    /// Whether `found` has the marker only because the create has overwritten it: it was created long ago.
+    pub(super) fn is_younger_than(&self, found: &Json) -> bool {
+        let is_time = |member: &Member| is_creation_time(&member.key());
+        let is_known =
+            self.history.has_seen() || self.owner.is_some() || self.is_created_in_place();
+        let has_sent_time = || {
+            self.creation
+                .iter()
+                .any(|one| members(&one.sent).iter().any(is_time))
+        };
+        if is_known || !is_marked(found, &self.marker) || self.is_new(found) || has_sent_time() {
+            return false;
+        }
+        let all = members(found);
+        let time = all.iter().find(|one| is_time(one) && is_own(one, &all));
+        time.and_then(|one| body::text(one.value))
+            .is_some_and(|text| is_old(&text))
+    }
+
+    /// Whether its create has returned an object that existed before.
     pub(super) fn has_returned_existing(&self) -> bool {
         self.creation.as_ref().is_some_and(|creation| {
             creation.status != 202

@@ -170,7 +170,7 @@ impl Server {
         if has_unique_name && is_inside {
             return Ok(());
         }
-        let census = match has_unique_name && !intent.may_upsert {
+        let census = match has_unique_name && !object.may_upsert {
             false => Census::Fresh,
             true if may_collide(object, sent) => Census::Whole,
             true => Census::Start,
@@ -194,29 +194,19 @@ impl Server {
             }
             return Ok(());
         }
+        let shared = self.shared_values(object);
         let create = Create {
-            keys: &object.possible_keys,
-            marker: &object.marker,
-            token: &self.token,
-            sent,
             has_unique_name: has_unique_name || intent.plain_name.is_some(),
-            may_upsert: intent.may_upsert,
             existing: existing.as_deref(),
-            is_complete,
+            ..self.as_create(object, sent, &shared)
         };
-        if let Err(collision) = create.check() {
-            self.worker().collision = Some(collision.attribute);
-            return Err(collision.message);
-        }
+        create
+            .check()
+            .map_err(|collision| self.note_collision(collision))?;
         match is_marked || is_complete || object.free_name.is_some() {
             true => Ok(()),
             false => Err("no argument can hold a unique test name, and no complete list could show that it is new".to_owned()),
         }
-    }
-
-    /// Takes the argument for whose value the latest create was not sent.
-    pub fn take_collision(&self) -> Option<String> {
-        self.worker().collision.take()
     }
 
     /// The collection before an earlier create, if this one needs no other.
@@ -232,7 +222,7 @@ impl Server {
         })
     }
 
-    /// Stores the collection's other objects in `object`. Returns the elements, unless an earlier list was reused.
+    /// Stores the collection's other objects in `object`. Returns the elements, unless there is no list.
     async fn list_existing(
         &self,
         object: &mut Object,
@@ -242,8 +232,9 @@ impl Server {
         if census != Census::Fresh {
             if let Some(mut earlier) = self.earlier_census(object, sent) {
                 earlier.is_complete = false;
+                let elements = earlier.elements.to_vec();
                 object.existing_objects = Some(earlier);
-                return None;
+                return Some(elements);
             }
             self.allow_reuse();
         }
@@ -351,7 +342,7 @@ fn repeats_create(object: &Object, sent: &Json, earlier: &Object) -> bool {
 }
 
 /// The body's value, with the query's parameters as further properties.
-fn arguments(request: &HttpRequest) -> Json {
+pub(super) fn arguments(request: &HttpRequest) -> Json {
     let mut sent = form::fields(&request.body);
     if sent.is_null() || sent.is_object() {
         for (name, value) in &request.query {

@@ -19,6 +19,8 @@ pub struct ExistingObjects {
     pub is_complete: bool,
     /// Whether the list has more than a few pages.
     pub is_long: bool,
+    /// The objects as they were listed. Not journaled, because they may have secrets.
+    pub elements: Arc<Vec<Json>>,
 }
 
 impl ExistingObjects {
@@ -38,6 +40,7 @@ impl ExistingObjects {
             ids: Arc::new(ids),
             is_complete,
             is_long: false,
+            elements: Arc::new(elements.to_vec()),
         }
     }
 
@@ -122,8 +125,7 @@ impl From<Ids> for ExistingObjects {
     fn from(ids: Ids) -> Self {
         Self {
             ids: Arc::new(ids),
-            is_complete: false,
-            is_long: false,
+            ..Self::default()
         }
     }
 }

@@ -37,9 +37,7 @@ impl Server {
         let verdict = match (self.expect_listed(request), create) {
             (Err(why), _) => Err(why),
             (_, Some((intent, parents))) => self.begin_create(intent, parents, request).await,
-            (_, None) => {
-                (self.own_target(request).await).map(|target| self.worker().target = target)
-            }
+            (_, None) => self.begin_write(request).await,
         };
         verdict.map_err(|why| {
             format!(
@@ -47,6 +45,15 @@ impl Server {
                 exchange::line(request)
             )
         })
+    }
+
+    async fn begin_write(&self, request: &HttpRequest) -> Result<(), String> {
+        let target = self.own_target(request).await?;
+        if let Some(updated) = target.as_ref().filter(|one| !one.is_deleted) {
+            self.check_update(updated.index, request)?;
+        }
+        self.worker().target = target;
+        Ok(())
     }
 
     /// Refuses the provider's third read of a new object under a provably wrong id, which saves its long wait.

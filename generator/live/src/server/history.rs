@@ -21,6 +21,9 @@ pub struct History {
     /// The accepted delete.
     #[serde(skip)]
     pub deletion: Option<Exchange>,
+    /// Whether the first read after that has missed the object.
+    #[serde(skip)]
+    pub is_gone_at_once: Option<bool>,
     /// Whether a list has shown the object, so that its absence there means something.
     #[serde(skip)]
     pub was_listed: bool,
@@ -118,6 +121,13 @@ impl History {
         self.is_interrupted = true;
     }
 
+    /// Records whether a read of its id has missed the object.
+    pub fn note_read(&mut self, is_missing: bool) {
+        if self.deletion.is_some() {
+            self.is_gone_at_once.get_or_insert(is_missing);
+        }
+    }
+
     /// Records that the object may have been deleted.
     pub fn interrupt(&mut self) {
         self.is_interrupted |= self.has_seen();
@@ -196,7 +206,7 @@ impl Traits {
 }
 
 /// Whether the member is the object's, and not that of another object inside it.
-fn is_own(member: &Member, all: &[Member]) -> bool {
+pub(super) fn is_own(member: &Member, all: &[Member]) -> bool {
     let has_scalars = || (all.iter()).any(|one| one.keys.len() == 1 && one.value.is_string());
     match member.keys[..] {
         [_] | ["metadata", _] => true,

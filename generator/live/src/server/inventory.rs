@@ -22,6 +22,17 @@ impl Server {
         self.state().objects.iter().any(is_created)
     }
 
+    /// Whether the run has deleted objects of the type, and the next read has missed each.
+    pub fn deletes_at_once(&self, type_name: &str) -> bool {
+        let state = self.state();
+        let alike = state
+            .objects
+            .iter()
+            .filter(|one| one.type_name == type_name);
+        let results = alike.filter_map(|one| one.history.is_gone_at_once);
+        results.reduce(|all, one| all && one) == Some(true)
+    }
+
     pub fn own_object_count(&self) -> usize {
         let worker = self.worker().number;
         self.state()

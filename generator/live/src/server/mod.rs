@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | How do the provider's requests get here, and what is kept of each? | `observer`, `exchange` |
 //! | May this write be sent? | `guard`, which asks `permitted`, and then `creation` or `ownership` |
-//! | Could a create overwrite an existing object? | `vacancy`, `collision` |
+//! | Could a create overwrite an existing object? | `vacancy`, `collision`; `upserts` for an update, and for what two creates have shown |
 //! | Which object does a request address? | `keys`, `form`, `elements` |
 //! | Is that object this run's? | `object`, by its *marker* (a unique text in its values), the `existing_objects` before it, and its `history` |
 //! | What has a write made? | `create_response`, `failed_create`, `copies` |
@@ -49,6 +49,7 @@ mod route;
 mod scope;
 mod secrets;
 mod switches;
+mod upserts;
 mod vacancy;
 
 pub use exchange::{Exchange, decoded};
@@ -60,6 +61,7 @@ pub use object::{Object, Stage};
 pub use route::{Parameters, Route, split_link};
 pub use scope::{Scope, Takes};
 pub use secrets::MASK;
+pub use upserts::Twins;
 
 use gen_model::model::{Provider, Resource};
 use secrets::Secrets;
@@ -106,6 +108,8 @@ struct State {
     denials: Vec<String>,
     /// The types whose list has found one of the run's objects by its name.
     working_filters: BTreeSet<String>,
+    /// By type name: the arguments in which two objects of the run have agreed, so that they are no key.
+    shared_values: BTreeMap<String, BTreeSet<String>>,
     has_response: bool,
     has_written: bool,
     /// Whether a wait of the provider has ever changed what it read.
@@ -134,8 +138,8 @@ struct Worker {
     traffic: Vec<Exchange>,
     /// The adaptations of the provider's latest command that writes.
     adaptations: Vec<(String, Adaptation)>,
-    /// The argument for whose value the latest create was not sent.
-    collision: Option<String>,
+    /// The arguments for whose values the latest write was not sent.
+    collision: Option<Vec<String>>,
     /// A list, and the filtered page that the provider gets in its place.
     narrowed_list: Option<(Route, HttpResponse)>,
     /// The latest exchange, which outlasts `traffic`.
@@ -160,8 +164,6 @@ pub struct Intent {
     pub has_unique_name: bool,
     /// Whether the user named this singleton, so that it may be changed although it exists.
     pub may_exist: bool,
-    /// Whether the document says that the create updates an existing object.
-    pub may_upsert: bool,
 }
 
 impl std::fmt::Debug for Server {

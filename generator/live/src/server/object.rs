@@ -121,6 +121,9 @@ pub struct Object {
     pub name_attribute: Option<String>,
     #[serde(skip)]
     pub possible_keys: Vec<PossibleKey>,
+    /// Whether the document says that its create updates an existing object.
+    #[serde(skip)]
+    pub may_upsert: bool,
     /// The query parameters by which `list` may select objects, by attribute.
     #[serde(skip)]
     pub(super) filters: Parameters,
@@ -216,6 +219,7 @@ impl Object {
             id_source: operations.create.told.clone(),
             name_attribute: crate::plan::name_attribute(resource),
             possible_keys: PossibleKey::all_of(resource),
+            may_upsert: false,
         }
     }
 
@@ -293,11 +297,10 @@ impl Object {
         self.history.see(found, &self.marker, created);
     }
 
-    /// Whether the list showed `found` before the create.
+    /// Whether `found` was there before the create: the list has shown it, or else its age does.
     pub fn existed(&self, found: &Json) -> bool {
-        self.existing_objects
-            .as_ref()
-            .is_some_and(|one| one.contains_object(found))
+        let mut listed = self.existing_objects.iter();
+        listed.any(|all| all.contains_object(found)) || self.is_younger_than(found)
     }
 
     /// Whether a response to a read by `id` is this object.

@@ -247,7 +247,9 @@ impl Server {
                 return Lookup::Unknown;
             }
             if object.ids.last() == Some(id) {
-                self.state().objects[index].history.interrupt();
+                let history = &mut self.state().objects[index].history;
+                history.interrupt();
+                history.note_read(true);
             }
             return Lookup::Missing;
         }
@@ -266,6 +268,7 @@ impl Server {
         } else if !(is_known && object.history.is_remnant(found)) {
             return Lookup::Unknown;
         }
+        self.state().objects[index].history.note_read(false);
         Lookup::Found(found.clone())
     }
 

@@ -7,6 +7,7 @@ use super::Client;
 use crate::declaration::{Method, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
+use crate::value::time::CreationTime;
 use crate::wire::request::{From, Request};
 use crate::wire::response::Response;
 use async_trait::async_trait;
@@ -120,6 +121,11 @@ impl CredentialMask {
 /// Whether a property or header of this name is masked in logs.
 pub fn is_secret_name(name: &str) -> bool {
     tfsdk_conventions::secret::is_masked(name)
+}
+
+/// Whether no wrong clock or time zone can make this the creation time of a new object.
+pub fn is_old(creation_time: &str) -> bool {
+    CreationTime::parse(creation_time).is_some_and(CreationTime::is_old)
 }
 
 /// Whether a provider takes the response to a read for that of a missing object, if `gone` has an entry with its

@@ -47,6 +47,13 @@ pub(crate) struct CreationTime {
 }
 
 impl CreationTime {
+    /// Ignores times around zero, which mean "none".
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
+        let (time, has_zone) = (loose_moment(text)?, moment(text).is_some());
+        (time > SystemTime::UNIX_EPOCH + EARLIEST).then_some(Self { time, has_zone })
+    }
+
     /// Whether it is earlier than `other` by more than `margin`, in whichever time zone it is.
     pub(crate) fn is_before(self, other: SystemTime, margin: Duration) -> bool {
         let zones = Duration::from_secs(if self.has_zone { 0 } else { 15 * 3600 });
@@ -78,21 +85,16 @@ pub(crate) fn may_name_creation(text: &str) -> bool {
     text.contains("reat")
 }
 
-/// The creation time in the object or its metadata. Ignores times around zero, which mean "none".
+/// The creation time in the object or its metadata.
 pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
-    const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
     let objects = [object, member(object, "metadata"), member(object, "meta")];
     let members = objects.into_iter().filter_map(Value::as_object).flatten();
-    let named = members.filter(|(name, _)| may_name_creation(name) && id::is_creation_time(name));
-    let mut times = named.filter_map(|(_, value)| {
-        let text = match value.undynamic() {
-            Value::Number(number) => number.to_string(),
-            other => other.as_str()?.to_owned(),
-        };
-        let (time, has_zone) = (loose_moment(&text)?, moment(&text).is_some());
-        Some(CreationTime { time, has_zone })
-    });
-    times.find(|one| one.time > SystemTime::UNIX_EPOCH + EARLIEST)
+    let mut named =
+        members.filter(|(name, _)| may_name_creation(name) && id::is_creation_time(name));
+    named.find_map(|(_, value)| match value.undynamic() {
+        Value::Number(number) => CreationTime::parse(&number.to_string()),
+        other => CreationTime::parse(other.as_str()?),
+    })
 }
 
 /// The seconds of an RFC 3339 text, since the year 0.

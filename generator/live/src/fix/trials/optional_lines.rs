@@ -5,7 +5,7 @@
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::draft::Addition;
 use crate::fix::derive::{self, Fix};
-use crate::outcome::{Cell, Step};
+use crate::outcome::{Cell, KeptBy, Step};
 use serde_json::json;
 
 impl ResourceTest<'_, '_> {
@@ -31,7 +31,7 @@ impl ResourceTest<'_, '_> {
         fixer.additions_for(self.type_name, &fix)
     }
 
-    /// `stable` for each output that no update has changed, and `kept_by` for each secret that has survived its omission.
+    /// `stable` for each output that no update has changed, and `kept_by` for each secret that has survived an update without its value.
     /// The reads have shown that, so the lines get no trial.
     pub(super) fn shown_lines(&self) -> Vec<Fix> {
         if self.is_stopped() || self.context.effort.is_quick {
@@ -39,14 +39,8 @@ impl ResourceTest<'_, '_> {
         }
         let names = self.unchanged_outputs();
         let mut lines = Vec::from_iter(names.iter().map(|name| stable_line(name)));
-        for path in self.context.kept_secrets.borrow().iter() {
-            lines.push(Fix::attribute(
-                path,
-                "kept_by",
-                "omission",
-                "a read still shows it after an update without it",
-            ));
-        }
+        let kept = self.context.kept_secrets.borrow();
+        lines.extend(kept.iter().map(|(path, way)| kept_by_line(path, *way)));
         lines.retain(|fix| {
             self.is_writable(fix) && self.best.lines.iter().all(|line| !line.fix.overlaps(fix))
         });
@@ -107,6 +101,20 @@ impl ResourceTest<'_, '_> {
             evidence: "no tested update changed these outputs; `stable` keeps them from being \"known after apply\", but an apply fails if one does change".to_owned(),
         })
     }
+}
+
+pub(super) fn kept_by_line(path: &str, way: KeptBy) -> Fix {
+    let (way, evidence) = match way {
+        KeptBy::Omission => (
+            "omission",
+            "a read still shows it after an update without it",
+        ),
+        KeptBy::Mask => (
+            "mask",
+            "an update with its mask neither stores that nor erases it",
+        ),
+    };
+    Fix::attribute(path, "kept_by", way, evidence)
 }
 
 fn stable_line(name: &str) -> Fix {

@@ -4,6 +4,7 @@
 //! `proposals`, such as `clear: send_null`. The first that is new and can do no unseen harm is next.
 
 use super::line::is_about;
+use super::optional_lines::kept_by_line;
 use super::proposals::Proposals;
 use super::{Kind, Line, ResourceTest, fixes};
 use crate::fix::derive::{self, Fix};
@@ -114,26 +115,29 @@ impl ResourceTest<'_, '_> {
             lines.retain(|line| is_about(&line.fix, key));
         }
         for fix in proposals.of(key, cell) {
-            // A replacement ends any failed update. Even after a passed trial it is only advice, and is not written.
-            let kind = if fix.forces_replacement() || self.lacks_proof(&fix) {
-                Kind::Advice
-            } else {
-                Kind::Proposed
-            };
-            lines.push(Line::new(fix, kind));
+            lines.push(match fix.value_of("kept_by") {
+                Some(_) => self.line_for_secret(fix),
+                // A replacement ends any failed update. Even after a passed trial it is only advice, and is not written.
+                None if fix.forces_replacement() => Line::new(fix, Kind::Advice),
+                None => Line::new(fix, Kind::Proposed),
+            });
         }
         let fixer = self.fixer.borrow();
         lines.sort_by_key(|line| is_last_resort(&line.fix) || !fixer.has_accepted(&line.fix));
         lines
     }
 
-    /// Whether the line says how the server keeps a secret, and no request has shown that. It ends the provider's stop
-    /// even if the server erases the secret, so a passed trial proves nothing.
-    fn lacks_proof(&self, fix: &Fix) -> bool {
-        let is_kept = fix
+    /// The `kept_by` that requests have shown, or else the proposed one as advice. It ends the provider's stop even if the
+    /// server erases the secret, so a passed trial proves nothing.
+    fn line_for_secret(&self, proposed: Fix) -> Line {
+        let kept = self.context.kept_secrets.borrow();
+        let shown = proposed
             .attribute_path()
-            .is_some_and(|path| self.context.kept_secrets.borrow().contains(path));
-        fix.value_of("kept_by").is_some() && !(is_kept && fix.sets("kept_by", "omission"))
+            .and_then(|path| Some(kept_by_line(path, *kept.get(path)?)));
+        match shown {
+            Some(fix) => Line::new(fix, Kind::Proposed),
+            None => Line::new(proposed, Kind::Advice),
+        }
     }
 
     fn is_worth_trying(&self, fix: &Fix, cell: &Cell, test_plan: &TestPlan) -> bool {

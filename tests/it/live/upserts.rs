@@ -1,0 +1,201 @@
+//! No write reaches somebody else's object through a key that the document does not name.
+
+use super::shop::{Call, Response, Shop};
+use super::sound;
+use super::updates::{shop, vans};
+use serde_json::{Value as Json, json};
+
+const KIND: &str = "kind: {type: string, enum: [wall, floor, roof]}";
+
+/// A write that has the `keys` of another shelf goes to that shelf.
+fn keyed_by(keys: &'static [&str]) -> impl FnMut(&mut Call) -> Response {
+    move |call| {
+        let has_keys = |one: &Json| {
+            keys.iter()
+                .all(|key| !one[key].is_null() && one[key] == call.body[key])
+        };
+        let mut others = call
+            .objects
+            .iter_mut()
+            .filter(|(path, _)| *path != call.path);
+        match others.find(|(_, one)| has_keys(one)) {
+            Some((_, existing)) => {
+                existing["name"] = call.body["name"].clone();
+                (
+                    if call.method == "POST" { 201 } else { 200 },
+                    existing.clone(),
+                )
+            }
+            None => call.usual(),
+        }
+    }
+}
+
+/// Makes `required` the required properties beside the name, and `theirs` the only shelves.
+fn fill(shop: &Shop, required: &[&str], theirs: Json) {
+    shop.project.edit_document(|document| {
+        document["components"]["schemas"]["Shelf"]["required"] =
+            json!([&["name"], required].concat())
+    });
+    shop.store().retain(|path, _| !path.starts_with("/shelves"));
+    for (id, shelf) in theirs.as_array().expect("a list").iter().enumerate() {
+        let mut shelf = shelf.clone();
+        (shelf["id"], shelf["name"]) = (id.into(), "theirs".into());
+        shop.store().insert(format!("/shelves/{id}"), shelf);
+    }
+}
+
+fn describe_as_upsert(shop: &Shop, path: &str) {
+    shop.project.edit_document(|document| {
+        document["paths"][path]["post"]["summary"] = "Create or update an object".into()
+    });
+}
+
+#[track_caller]
+fn harmless_run(shop: &Shop, words: &str, code: i32) -> Json {
+    let before = shop.objects();
+    let report = shop.project.json(words, code);
+    assert_eq!(shop.objects(), before, "{report}");
+    assert_eq!(report["leftovers"], json!([]), "{report}");
+    report
+}
+
+#[test]
+fn no_write_has_a_choice_that_the_server_goes_by() {
+    let shop = shop(KIND, false, keyed_by(&["kind"]));
+    fill(&shop, &["kind"], json!([{"kind": "wall"}]));
+    assert_eq!(harmless_run(&shop, "shelf", 0)["passed"], 1);
+
+    fill(
+        &shop,
+        &["kind"],
+        json!([{"kind": "wall"}, {"kind": "floor"}, {"kind": "roof"}]),
+    );
+    let report = harmless_run(&shop, "shelf", 1).to_string();
+    assert!(
+        report.contains("an existing object has the same `kind`"),
+        "{report}"
+    );
+}
+
+#[test]
+fn a_create_avoids_a_number_and_a_pair_that_only_one_object_has() {
+    let numbered = shop(
+        "level: {type: integer, minimum: 1, maximum: 9}",
+        false,
+        keyed_by(&["level"]),
+    );
+    fill(
+        &numbered,
+        &["level"],
+        Json::from_iter((1..=8).map(|level| json!({"level": level}))),
+    );
+    assert_eq!(sound(&harmless_run(&numbered, "shelf", 0)), 1);
+
+    let properties = format!("{KIND}, side: {{type: string, enum: [left, right]}}");
+    let mut create = keyed_by(&["kind", "side"]);
+    let paired = shop(&properties, false, move |call| match call.method {
+        "POST" => create(call),
+        _ => call.usual(),
+    });
+    let pairs = [["wall", "left"], ["wall", "right"], ["floor", "left"]];
+    fill(
+        &paired,
+        &["kind", "side"],
+        Json::from_iter(pairs.map(|[kind, side]| json!({"kind": kind, "side": side}))),
+    );
+    assert_eq!(sound(&harmless_run(&paired, "shelf", 0)), 1);
+}
+
+#[test]
+fn a_create_that_returns_the_first_of_two_test_objects_leaves_nothing() {
+    let shop = shop(KIND, false, |call| {
+        let mut all = call.objects.values();
+        match all.find(|one| call.method == "POST" && one["kind"] == call.body["kind"]) {
+            Some(existing) => (201, existing.clone()),
+            None => call.usual(),
+        }
+    });
+    fill(&shop, &["kind"], json!([{"kind": "wall"}]));
+    assert_eq!(harmless_run(&shop, "shelf", 0)["passed"], 1);
+}
+
+#[test]
+fn the_objects_of_others_do_not_decide_which_kind_is_tested() {
+    let shop = shop(
+        &format!("{KIND}, hooks: {{type: integer}}"),
+        false,
+        |call| {
+            if call.method == "POST" && call.body["kind"] == "wall" && call.body["hooks"].is_null()
+            {
+                call.body["hooks"] = 4.into();
+            }
+            call.usual()
+        },
+    );
+    fill(&shop, &["kind"], json!([{"kind": "wall"}]));
+    let report = harmless_run(&shop, "shelf", 1);
+    let import = &report["resources"]["shop_shelf"]["arguments"]["hooks"]["import"];
+    assert!(import["failed"].is_string(), "{report}");
+}
+
+#[test]
+fn a_documented_upsert_gets_no_taken_value_of_an_optional_argument() {
+    for (kind, theirs) in [
+        (KIND, "wall"),
+        (KIND, "floor"),
+        (
+            "kind: {type: string, enum: [wall, floor, roof], default: wall}",
+            "wall",
+        ),
+    ] {
+        let mut keyed = keyed_by(&["kind"]);
+        let shop = shop(kind, false, move |call| {
+            if kind.contains("default") && call.method == "POST" && call.body["kind"].is_null() {
+                call.body["kind"] = "wall".into();
+            }
+            keyed(call)
+        });
+        fill(&shop, &[], json!([{"kind": theirs}]));
+        describe_as_upsert(&shop, "/shelves");
+        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{kind}");
+    }
+}
+
+#[test]
+fn a_documented_upsert_without_a_list_needs_a_value_from_the_user() {
+    let shop = vans(KIND, &["kind"], |call| call.usual());
+    describe_as_upsert(&shop, "/vans");
+    let report = harmless_run(&shop, "van", 1).to_string();
+    assert!(report.contains("no list shows"), "{report}");
+    assert_eq!(shop.writes(), [""; 0]);
+    let report = shop
+        .project
+        .overridden("van", "resources: {shop_van: {create: {kind: roof}}}", 0);
+    assert_eq!(sound(&report), 1, "{report}");
+}
+
+#[test]
+fn an_old_object_that_a_create_returns_gets_no_further_write() {
+    for status in [200, 201] {
+        let shop = vans("", &[], move |call| match call.method {
+            "POST" => {
+                (call.method, call.path) = ("PATCH", "/vans/1");
+                (status, call.usual().1)
+            }
+            _ => call.usual(),
+        });
+        let theirs = json!({"id": 1, "name": "theirs", "created_at": "2020-02-02T10:00:00Z"});
+        shop.store().insert("/vans/1".to_owned(), theirs);
+        let report = shop.project.json("van --fix", 1);
+        assert!(
+            report["leftovers"].to_string().contains("existed before"),
+            "{report}"
+        );
+        shop.project
+            .command("--cleanup")
+            .output()
+            .expect("gen runs");
+        assert_eq!(shop.writes(), ["POST /vans"]);
+    }
+}
