@@ -61,6 +61,7 @@ const UNUSED: &[(&str, &str)] = &[
         "Extensions::default_values",
         "see `convergence::default_values`",
     ),
+    ("Placement::Form", "see `authentication::forms`"),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (
@@ -326,7 +327,7 @@ const LEVELS: &[(usize, usize)] = &[
     (9, 512),
     (10, 516),
     (11, 535),
-    (12, 540),
+    (12, 541),
 ];
 
 #[test]

@@ -102,6 +102,7 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> declared::Place
         (KeyLocation::Header, "") => declared::Placement::Header(text(name)),
         (KeyLocation::Header, _) => declared::Placement::Prefixed(text(name), text(prefix)),
         (KeyLocation::Query, _) => declared::Placement::Query(text(name)),
+        (KeyLocation::Form, _) => declared::Placement::Form(text(name)),
         (KeyLocation::Cookie, _) => declared::Placement::Cookie(text(name)),
     }
 }

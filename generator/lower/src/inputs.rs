@@ -71,6 +71,7 @@ pub fn load(
     let is_argument = |name: &str| {
         locked.is_some_and(|model| lower::credential_parameters::has_argument(model, name))
     };
+    infer::form_credentials::make_schemes(&mut api, locked);
     infer::credentials::make_schemes(&mut api, &is_argument);
     lower::credential_parameters::withdraw(&mut api, &mapping, previous);
     lower::optional_scopes::infer(&api, &mut mapping, locked);

@@ -6,6 +6,7 @@ mod cookies;
 mod digest;
 mod expired_sessions;
 mod fallback;
+mod forms;
 mod hook;
 mod login;
 mod login_bodies;

@@ -420,6 +420,7 @@ pub fn provider(text: &str) -> Provider {
             key(KeyLocation::Header, text),
             key(KeyLocation::Query, text),
             key(KeyLocation::Cookie, text),
+            key(KeyLocation::Form, text),
             Authentication::Bearer {
                 attribute: "token".to_owned(),
                 environment: text.to_owned(),

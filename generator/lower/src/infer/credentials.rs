@@ -2,7 +2,7 @@
 
 use crate::lexicon::{credentials, has_phrase};
 use crate::naming;
-use crate::openapi::{Api, Location, Parameter, SecurityScheme};
+use crate::openapi::{Api, Location, Operation, Parameter, SecurityScheme};
 use std::collections::BTreeMap;
 
 /// Turns each credential parameter that most operations have into a security scheme. As a resource argument, a revoked
@@ -69,20 +69,42 @@ fn convert(
             if operation.parameters.len() == count {
                 continue;
             }
-            operation.anonymous = false;
-            let mut ways = operation
-                .security
-                .clone()
-                .or(api.security.clone())
-                .unwrap_or_default();
-            if is_new {
-                ways.resize(ways.len().max(1), Vec::new());
-                ways.iter_mut()
-                    .for_each(|way| way.push(parameter.name.clone()));
-            }
-            operation.security = Some(ways).filter(|ways| ways.iter().any(|way| !way.is_empty()));
+            require(
+                operation,
+                api.security.as_ref(),
+                is_new.then_some(&parameter.name),
+            );
         }
     }
+}
+
+/// Makes `operation` need credentials: those of its own requirements or else the `usual` ones, with the scheme `added`.
+pub(super) fn require(
+    operation: &mut Operation,
+    usual: Option<&Vec<Vec<String>>>,
+    added: Option<&String>,
+) {
+    operation.anonymous = false;
+    let mut ways = operation
+        .security
+        .as_ref()
+        .or(usual)
+        .cloned()
+        .unwrap_or_default();
+    if let Some(added) = added {
+        ways.resize(ways.len().max(1), Vec::new());
+        for way in ways.iter_mut().filter(|way| !way.contains(added)) {
+            way.push(added.clone());
+        }
+    }
+    operation.security = Some(ways).filter(|ways| ways.iter().any(|way| !way.is_empty()));
+}
+
+/// Whether a parameter or a field with this name is a credential, wherever it is.
+pub(super) fn is_credential_name(name: &str) -> bool {
+    let name = naming::fold(name);
+    let mut endings = credentials::PARAMETER_ENDINGS.iter();
+    endings.any(|end| name.ends_with(end))
 }
 
 fn credential(parameter: &Parameter) -> Option<Key> {
@@ -95,11 +117,8 @@ fn credential(parameter: &Parameter) -> Option<Key> {
     let is_plain = ["key", "token"].contains(&name.as_str())
         && location == "header"
         && !is_idempotency_key(parameter);
-    (is_plain
-        || credentials::PARAMETER_ENDINGS
-            .iter()
-            .any(|end| name.ends_with(end)))
-    .then(|| (location, parameter.name.to_lowercase()))
+    (is_plain || is_credential_name(&parameter.name))
+        .then(|| (location, parameter.name.to_lowercase()))
 }
 
 fn session_header(parameter: &Parameter) -> Option<Key> {

@@ -27,7 +27,7 @@
 //! | What does a schema or its description specify? | `keywords`, `prose`, `json_pointer` |
 //! | How is a list paginated? | `pagination` |
 //! | Which task does a write start? | `long_running` |
-//! | How does the provider authenticate? | `credentials`, `login` |
+//! | How does the provider authenticate? | `credentials`, `form_credentials`, `login` |
 
 mod actions;
 pub(crate) mod bulk;
@@ -38,6 +38,7 @@ mod create;
 pub(crate) mod credentials;
 mod envelope;
 pub(crate) mod evidence;
+pub(crate) mod form_credentials;
 pub(crate) mod id_names;
 mod json_patch;
 pub(crate) mod json_pointer;

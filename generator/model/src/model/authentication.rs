@@ -10,7 +10,6 @@ pub enum Authentication {
     ApiKey {
         attribute: String,
         environment: String,
-        /// `header`, `query` or `cookie`.
         location: KeyLocation,
         /// The header, query parameter or cookie.
         name: String,
@@ -181,6 +180,8 @@ pub enum KeyLocation {
     Header,
     Query,
     Cookie,
+    /// A field of a form body, and the query of requests without one.
+    Form,
 }
 
 impl super::Provider {

@@ -147,6 +147,10 @@ fn placed(location: KeyLocation, key: &str, prefix: &str, value: &str) -> String
             quoted(&format!("{key}: {prefix}{{{value}}}"))
         ),
         KeyLocation::Query => format!("in the query as {}", quoted(&format!("{key}={{{value}}}"))),
+        KeyLocation::Form => format!(
+            "in the form, or else the query, as {}",
+            quoted(&format!("{key}={{{value}}}"))
+        ),
         KeyLocation::Cookie => format!("as the cookie {}", quoted(&format!("{key}={{{value}}}"))),
     }
 }

@@ -37,9 +37,8 @@ fn is_api_key(scheme: &Authentication, parameter: &Parameter) -> bool {
     };
     match (location, &parameter.location) {
         (KeyLocation::Header, Location::Header) => name.eq_ignore_ascii_case(&parameter.name),
-        (KeyLocation::Query, Location::Query) | (KeyLocation::Cookie, Location::Cookie) => {
-            *name == parameter.name
-        }
+        (KeyLocation::Query | KeyLocation::Form, Location::Query)
+        | (KeyLocation::Cookie, Location::Cookie) => *name == parameter.name,
         _ => false,
     }
 }

@@ -272,6 +272,11 @@ impl Client {
             .get_or_try_init(|| async { transport::build(&endpoint, &self.settings) })
             .await
             .map_err(|failure| SendError::permanent(failure.clone()))?;
+        let moved = credentials.moved_to_form(request).map(Box::new);
+        let (request, credentials) = match moved.as_deref() {
+            Some((request, credentials)) => (request, credentials),
+            None => (request, credentials),
+        };
         let mut url = endpoint.join(&request.path);
         append_query(&mut url, request, credentials);
         let mut has_seen_303 = false;

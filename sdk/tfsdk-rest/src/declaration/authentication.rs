@@ -13,6 +13,8 @@ pub enum Placement {
     Header(&'static str),
     /// In this query parameter.
     Query(&'static str),
+    /// In this field of a form body, or in the query of a request that has another body or takes none.
+    Form(&'static str),
     /// In this cookie.
     Cookie(&'static str),
     /// In a header, after a prefix: `Prefixed("Authorization", "Token ")`.

@@ -127,6 +127,7 @@ fn base_arguments(scheme: &Authentication) -> Vec<Argument<'_>> {
             let place = match location {
                 KeyLocation::Header => "header",
                 KeyLocation::Query => "query parameter",
+                KeyLocation::Form => "form field or query parameter",
                 KeyLocation::Cookie => "cookie",
             };
             let text = format!("The API key, sent in the {} {place}.", code(name));

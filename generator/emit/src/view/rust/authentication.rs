@@ -56,6 +56,7 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> Expression {
             return call("Placement::Prefixed", [string(name), string(prefix)]);
         }
         (KeyLocation::Query, _) => "Placement::Query",
+        (KeyLocation::Form, _) => "Placement::Form",
         (KeyLocation::Cookie, _) => "Placement::Cookie",
     };
     call(builder, [string(name)])

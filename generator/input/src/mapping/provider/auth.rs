@@ -64,7 +64,7 @@ pub struct AuthMapping {
 pub enum Carrier {
     Bearer,
     Basic,
-    /// In the header, cookie or query parameter of this name.
+    /// In the header, cookie, query parameter or form field of this name.
     Named(KeyLocation, String),
 }
 
@@ -74,6 +74,7 @@ impl Carrier {
             Some(("header", name)) => (KeyLocation::Header, name.trim()),
             Some(("cookie", name)) => (KeyLocation::Cookie, name.trim()),
             Some(("query", name)) => (KeyLocation::Query, name.trim()),
+            Some(("form", name)) => (KeyLocation::Form, name.trim()),
             None if text == "bearer" => return Some(Self::Bearer),
             None if text == "basic" => return Some(Self::Basic),
             _ => return None,
@@ -214,7 +215,7 @@ impl Reader<'_> {
                 Key::To => self.reject(
                     &place,
                     value,
-                    "`header:NAME`, `cookie:NAME`, `query:NAME`, `bearer` or `basic`",
+                    "`header:NAME`, `cookie:NAME`, `query:NAME`, `form:NAME`, `bearer` or `basic`",
                 ),
                 Key::Call => entry.call = self.placed(value, place),
                 Key::Undocumented => entry.undocumented = self.flag(value, &place),

@@ -37,6 +37,7 @@ fn placed(location: KeyLocation, name: &str, prefix: &str) -> String {
     let place = match location {
         KeyLocation::Header => "header",
         KeyLocation::Query => "query parameter",
+        KeyLocation::Form => "form field or query parameter",
         KeyLocation::Cookie => "cookie",
     };
     match prefix {

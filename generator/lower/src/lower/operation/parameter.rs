@@ -71,7 +71,8 @@ pub fn is_ours(api: &Api, parameter: &Parameter) -> bool {
     };
     let is_credential = api.security_schemes.values().any(|scheme| match scheme {
         SecurityScheme::ApiKey { location, name } => {
-            location == place && name.eq_ignore_ascii_case(&lower)
+            let is_there = location == place || (location.as_str(), place) == ("form", "query");
+            is_there && name.eq_ignore_ascii_case(&lower)
         }
         _ => false,
     });

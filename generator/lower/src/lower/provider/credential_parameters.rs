@@ -1,6 +1,7 @@
 //! Takes the parameters out of the operations that an `auth` entry of the mapping fills with a credential, so that they
 //! become no arguments of resources.
 
+use crate::infer::form_credentials;
 use crate::mapping::{Carrier, Mapping};
 use crate::model::{Argument, KeyLocation, Provider};
 use crate::openapi::{Api, Location};
@@ -26,6 +27,10 @@ pub fn withdraw(api: &mut Api, mapping: &Mapping, locked: Option<&Provider>) {
         let location = match place {
             KeyLocation::Header => Location::Header,
             KeyLocation::Query => Location::Query,
+            KeyLocation::Form => {
+                form_credentials::withdraw_field(api, name);
+                Location::Query
+            }
             KeyLocation::Cookie => Location::Cookie,
         };
         for operation in &mut api.operations {

@@ -53,6 +53,10 @@ pub(super) fn placed(
         Placement::Query(name) => {
             credentials.query.push((name.to_owned(), text.to_owned()));
         }
+        Placement::Form(name) => {
+            credentials.query.push((name.to_owned(), text.to_owned()));
+            credentials.form_fields.push(name);
+        }
         Placement::Cookie(name) => {
             // A value may be in double quotes (RFC 6265, section 4.1.1).
             let quoted = text

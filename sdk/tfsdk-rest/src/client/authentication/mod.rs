@@ -42,6 +42,7 @@ pub(crate) use token::{Token, TokenSource};
 use crate::declaration::Gone;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
 use crate::wire::response::Response;
 use http::header::{HeaderName, HeaderValue};
 use std::fmt;
@@ -51,6 +52,8 @@ use std::fmt;
 pub(crate) struct Credentials {
     pub headers: Vec<(HeaderName, HeaderValue)>,
     pub query: Vec<(String, String)>,
+    /// The names in `query` that go into the body instead, if that is a form.
+    pub form_fields: Vec<&'static str>,
     pub secrets: Secrets,
     /// The responses besides a 401 that reject a token among them as expired.
     pub expired: &'static [Gone],
@@ -66,10 +69,30 @@ impl Credentials {
         login::is_expired(self.expired, response)
     }
 
+    /// `request` with the credentials that belong into its form, and the remaining ones. `None` if nothing moves.
+    pub(crate) fn moved_to_form(&self, request: &Request) -> Option<(Request, Self)> {
+        let (fields, query): (Vec<_>, Vec<_>) = (self.query.iter().cloned())
+            .partition(|(name, _)| self.form_fields.contains(&name.as_str()));
+        if fields.is_empty() {
+            return None;
+        }
+        let add =
+            |request: Request, (name, value): &(String, String)| request.with_field(name, value);
+        let request = fields.iter().try_fold(request.clone(), add)?;
+        Some((
+            request,
+            Self {
+                query,
+                ..self.clone()
+            },
+        ))
+    }
+
     /// Adds the credentials of another scheme.
     pub(crate) fn extend(&mut self, other: &Credentials) {
         self.headers.extend(other.headers.iter().cloned());
         self.query.extend(other.query.iter().cloned());
+        self.form_fields.extend(&other.form_fields);
         self.secrets.extend(&other.secrets);
         self.session = other.session.clone().or(self.session.take());
         if !other.expired.is_empty() {

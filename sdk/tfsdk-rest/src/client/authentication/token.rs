@@ -223,7 +223,7 @@ impl TokenSource {
                     .filter_map(|place| place.strip_prefix("query:"))
                     .collect()
             }
-            (None, Placement::Query(name)) => vec![name],
+            (None, Placement::Query(name) | Placement::Form(name)) => vec![name],
             (None, _) => Vec::new(),
         }
     }

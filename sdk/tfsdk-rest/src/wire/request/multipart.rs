@@ -7,6 +7,17 @@ use crate::failure::Failure;
 use bytes::Bytes;
 use tfsdk::value::json::Json;
 
+pub(super) const BEFORE_BOUNDARY: &str = "multipart/form-data; boundary=";
+
+/// A part with its delimiter, to put in front of a body that has this `boundary`.
+pub(super) fn text_part(boundary: &str, name: &str, text: &str) -> String {
+    format!("--{boundary}\r\n{}\r\n\r\n{text}\r\n", disposition(name))
+}
+
+fn disposition(name: &str) -> String {
+    format!("Content-Disposition: form-data; name={}", quoted(name))
+}
+
 /// The members of `json` as parts, and the media type with the boundary between them. An array is a
 /// part for each element. What is nested is JSON text, unless `declared` says otherwise.
 pub(super) fn write(
@@ -34,12 +45,12 @@ pub(super) fn write(
         body.extend_from_slice(b"\r\n");
     }
     body.extend_from_slice(format!("--{boundary}--\r\n").as_bytes());
-    let media_type = format!("multipart/form-data; boundary={boundary}");
+    let media_type = format!("{BEFORE_BOUNDARY}{boundary}");
     Ok((body.into(), media_type))
 }
 
 fn part(name: &str, value: &Json, declared: Option<Part>) -> Result<Vec<u8>, Failure> {
-    let mut head = format!("Content-Disposition: form-data; name={}", quoted(name));
+    let mut head = disposition(name);
     let mut of_type = |media_type: &str| head.push_str(&format!("\r\nContent-Type: {media_type}"));
     let content = match (declared, value) {
         (Some(Part::File(media_type)), Json::String(encoded)) => {

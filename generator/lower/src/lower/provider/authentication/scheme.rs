@@ -188,6 +188,7 @@ pub fn key(source: Source, location: &str, name: &str) -> Authentication {
 pub fn location(text: &str) -> KeyLocation {
     match text {
         "query" => KeyLocation::Query,
+        "form" => KeyLocation::Form,
         "cookie" => KeyLocation::Cookie,
         _ => KeyLocation::Header,
     }
@@ -196,6 +197,7 @@ pub fn location(text: &str) -> KeyLocation {
 pub fn location_name(location: KeyLocation) -> &'static str {
     match location {
         KeyLocation::Query => "query",
+        KeyLocation::Form => "form",
         KeyLocation::Cookie => "cookie",
         KeyLocation::Header => "header",
     }
