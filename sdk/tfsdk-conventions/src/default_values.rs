@@ -20,6 +20,26 @@ pub fn default_description(name: &str) -> String {
     )
 }
 
+/// The provider's argument for the entries that other systems set.
+pub fn ignore_name(name: &str) -> String {
+    format!("ignore_{}", last(name))
+}
+
+/// Its member with whole keys.
+pub const IGNORED_KEYS: &str = "keys";
+/// Its member with the starts of keys.
+pub const IGNORED_PREFIXES: &str = "key_prefixes";
+
+/// The description of that argument.
+pub fn ignore_description(name: &str) -> String {
+    format!(
+        "Entries of `{}` that other systems set, by their `{IGNORED_KEYS}` or `{IGNORED_PREFIXES}`, two sets of strings. \
+         Each resource that has `{}` leaves them out of its state, and keeps them in updates.",
+        last(name),
+        all_name(name)
+    )
+}
+
 /// The computed attribute with all entries, at the top level of the resource.
 pub fn all_name(name: &str) -> String {
     format!("{}_all", last(name))

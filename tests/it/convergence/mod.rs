@@ -9,6 +9,7 @@ mod constraints;
 mod controls;
 mod default_shapes;
 mod default_values;
+mod ignored_labels;
 mod denials;
 mod expressions;
 mod first_writes;

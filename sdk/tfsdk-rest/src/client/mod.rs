@@ -100,6 +100,8 @@ pub struct Client {
     pub(crate) until_write: read_cache::ReadCache,
     /// The provider block's `default_NAME`, by the address of each attribute that takes it.
     pub(crate) default_values: BTreeMap<&'static str, tfsdk::Value>,
+    /// Arguments such as `ignore_labels`, by the same addresses.
+    pub(crate) ignored_entries: BTreeMap<&'static str, tfsdk::Value>,
     pub(crate) extensions: crate::declaration::Extensions,
     /// A cache that lasts until the next create, update or delete.
     pub(crate) until_change: read_cache::ReadCache,
@@ -126,6 +128,7 @@ impl Client {
             provider: None,
             until_write: read_cache::ReadCache::default(),
             default_values: BTreeMap::new(),
+            ignored_entries: BTreeMap::new(),
             extensions: Default::default(),
             until_change: read_cache::ReadCache::default(),
             observer: None,

@@ -1,13 +1,17 @@
-//! The arguments that add entries to the collections of all resources, such as `default_labels`.
+//! The arguments that add entries to the collections of all resources or ignore some, such as `default_labels` and
+//! `ignore_labels`.
 
 use crate::declaration::{Extensions, Provider};
 use crate::resource::wrappers::default_values::Entries;
 use crate::value::declared;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use tfsdk::schema::{Attribute, AttributeKind, Presence};
+use tfsdk::schema::{Attribute, AttributeKind, NestingMode, Presence};
 use tfsdk::{Type, Value};
-use tfsdk_conventions::default_values::{default_description, default_name};
+use tfsdk_conventions::default_values::{
+    IGNORED_KEYS, IGNORED_PREFIXES, default_description, default_name, ignore_description,
+    ignore_name,
+};
 
 pub(super) fn attributes(
     provider: &Provider,
@@ -29,10 +33,33 @@ pub(super) fn attributes(
             attribute.description(default_description(name)),
         ))
     };
-    extensions
-        .default_values
-        .iter()
-        .filter_map(attribute)
+    let all = extensions.default_values.iter();
+    let ignoring = all
+        .clone()
+        .map(|(name, _)| (ignore_name(name).into(), ignoring(name)));
+    all.filter_map(attribute).chain(ignoring).collect()
+}
+
+fn ignoring(name: &str) -> Attribute {
+    let strings = |text: &'static str| {
+        let kind = AttributeKind::Type(Type::set(Type::String));
+        Attribute::new(kind, Presence::Optional).description(text)
+    };
+    let members = [
+        (IGNORED_KEYS.into(), strings("The keys to ignore.")),
+        (
+            IGNORED_PREFIXES.into(),
+            strings("Keys that start with one of these are ignored."),
+        ),
+    ];
+    let kind = AttributeKind::Nested(NestingMode::Single, members.into_iter().collect());
+    Attribute::new(kind, Presence::Optional).description(ignore_description(name))
+}
+
+/// The configured `ignore_labels`, by the address of the resources' attribute.
+pub(super) fn ignored(extensions: &Extensions, config: &Value) -> BTreeMap<&'static str, Value> {
+    let all = extensions.default_values.iter();
+    all.filter_map(|(name, _)| Some((*name, config.attribute(&ignore_name(name))?.clone())))
         .collect()
 }
 

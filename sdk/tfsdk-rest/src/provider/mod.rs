@@ -254,10 +254,9 @@ impl Provider for RestProvider {
             let attribute = controls::attribute(control, self.declaration.name);
             attributes.insert(Cow::Borrowed(control.name), attribute);
         }
-        attributes.extend(default_values::attributes(
-            self.declaration,
-            &self.extensions,
-        ));
+        for (name, attribute) in default_values::attributes(self.declaration, &self.extensions) {
+            attributes.entry(name).or_insert(attribute);
+        }
         Schema::new(Block {
             attributes,
             description: Cow::Borrowed(self.declaration.doc),
@@ -333,6 +332,7 @@ impl Provider for RestProvider {
         client.provider = Some(self.declaration);
         client.extensions = self.extensions;
         client.default_values = default_values::configured(&self.extensions, request.config);
+        client.ignored_entries = default_values::ignored(&self.extensions, request.config);
         let client = client.observed_by(self.observer.clone());
         if let Ok(mut configured) = self.configured.lock() {
             *configured = Arc::downgrade(&client);

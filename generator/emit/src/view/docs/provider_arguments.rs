@@ -45,6 +45,11 @@ pub fn items(provider: &Provider) -> Vec<String> {
             &default_values::default_description(name),
             "",
         ));
+        let (argument, text) = (
+            default_values::ignore_name(name),
+            default_values::ignore_description(name),
+        );
+        arguments.push(item(&argument, "Attributes", &text, ""));
     }
     let settings = provider.settings();
     for control in control::of_provider(provider.refreshed_from_list().next().is_some()) {

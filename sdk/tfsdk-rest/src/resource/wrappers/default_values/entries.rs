@@ -136,6 +136,26 @@ impl Entries {
         self.collected(own.into_iter())
     }
 
+    /// The entries of `all` whose key `is_chosen`, and the others. Either is null if it has none, unless it is `all`.
+    pub(crate) fn partition(self, all: &Value, is_chosen: impl Fn(&str) -> bool) -> (Value, Value) {
+        let entries = self.entries(all).into_iter();
+        let (chosen, others): (Vec<_>, Vec<_>) =
+            entries.partition(|entry| entry.key.is_some_and(&is_chosen));
+        match (chosen.is_empty(), others.is_empty()) {
+            (true, _) => (Value::Null, all.clone()),
+            (false, true) => (all.clone(), Value::Null),
+            (false, false) => (
+                self.collected(chosen.into_iter()),
+                self.collected(others.into_iter()),
+            ),
+        }
+    }
+
+    /// The keys that are known.
+    pub(crate) fn keys(self, all: &Value) -> impl Iterator<Item = &str> {
+        self.entries(all).into_iter().filter_map(|entry| entry.key)
+    }
+
     /// Whether `value` is null, or known to have no entries.
     pub(crate) fn is_empty(self, value: &Value) -> bool {
         !value.is_unknown()

@@ -9,8 +9,10 @@
 //! | How are the provider's entries merged with the resource's own, and separated again? | `entries` |
 //! | How are configurations and states converted between the two views? | `split` |
 //! | How do the defaults get into a plan? | `plan` |
+//! | How do the entries of other systems stay out of the state, and on the server? | `ignored` |
 
 mod entries;
+mod ignored;
 mod plan;
 mod split;
 
@@ -129,6 +131,11 @@ impl Resource for WithDefaults {
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         let split = &self.split;
         let config = &split.declared_config(request.config, request.prior);
+        if !response.plan.is_null()
+            && let Err(failure) = split.check_not_ignored(config)
+        {
+            return failure.report("Ignored key is configured", &mut response.diagnostics);
+        }
         let prior = &split.declared_state(request.prior);
         let proposed = take(&mut response.plan);
         response.plan = split.declared_proposal(&proposed, request.config, request.prior);
@@ -176,9 +183,16 @@ impl Resource for WithDefaults {
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let split = &self.split;
-        let config = split.declared_config(request.config, request.prior);
-        let plan = split.declared_plan(request.plan);
-        let prior = split.declared_state(request.prior);
+        let current = split.read_entries(&*self.inner, &request, &mut response.diagnostics);
+        let Some(current) = current.await else {
+            return;
+        };
+        let [config, plan, prior] = [
+            split.declared_config(request.config, request.prior),
+            split.declared_plan(request.plan),
+            split.declared_state(request.prior),
+        ]
+        .map(|declared| split.with_ignored(declared, &current));
         let declared = UpdateRequest {
             config: &config,
             plan: &plan,

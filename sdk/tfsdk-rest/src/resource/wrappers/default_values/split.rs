@@ -12,6 +12,7 @@
 //! Such a *parent* exists only for the defaults, so it becomes null again on the way back.
 
 use super::entries::{Entries, Previous};
+use super::ignored::IgnoredKeys;
 use crate::client::Client;
 use crate::declaration::Attribute;
 use crate::value::{at, declared, is_zero, member, planned_at, put, put_into};
@@ -30,6 +31,7 @@ pub(crate) struct Split {
     pub(super) entries: Entries,
     /// The provider's entries, in the type of the attribute.
     pub(super) defaults: Value,
+    pub(super) ignored: IgnoredKeys,
 }
 
 impl Split {
@@ -41,7 +43,9 @@ impl Split {
         let kind = declared(attributes, address).map(|attribute| attribute.kind);
         let entries = Entries::of(kind.unwrap_or(crate::declaration::STRING));
         let defaults = client.and_then(|client| client.default_values.get(address));
+        let ignored = client.and_then(|client| client.ignored_entries.get(address));
         Self {
+            ignored: ignored.map(IgnoredKeys::of).unwrap_or_default(),
             attributes,
             address,
             all_name: all_name(address),
@@ -127,13 +131,15 @@ impl Split {
 
     /// The presented view of an object. `previous` is its last presented view, or null if it has none.
     pub(crate) fn presented(&self, declared: Value, previous: &Value) -> Value {
-        let all = planned_at(&declared, self.address).clone();
+        // A state from before the provider ignored a key may have it.
         let before = Previous {
-            own: planned_at(previous, self.address),
-            all: self.all_entries(previous),
+            own: &self.without_ignored(planned_at(previous, self.address), &Value::Null),
+            all: &self.without_ignored(self.all_entries(previous), &Value::Null),
         };
+        let stored = planned_at(&declared, self.address);
+        let all = self.without_ignored(stored, before.all);
         let own = self.entries.own(&all, &self.defaults, before);
-        let has_only_defaults = self.entries.is_empty(&own) && !self.entries.is_empty(&all);
+        let has_only_defaults = self.entries.is_empty(&own) && !self.entries.is_empty(stored);
         let mut object = self.with_entries(declared, own, all);
         if has_only_defaults {
             for parent in self.parents().rev() {
@@ -166,7 +172,7 @@ impl Split {
     /// The presented view of the result of a write, which must match `plan`.
     pub(crate) fn as_planned(&self, declared: Value, plan: &Value) -> Value {
         let own = planned_at(plan, self.address);
-        let all = at(&declared, self.address).clone();
+        let all = self.without_ignored(at(&declared, self.address), member(plan, &self.all_name));
         // Entries that the plan has left to the server are separated from the defaults as in a read.
         let mut object = match own.is_wholly_known() {
             true => self.with_entries(declared, own.clone(), all),

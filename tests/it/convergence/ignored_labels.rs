@@ -1,0 +1,159 @@
+//! The provider block's `ignore_labels`.
+
+use super::WIDGET;
+use super::api::{Api, Store, api, document};
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+const MAPPING: &str = "provider: {default_values: [labels]}";
+
+/// The schema of `labels`, and its value for entries such as `team=a`.
+type Shape = (Json, fn(&[&str]) -> Json);
+
+fn pairs<'a>(entries: &[&'a str]) -> Vec<(&'a str, &'a str)> {
+    Vec::from_iter(entries.iter().map(|one| one.split_once('=').unwrap()))
+}
+
+fn map() -> Shape {
+    (
+        json!({"type": "object", "additionalProperties": {"type": "string"}}),
+        |all| {
+            pairs(all)
+                .into_iter()
+                .map(|(key, value)| (key, json!(value)))
+                .collect()
+        },
+    )
+}
+
+fn shapes() -> [Shape; 4] {
+    let text = json!({"type": "string"});
+    let pair = json!({"type": "object", "required": ["key", "value"], "properties": {"key": text, "value": text}});
+    [
+        map(),
+        (json!({"type": "array", "items": text}), |all| json!(all)),
+        (
+            json!({"type": "array", "items": text, "uniqueItems": true}),
+            |all| json!(all),
+        ),
+        (json!({"type": "array", "items": pair}), |all| {
+            pairs(all)
+                .into_iter()
+                .map(|(key, value)| json!({"key": key, "value": value}))
+                .collect()
+        }),
+    ]
+}
+
+async fn ignore(api: &mut Api) {
+    let ignored = json!({"keys": ["owner"], "key_prefixes": ["scan/"]});
+    let block = json!({"endpoint": api.server.url, "ignore_labels": ignored});
+    api.core.configure(block).await.unwrap();
+}
+
+async fn expect_no_drift(api: &mut Api, config: &Json) {
+    api.core.refresh(WIDGET).await.unwrap();
+    assert_eq!(api.plan(config).await.action, Action::NoOp, "{config}");
+}
+
+fn sorted(mut labels: Json) -> Json {
+    if let Some(all) = labels.as_array_mut() {
+        all.sort_by_key(Json::to_string);
+    }
+    labels
+}
+
+#[tokio::test]
+async fn ignored_entries_cause_no_diff_and_survive_each_update() {
+    for (schema, labels) in shapes() {
+        for update in ["put", "patch"] {
+            let mut api = api(
+                &document(update, json!({"labels": schema})),
+                MAPPING,
+                Store::respond,
+            )
+            .await;
+            ignore(&mut api).await;
+            let config = json!({"name": "w", "labels": labels(&["team=a"])});
+            api.converges(&config).await;
+            api.set("labels", labels(&["scan/at=1", "team=a"]));
+            expect_no_drift(&mut api, &config).await;
+            // No refresh has seen this value.
+            api.set("labels", labels(&["scan/at=2", "team=a"]));
+            for (config, stored) in [
+                (
+                    json!({"name": "x", "labels": labels(&["team=a"])}),
+                    &["scan/at=2", "team=a"][..],
+                ),
+                (
+                    json!({"name": "x", "labels": labels(&["team=b"])}),
+                    &["scan/at=2", "team=b"],
+                ),
+                (json!({"name": "x"}), &["scan/at=2"]),
+                (json!({"name": "y"}), &["scan/at=2"]),
+            ] {
+                api.converges(&config).await;
+                assert_eq!(
+                    sorted(api.first()["labels"].clone()),
+                    labels(stored),
+                    "{update} {config}"
+                );
+                expect_no_drift(&mut api, &config).await;
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_entry_that_the_server_adds_to_a_create_stays() {
+    for (schema, labels) in shapes() {
+        let respond =
+            move |store: &mut Store, line: &str, body: &Json| match line.starts_with("POST") {
+                true => store.editing(line, body, |widget| {
+                    widget["labels"] = labels(&["scan/at=1", "team=a"])
+                }),
+                false => store.respond(line, body),
+            };
+        let mut api = api(
+            &document("put", json!({"labels": schema})),
+            MAPPING,
+            respond,
+        )
+        .await;
+        ignore(&mut api).await;
+        for team in ["team=a", "team=b"] {
+            let config = json!({"name": "w", "labels": labels(&[team])});
+            api.converges(&config).await;
+            assert_eq!(
+                sorted(api.first()["labels"].clone()),
+                labels(&["scan/at=1", team])
+            );
+            expect_no_drift(&mut api, &config).await;
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_key_leaves_an_earlier_state_and_cannot_be_configured() {
+    let mut api = api(
+        &document("put", json!({"labels": map().0})),
+        MAPPING,
+        Store::respond,
+    )
+    .await;
+    let config = json!({"name": "w"});
+    api.converges(&config).await;
+    api.set("labels", json!({"owner": "ops"}));
+    api.core.refresh(WIDGET).await.unwrap();
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+    ignore(&mut api).await;
+    expect_no_drift(&mut api, &config).await;
+    let error = api
+        .refused_plan(&json!({"name": "w", "labels": {"owner": "me"}}))
+        .await;
+    assert!(error.contains("narrow `ignore_labels`"), "{error}");
+    api.set("labels", json!({"owner": "ops", "owners": "x"}));
+    api.core.refresh(WIDGET).await.unwrap();
+    api.converges(&config).await;
+    assert_eq!(api.first()["labels"], json!({"owner": "ops"}));
+}
