@@ -9,6 +9,7 @@ mod constraints;
 mod controls;
 mod default_shapes;
 mod default_values;
+mod nested_members;
 mod ignored_labels;
 mod denials;
 mod expressions;

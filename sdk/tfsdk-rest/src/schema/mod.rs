@@ -5,6 +5,7 @@ mod conditional;
 mod equality;
 pub(crate) mod replacement;
 pub(crate) mod timeouts;
+pub(crate) mod unread_members;
 
 pub(crate) use check::is_valid;
 
@@ -35,6 +36,7 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
     for (address, change) in resource.binding.replaced_when {
         replacement::add(&mut attributes, resource.attributes, address, *change);
     }
+    unread_members::relax(&mut attributes, resource.attributes);
     attributes.extend(timeouts::attribute(resource));
     let block = block(attributes, resource.doc, resource.deprecated);
     Schema::new(block).version(resource.schema_version)

@@ -48,6 +48,10 @@ pub(super) async fn run(
         let checked = write::check::check_planned_secrets(resource, request, &response.plan);
         if let Err(failure) = Box::pin(checked).await {
             failure.report(resource.cannot("plan"), &mut response.diagnostics);
+        } else if let Err(failure) =
+            write::check::check_required_members(resource, request, &response.plan)
+        {
+            failure.report("Missing required attribute", &mut response.diagnostics);
         }
         resource.private.get().clone_from(&record);
     }

@@ -7,12 +7,14 @@
 //! | Which changes need no request? | `exempt` | `force` is only a parameter of the delete |
 //! | May a request erase a secret? | `lost_secrets` | A `PUT` lacks the `password` that an import could not read |
 //! | Can the plan know that? | `planned_secrets` | The object has a mask for `api_key` |
+//! | Does it have the required values that no read returns? | `required_members` | An import has left `feeder.recipe` null |
 //! | Would it undo someone's change? | `overwrites` | A list has got an element since the plan |
 
 mod exempt;
 mod lost_secrets;
 mod overwrites;
 mod planned_secrets;
+mod required_members;
 mod uncarried;
 
 pub(crate) use lost_secrets::{
@@ -20,6 +22,7 @@ pub(crate) use lost_secrets::{
 };
 pub(crate) use overwrites::{changed_outside, check_changes_of_others};
 pub(crate) use planned_secrets::check_planned_secrets;
+pub(crate) use required_members::check_required_members;
 pub(crate) use uncarried::{can_update, check_updatable_at_all, warn_of_fixed, warn_of_uncarried};
 
 use super::{FollowUp, Write, follow_ups, in_body};
