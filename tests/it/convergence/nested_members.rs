@@ -1,6 +1,8 @@
 //! Members of nested objects that no read returns, or that allow only one value.
 
 use super::api::{Store, api, document};
+use crate::language::regenerated;
+use generator::model::Presence;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
@@ -43,4 +45,35 @@ async fn an_import_needs_no_unread_member_until_a_write_would_erase_it() {
             assert!(error.contains("feeder.portions"), "{error}");
         }
     }
+}
+
+fn one_action() -> Json {
+    object("action", json!({"type": "string", "enum": ["discard"]}))
+}
+
+#[tokio::test]
+async fn the_only_allowed_value_is_planned_and_replaces_no_other() {
+    for (schema, around) in shapes(&one_action()) {
+        let mut api = api(&document("put", json!({"when_full": schema})), "version: 7", Store::respond).await;
+        let config = |rule: Json| json!({"name": "a", "when_full": around(rule)});
+        let error = api.refused_plan(&config(json!({"kind": "k", "action": "keep"}))).await;
+        assert!(error.contains("discard"), "{error}");
+        let (omitted, stated) = (config(json!({"kind": "k"})), config(json!({"kind": "k", "action": "discard"})));
+        assert!(api.plan(&omitted).await.planned.to_string().contains("discard"));
+        api.converges(&omitted).await;
+        assert_eq!(api.first()["when_full"], stated["when_full"]);
+        assert_eq!(api.plan(&stated).await.action, Action::NoOp);
+    }
+}
+
+#[test]
+fn a_lock_keeps_its_constant() {
+    let document = document("put", json!({"when_full": one_action()}));
+    let hidden = "resources: {widget: {attributes: {when_full.action: {const: discard}}}}";
+    let mut lock = regenerated(None, &document, hidden);
+    let resource = lock.resources.values_mut().next().unwrap();
+    resource.attributes.find_mut("when_full.action").unwrap().reasons = Default::default();
+    let model = regenerated(Some(&lock), &document, "version: 7");
+    let action = model.resources.values().next().unwrap().attributes.find("when_full.action");
+    assert_eq!(action.unwrap().presence, Presence::Constant);
 }

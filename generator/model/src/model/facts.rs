@@ -80,6 +80,8 @@ facts! {
     /// It holds only the key of the object that the document describes there.
     KeyReference = "field.key_reference",
     ServerDefault = "presence.server_default",
+    /// A nested argument whose default is the only value that it allows.
+    OnlyValue = "presence.only_value",
     /// Left out unless the mapping names it.
     Noise = "field.noise",
     /// Every update sends it, although it is unchanged or computed.

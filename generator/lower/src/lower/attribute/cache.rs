@@ -94,7 +94,7 @@ impl Objects {
     /// against the budget of `inside`.
     pub fn lower(&self, api: &Api, schema: &Schema, shapes: &Shapes, inside: &Scope) -> Attributes {
         if schema.name().is_none() || !inside.is_ordinary() {
-            return object::lower(api, shapes, inside).into();
+            return object::lower_nested(api, shapes, inside).into();
         }
         if let Some(known) = self.cached(schema, shapes, inside) {
             return known;
@@ -103,7 +103,7 @@ impl Objects {
         let count_before = inside.budget.count();
         let cuts = inside.budget.cuts();
         self.visited.borrow_mut().push(BTreeSet::new());
-        let mut attributes = object::lower(api, shapes, inside).into();
+        let mut attributes = object::lower_nested(api, shapes, inside).into();
         let visited = self.visited.borrow_mut().pop().unwrap_or_default();
         self.visit_all(&visited);
         if before != (self.cuts.get(), inside.findings()) || inside.budget.is_spent() {

@@ -13,7 +13,7 @@
 //! | Is it required, optional or computed, and what does removing it do? | `presence`, `settings`, `labelled_enum`, `required_in_tests` |
 //! | When are two values equal? | `equality`, `unordered` |
 //! | Is it a secret? | `listed_secrets`, `likely_secrets` |
-//! | What becomes of a property with one value? | `visible_constants`, `update_constant` |
+//! | What becomes of a property with one value? | `only_values`, `visible_constants`, `update_constant` |
 //! | What do vendor extensions change? | `extensions` |
 //! | Which properties get no attribute? | `noise`, `contradiction`, `undescribed` |
 //! | Which example and description does it have? | `examples`, `server_default` |
@@ -40,6 +40,7 @@ mod listed_secrets;
 pub mod max_depth;
 pub mod noise;
 pub mod object;
+mod only_values;
 mod placement;
 pub mod presence;
 pub mod relocated;

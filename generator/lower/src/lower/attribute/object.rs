@@ -5,8 +5,8 @@ use super::corrections::{reference, undocumented};
 use super::placement::{self, Unplaced};
 use super::scope::Scope;
 use super::{
-    additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
-    update_constant, variants, visible_constants,
+    additional_properties, extensions, from_field, only_values, relocated, required_in_tests,
+    undescribed, update_constant, variants, visible_constants,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, compatibility};
@@ -17,6 +17,15 @@ use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::BTreeMap;
+
+/// Like [`lower`], for the value of an attribute, and not a resource or a variant.
+pub fn lower_nested(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
+    let mut members = lower(api, shapes, scope);
+    if !scope.address.is_empty() && !scope.is_parameter && !extensions::has_speakeasy_shapes(api) {
+        only_values::show(api, shapes, &mut members);
+    }
+    members
+}
 
 /// The attributes of an object by name. Properties that get none are recorded in `scope.dropped`.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {

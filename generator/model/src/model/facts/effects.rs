@@ -46,6 +46,7 @@ const WITHOUT_EFFECT: &[Fact] = &[
     Fact::Waived,
     Fact::KeyReference,
     Fact::ServerDefault,
+    Fact::OnlyValue,
     Fact::Noise,
     Fact::Repeated,
     Fact::Echoed,

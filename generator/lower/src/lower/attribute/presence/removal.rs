@@ -7,7 +7,7 @@ use crate::lexicon::values;
 use crate::lower::field::usage::ReadBack;
 use crate::lower::schema::values::literal;
 use crate::mapping::ServerDefaults;
-use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned, Topic};
+use crate::model::{Fact, Kind, Literal, PlanRule, Presence, Reset, Returned, Topic};
 use crate::source::Tree;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -189,6 +189,7 @@ fn is_plain_value(facts: &Facts) -> bool {
         Kind::Object(_) if !facts.in_create || facts.name == "spec" => false,
         Kind::Object(members) => members.values().all(|one| match one.presence {
             Presence::Computed => false,
+            _ if one.is(Fact::OnlyValue) => true,
             Presence::OptionalComputed => {
                 one.kind == Kind::Boolean && one.reset == Some(Reset::Server)
             }

@@ -18,7 +18,7 @@ use crate::lower::locked::attribute::constants::{accepts_constant, is_added_tag}
 use crate::lower::locked::attribute::{Usage, kinds};
 use crate::lower::locked::body::{is_sent, request_pointer};
 use crate::lower::locked::place::Place;
-use crate::model::{Attribute, Presence, Returned};
+use crate::model::{Attribute, Fact, Presence, Returned};
 
 /// `Usage::Read` is for the results of a data source, and `Usage::Configured` for all other attributes.
 pub fn can_combine(pair: Pair<'_>, place: &Place<'_>) -> bool {
@@ -26,7 +26,15 @@ pub fn can_combine(pair: Pair<'_>, place: &Place<'_>) -> bool {
         Usage::Read => is_result_lost(pair),
         Usage::Configured => is_configured_use_lost(pair, place),
     };
-    !has_other_type(pair) && !has_other_path(pair) && !is_use_lost
+    !has_other_type(pair) && !has_other_path(pair) && !is_use_lost && !is_constant_shown(pair)
+}
+
+/// Whether the schema would gain an argument for a constant, although the API has not changed.
+fn is_constant_shown(pair: Pair<'_>) -> bool {
+    pair.locked.presence == Presence::Constant
+        && pair.inferred.is(Fact::OnlyValue)
+        && pair.inferred.default == pair.locked.default
+        && !pair.mapped.presence
 }
 
 fn has_other_type(
