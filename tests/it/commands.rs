@@ -12,6 +12,7 @@ mod help;
 mod import;
 mod import_keys;
 mod import_references;
+mod import_selection;
 mod init;
 mod install;
 mod install_consent;

@@ -1,8 +1,8 @@
 //! Builds the configuration of an imported object from its state, for `gen import`: the arguments with which its plan
 //! is empty. Secrets become input variables.
 
-use super::expression::{Expression, Members, encodable};
-use super::{Names, secret};
+use super::expression::{Expression, Members, decoded, encodable};
+use super::{Names, resent, secret};
 use crate::lower::is_unmarked_secret;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset, Resource};
 use crate::view::hcl::quoted;
@@ -13,8 +13,10 @@ use tfsdk_testing::Value;
 pub struct Configuration {
     pub arguments: Members,
     pub variables: Vec<Variable>,
-    /// The paths for `ignore_changes`: required arguments that the state lacks.
+    /// The paths for `ignore_changes`: required arguments that the state lacks, and that updates can do without.
     pub ignored: BTreeSet<String>,
+    /// The paths of those that updates must send.
+    pub resent: BTreeSet<String>,
     /// Paths of values that look like secrets, in attributes that are not sensitive.
     pub suspected: Vec<String>,
     /// Paths of likely secrets that need no variable, because the server keeps them.
@@ -30,16 +32,21 @@ pub struct Variable {
     pub sensitive: bool,
 }
 
-/// Whether optional values that the server would keep anyway are written.
+/// Which optional values are written. The first with which the plan is empty counts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Detail {
+    /// Those that differ from their defaults.
+    WithoutDefaults,
     Full,
+    /// Those that the server would not keep otherwise. Servers fill in values that their document forbids in a request.
     Minimal,
 }
 
 #[derive(Default)]
 struct Position {
     path: String,
+    /// The names of the attributes in `path`, without indices and keys.
+    address: Vec<String>,
     /// The outermost set around it: Terraform cannot address anything inside one.
     set: Option<String>,
 }
@@ -51,12 +58,14 @@ impl Position {
             .to_owned();
         Self {
             path,
+            address: self.address.clone(),
             set: self.set.clone(),
         }
     }
 }
 
 pub struct Builder<'a> {
+    resource: &'a Resource,
     /// What the names of variables begin with.
     prefix: String,
     parents: &'a BTreeMap<String, Expression>,
@@ -69,11 +78,13 @@ pub struct Builder<'a> {
 
 impl<'a> Builder<'a> {
     pub fn new(
+        resource: &'a Resource,
         prefix: String,
         parents: &'a BTreeMap<String, Expression>,
         names: &'a mut Names,
     ) -> Self {
         Self {
+            resource,
             prefix,
             parents,
             names,
@@ -83,7 +94,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    pub fn build(&mut self, resource: &Resource, state: &Value, detail: Detail) -> Configuration {
+    pub fn build(&mut self, state: &Value, detail: Detail) -> Configuration {
+        let resource = self.resource;
         self.detail = detail;
         self.result.arguments = self.members(&resource.attributes, state, &Position::default());
         std::mem::take(&mut self.result)
@@ -91,7 +103,8 @@ impl<'a> Builder<'a> {
 
     fn members(&mut self, attributes: &AttributeMap, object: &Value, place: &Position) -> Members {
         let member = |(name, attribute): (&String, &Attribute)| {
-            let place = place.then(&format!(".{name}"));
+            let mut place = place.then(&format!(".{name}"));
+            place.address.push(name.clone());
             Some((name.clone(), self.argument(attribute, object, name, place)?))
         };
         attributes.iter().filter_map(member).collect()
@@ -112,12 +125,18 @@ impl<'a> Builder<'a> {
             Presence::Computed | Presence::Constant => false,
             Presence::Required => true,
             _ if value.is_null() => false,
+            _ if self.detail != Detail::Full
+                && parent.is_none()
+                && is_default(attribute, value) =>
+            {
+                false
+            }
             _ if is_reset_if_omitted(attribute, value) => true,
             Presence::OptionalComputed if attribute.default.is_none() && parent.is_none() => {
                 self.result
                     .omitted
                     .extend(is_suspect.then(|| place.path.clone()));
-                self.detail == Detail::Full
+                self.detail != Detail::Minimal
                     && !secret
                     && !is_suspect
                     && attribute.deprecated.is_empty()
@@ -127,12 +146,13 @@ impl<'a> Builder<'a> {
         if !is_written {
             return None;
         }
-        if value.is_null() {
-            self.result
-                .ignored
-                .insert(place.set.as_ref().unwrap_or(&place.path).clone());
+        if value.is_null() && resent::is_needed_by_updates(self.resource, &place.address) {
+            self.result.resent.insert(place.path.clone());
+        } else if value.is_null() {
+            let path = place.set.as_ref().unwrap_or(&place.path);
+            self.result.ignored.insert(path.clone());
         }
-        Some(match parent {
+        let expression = match parent {
             Some(parent) => parent.clone(),
             None if secret || value.is_null() => {
                 self.variable(&attribute.kind, secret, value, place.path)
@@ -141,7 +161,13 @@ impl<'a> Builder<'a> {
                 self.suspected_secret(&attribute.kind, value, place)
             }
             None => self.value(&attribute.kind, value, place),
-        })
+        };
+        // An object that has only defaults is the server's own.
+        let is_needless = self.detail == Detail::WithoutDefaults
+            && attribute.presence == Presence::OptionalComputed
+            && matches!(&expression, Expression::Object(members) if members.is_empty())
+            && !is_reset_if_omitted(attribute, value);
+        (!is_needless).then_some(expression)
     }
 
     /// A variable for a value that looks like a secret, although its attribute is not sensitive.
@@ -229,6 +255,31 @@ impl<'a> Builder<'a> {
                 }
             }
             _ => Expression::of(value),
+        }
+    }
+}
+
+/// Whether `value` is what the attribute has when it is not configured.
+fn is_default(attribute: &Attribute, value: &Value) -> bool {
+    let default = match attribute.effective_reset() {
+        Some(Reset::To(default)) => Some(&**default),
+        _ => attribute.default.as_ref(),
+    };
+    match (default, value) {
+        (Some(Literal::Boolean(default)), Value::Bool(value)) => default == value,
+        (Some(Literal::String(default)), Value::String(value)) => default == value,
+        (Some(Literal::Number(default) | Literal::Json(default)), Value::String(text)) => {
+            decoded(text).is_some_and(|value| decoded(default) == Some(value))
+        }
+        (Some(Literal::Number(default) | Literal::Json(default)), value) => decoded(default)
+            .is_some_and(|default| {
+                Expression::of(&default).value() == Expression::of(value).value()
+            }),
+        (Some(_), _) => false,
+        (None, Value::Bool(value)) => attribute.is_enforced() && !value,
+        (None, Value::Number(_) | Value::Dynamic(_)) => false,
+        (None, value) => {
+            attribute.presence == Presence::OptionalComputed && secret::is_empty(value)
         }
     }
 }

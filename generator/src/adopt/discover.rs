@@ -1,7 +1,7 @@
 //! Lists the objects of a resource type in each of its parents for `gen import`, and gives each a Terraform address.
 
 use super::route::{self, Routes};
-use super::{Adoption, Names, Severity, one_line, reason};
+use super::{Adoption, Managed, Names, Severity, one_line, reason};
 use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,7 +17,7 @@ const NO_LIST: &str = "it has no list operation that `gen` can use; if the API h
     in the mapping";
 
 /// Values of attributes that locate an object or a list.
-type Keys = BTreeMap<String, String>;
+pub type Keys = BTreeMap<String, String>;
 
 /// One object on the server.
 #[derive(Clone)]
@@ -28,6 +28,8 @@ pub struct Found {
     /// The import ID. `None` if a part contains the separator, so that only the identity names the object.
     pub id: Option<String>,
     pub identity: Value,
+    /// Whether a given state has it.
+    pub is_managed: bool,
 }
 
 /// One parent in which to list.
@@ -58,15 +60,22 @@ impl Inventory {
         }
     }
 
+    /// Forgets the objects with these `names`, so that their children are not listed.
+    pub fn exclude(&mut self, type_name: &str, names: &BTreeSet<String>) {
+        if let Some(found) = self.found.get_mut(type_name) {
+            found.retain(|one| !names.contains(&one.name));
+        }
+    }
+
     /// Lists the objects of one type in each parent, and keeps them for listing its children. Failed requests are noted
     /// in `adoption`. The error is why the type cannot be listed at all.
     pub async fn list(
         &mut self,
         core: &mut Core,
-        routes: &Routes<'_>,
+        (routes, managed): (&Routes<'_>, &Managed),
         type_name: &str,
         adoption: &mut Adoption,
-    ) -> Result<&[Found], String> {
+    ) -> Result<Vec<Found>, String> {
         let resource = &routes.model.resources[type_name];
         if let Some(why) = why_unlistable(core, type_name, resource) {
             return Err(why.to_owned());
@@ -124,30 +133,43 @@ impl Inventory {
         if adoption.notes.len() > earlier_notes {
             self.incomplete.insert(type_name.to_owned());
         }
-        let mut names = Names::default();
-        let found = all
-            .into_iter()
-            .map(|(identity, (label, Scope { mut keys, parent }))| {
-                keys.extend(identity_keys(resource, &identity));
-                let base = object_name(resource, &keys, label);
-                let base = if super::secret::is_in_text(&base) {
-                    ""
-                } else {
-                    &base
-                };
-                let name = names.unique(&format!("{parent} {base}"));
-                Found {
-                    address: Address::managed(type_name, &name),
-                    name,
-                    id: import_id(resource, &keys),
-                    keys,
-                    identity,
-                }
-            });
-        Ok(self
-            .found
-            .entry(type_name.to_owned())
-            .or_insert(found.collect()))
+        let found = Self::named(managed, type_name, resource, all);
+        self.found.insert(type_name.to_owned(), found.clone());
+        Ok(found)
+    }
+
+    /// Gives an address to each of the `listed` objects, which have their display name and parent by their identity.
+    fn named(managed: &Managed,
+        type_name: &str,
+        resource: &Resource,
+        listed: BTreeMap<Value, (String, Scope)>,
+    ) -> Vec<Found> {
+        let mut names = Names::besides(managed.names(type_name));
+        // These get no block: their names only begin those of their children.
+        let mut of_managed = Names::default();
+        let name = |(identity, (label, Scope { mut keys, parent })): (Value, (String, Scope))| {
+            keys.extend(identity_keys(resource, &identity));
+            let mut base = object_name(resource, &keys, label);
+            if super::secret::is_in_text(&base) {
+                base.clear();
+            }
+            let is_managed = managed.has(type_name, &keys);
+            let names = if is_managed {
+                &mut of_managed
+            } else {
+                &mut names
+            };
+            let name = names.unique(&format!("{parent} {base}"));
+            Found {
+                address: Address::managed(type_name, &name),
+                name,
+                id: import_id(resource, &keys),
+                keys,
+                identity,
+                is_managed,
+            }
+        };
+        listed.into_iter().map(name).collect()
     }
 
     /// The parents in which to list the type: those found earlier, combined with the values of `--set`. If values are

@@ -1,17 +1,29 @@
 //! Implements `gen import`: lists the objects on a server, and writes `import` blocks and configuration for them.
 //!
 //! The provider runs in this process and is asked to list, import and plan, never to apply.
+//!
+//! | Question | Modules |
+//! | --- | --- |
+//! | Which objects does the server have? | `route`, `discover` |
+//! | Which of them does the user want? | `condition`, `managed` |
+//! | What is an object's configuration? | `object`, `configuration`, `expression`, `references`; `secret` and `resent` for its variables |
+//! | How is it written? | `names`, `output` |
 
+mod condition;
 mod configuration;
 mod discover;
 mod expression;
+mod managed;
 mod names;
 mod object;
 mod output;
 mod references;
+mod resent;
 mod route;
 mod secret;
 
+pub use condition::Condition;
+pub use managed::Managed;
 pub use names::Names;
 pub use output::IMPORTS;
 
@@ -19,6 +31,9 @@ use crate::declared;
 use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::model::Provider;
+use condition::{Conditions, Verdict};
+use discover::Found;
+use object::Imported;
 use route::Routes;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,6 +42,7 @@ use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Message};
 
 const OMITTED: &str = "looks like a secret and is left out; the server keeps its value";
+const RESENT: &str = "is not returned by the API, and updates need it; the first apply sends the value of its variable";
 
 /// What to look for.
 #[derive(Clone, Copy, Debug)]
@@ -35,6 +51,9 @@ pub struct Selection<'a> {
     pub types: &'a [String],
     /// Attributes that name a parent, each with a value to look in.
     pub parents: &'a [(String, String)],
+    pub conditions: &'a [Condition],
+    /// The objects to leave out.
+    pub managed: &'a Managed,
     /// The most objects that one list may have.
     pub limit: u32,
 }
@@ -46,9 +65,19 @@ pub struct Adoption {
     /// The input variables that need a value.
     pub variables: Vec<String>,
     pub notes: Vec<Note>,
+    pub left_out: LeftOut,
     /// Texts by file name.
     #[serde(skip)]
     pub files: BTreeMap<String, String>,
+}
+
+/// The numbers of objects that were found and not wanted.
+#[derive(Debug, Default, Serialize)]
+pub struct LeftOut {
+    /// By a condition.
+    pub unselected: usize,
+    /// A given state has them.
+    pub managed: usize,
 }
 
 /// Why a type or an object is missing, or needs attention.
@@ -89,61 +118,32 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     let mut adoption = Adoption::default();
     let mut core = connect(&model, &mut adoption).await?;
     let mut inventory = discover::Inventory::new(selection.limit);
-    let mut objects = Vec::new();
-    let mut importer = object::Importer::default();
+    let conditions = Conditions::new(&model, &wanted, selection.conditions)?;
+    let wanted = matchable(&model, &conditions, selection, wanted)?;
+    let mut run = Run {
+        model: &model,
+        conditions: &conditions,
+        core: &mut core,
+        importer: object::Importer::default(),
+        objects: Vec::new(),
+        adoption,
+    };
     for type_name in routes.parents_first(&wanted) {
-        let found = match inventory
-            .list(&mut core, &routes, type_name, &mut adoption)
-            .await
-        {
-            Ok(found) if wanted.contains(type_name) => found,
-            Ok(_) => continue,
-            Err(reason) => {
-                let severity = match selection.types {
-                    [] => Severity::Skipped,
-                    _ => Severity::Failed,
-                };
-                adoption.note(severity, type_name, reason);
-                continue;
+        let listed = inventory.list(run.core, (&routes, selection.managed), type_name, &mut run.adoption);
+        match listed.await {
+            Ok(found) => {
+                let excluded = run
+                    .take(type_name, &found, wanted.contains(type_name))
+                    .await;
+                inventory.exclude(type_name, &excluded);
             }
-        };
-        let mut addresses = Vec::new();
-        for one in found {
-            let address = one.address.to_string();
-            match importer
-                .import(&mut core, type_name, &model.resources[type_name], one)
-                .await
-            {
-                Ok(None) => {}
-                Ok(Some((object, plan_problem))) => {
-                    let configuration = &object.configuration;
-                    adoption
-                        .variables
-                        .extend(configuration.variables.iter().map(|one| one.name.clone()));
-                    if let Some(plan_problem) = plan_problem {
-                        adoption.note(Severity::Review, &address, plan_problem);
-                    }
-                    let suspected = configuration.suspected.iter().map(|path| {
-                        let line = sensitivity(&model, type_name, path, true);
-                        let note = format!(
-                            "looks like a secret and is replaced by a variable; add {line} to \
-                             the mapping, or the first plan shows an update"
-                        );
-                        (path, note)
-                    });
-                    let omitted = configuration.omitted.iter();
-                    let omitted = omitted.map(|path| (path, OMITTED.to_owned()));
-                    for (path, note) in suspected.chain(omitted) {
-                        adoption.note(Severity::Review, &address, format!("`{path}` {note}"));
-                    }
-                    addresses.push(address);
-                    objects.push(object);
-                }
-                Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),
+            Err(reason) if selection.types.is_empty() => {
+                run.adoption.note(Severity::Skipped, type_name, reason)
             }
+            Err(reason) => run.adoption.note(Severity::Failed, type_name, reason),
         }
-        adoption.resources.insert(type_name.to_owned(), addresses);
     }
+    let (mut adoption, mut objects) = (run.adoption, run.objects);
     if selection.types.is_empty() {
         for name in &model.custom.resources {
             adoption.note(Severity::Skipped, name, "it is hand-written".to_owned());
@@ -162,22 +162,147 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     Ok(adoption)
 }
 
+/// Imports the objects that the lists have found.
+struct Run<'a> {
+    model: &'a Provider,
+    conditions: &'a Conditions,
+    core: &'a mut Core,
+    importer: object::Importer,
+    objects: Vec<Imported>,
+    adoption: Adoption,
+}
+
+impl Run<'_> {
+    /// Imports those of `found` that are selected, if their type `is_wanted` and not only a parent. Returns the names of
+    /// the objects whose children are left out.
+    async fn take(
+        &mut self,
+        type_name: &str,
+        found: &[Found],
+        is_wanted: bool,
+    ) -> BTreeSet<String> {
+        let (resource, mut excluded) = (&self.model.resources[type_name], BTreeSet::new());
+        let decides_on_children = self.conditions.names(type_name);
+        if is_wanted {
+            self.adoption
+                .resources
+                .entry(type_name.to_owned())
+                .or_default();
+            self.adoption.left_out.managed += found.iter().filter(|one| one.is_managed).count();
+        }
+        for one in found {
+            let (address, is_new) = (one.address.to_string(), is_wanted && !one.is_managed);
+            if !is_new && !decides_on_children {
+                continue;
+            }
+            let state = match object::read(self.core, resource, one).await {
+                Ok(Some(state)) => state,
+                Ok(None) => continue,
+                Err(failure) => {
+                    self.adoption
+                        .note(Severity::Failed, &address, reason(&failure));
+                    excluded.extend(decides_on_children.then(|| one.name.clone()));
+                    continue;
+                }
+            };
+            let verdict = self.conditions.verdict(type_name, &state);
+            if verdict == Verdict::LeftOutWithChildren {
+                excluded.insert(one.name.clone());
+            }
+            if is_new && verdict == Verdict::Selected {
+                let configured =
+                    self.importer
+                        .configure(self.core, (type_name, resource), one, state);
+                let (object, plan_problem) = configured.await;
+                self.add(object, plan_problem);
+            } else if is_new {
+                self.adoption.left_out.unselected += 1;
+            }
+            self.core.set_state(&address, None);
+        }
+        excluded
+    }
+
+    fn add(&mut self, object: Imported, plan_problem: Option<String>) {
+        let (model, adoption) = (self.model, &mut self.adoption);
+        let (address, configuration) = (object.found.address.to_string(), &object.configuration);
+        let variables = configuration.variables.iter();
+        adoption
+            .variables
+            .extend(variables.map(|one| one.name.clone()));
+        let suspected = configuration.suspected.iter().map(|path| {
+            let line = sensitivity(model, &object.type_name, path, true);
+            format!(
+                "`{path}` looks like a secret and is replaced by a variable; add {line} to the mapping, or the first \
+                 plan shows an update"
+            )
+        });
+        let omitted = configuration
+            .omitted
+            .iter()
+            .map(|path| format!("`{path}` {OMITTED}"));
+        let resent = configuration
+            .resent
+            .iter()
+            .map(|path| format!("`{path}` {RESENT}"));
+        for note in plan_problem
+            .into_iter()
+            .chain(suspected)
+            .chain(omitted)
+            .chain(resent)
+        {
+            adoption.note(Severity::Review, &address, note);
+        }
+        adoption
+            .resources
+            .entry(object.type_name.clone())
+            .or_default()
+            .push(address);
+        self.objects.push(object);
+    }
+}
+
 /// The resource types that `types` selects.
 fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>, Problem> {
-    let all = || model.resources.keys().map(String::as_str);
-    if types.is_empty() {
-        return Ok(all().collect());
+    match types {
+        [] => Ok(model.resources.keys().map(String::as_str).collect()),
+        _ => types.iter().map(|name| resolve(model, name)).collect(),
     }
-    let resolve = |requested: &String| {
-        let prefixed = format!("{}_{requested}", model.name);
-        all()
-            .find(|name| name == requested || *name == prefixed)
-            .ok_or_else(|| Problem {
-                sentence: format!("there is no resource type `{requested}`"),
-                help: suggestion(nearest(all(), &prefixed)),
-            })
-    };
-    types.iter().map(resolve).collect()
+}
+
+/// The resource type that is `requested`, with or without the provider's prefix.
+fn resolve<'m>(model: &'m Provider, requested: &str) -> Result<&'m str, Problem> {
+    let all = || model.resources.keys().map(String::as_str);
+    let prefixed = format!("{}_{requested}", model.name);
+    all()
+        .find(|name| *name == requested || *name == prefixed)
+        .ok_or_else(|| Problem {
+            sentence: format!("there is no resource type `{requested}`"),
+            help: suggestion(nearest(all(), &prefixed)),
+        })
+}
+
+/// The `wanted` types whose objects can meet the conditions. Any other is an error if the user has named it.
+fn matchable<'m>(
+    model: &Provider,
+    conditions: &Conditions,
+    selection: Selection<'_>,
+    mut wanted: BTreeSet<&'m str>,
+) -> Result<BTreeSet<&'m str>, Problem> {
+    let lacking = |type_name: &str| conditions.lacking(&model.resources[type_name].attributes);
+    let unmatchable = wanted.iter().find_map(|name| Some((*name, lacking(name)?)));
+    if let Some((type_name, path)) = unmatchable.filter(|_| !selection.types.is_empty()) {
+        return Err(Problem {
+            sentence: format!(
+                "`{type_name}` has no `{path}`, so `--where` would leave out all its objects"
+            ),
+            help: format!(
+                "name the type that the condition is for, as in `--where TYPE:{path}=VALUE`"
+            ),
+        });
+    }
+    wanted.retain(|name| lacking(name).is_none());
+    Ok(wanted)
 }
 
 /// The mapping line that marks the attribute at `path` as sensitive or not.

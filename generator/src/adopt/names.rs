@@ -10,6 +10,11 @@ const LONGEST: usize = 80;
 pub struct Names(BTreeMap<String, usize>);
 
 impl Names {
+    /// Names that differ from those that are `taken`.
+    pub fn besides<'a>(taken: impl Iterator<Item = &'a str>) -> Self {
+        Self(taken.map(|name| (name.to_owned(), 1)).collect())
+    }
+
     /// An identifier in snake case that resembles `label` and was not returned before.
     pub fn unique(&mut self, label: &str) -> String {
         let folded = label

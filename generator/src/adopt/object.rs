@@ -30,45 +30,56 @@ pub struct Importer {
     variables: Names,
 }
 
+/// Imports `found`, and returns its state. `None` for a singleton that does not exist.
+pub async fn read(
+    core: &mut Core,
+    resource: &Resource,
+    found: &Found,
+) -> Result<Option<Value>, Failure> {
+    let address = found.address.to_string();
+    let imported = match &found.id {
+        Some(id) => core.import(&address, id).await,
+        None => {
+            core.import_by_identity(&address, Expression::of(&found.identity).value())
+                .await
+        }
+    };
+    match imported {
+        Err(Failure::Refused(_)) if resource.operations.list.is_none() => return Ok(None),
+        other => other?,
+    }
+    core.value(&address).await.map(Some)
+}
+
 impl Importer {
-    /// Imports `found`, builds its configuration and remembers its id for its children. Also returns why the plan is
-    /// not empty, if so. `None` for a singleton that does not exist.
-    pub async fn import(
+    /// Builds the configuration of the object that [`read`] has imported, and remembers its id for its children. Also
+    /// returns why the plan is not empty, if so.
+    pub async fn configure(
         &mut self,
         core: &mut Core,
-        type_name: &str,
-        resource: &Resource,
+        (type_name, resource): (&str, &Resource),
         found: &Found,
-    ) -> Result<Option<(Imported, Option<String>)>, Failure> {
+        state: Value,
+    ) -> (Imported, Option<String>) {
         let address = found.address.to_string();
-        let imported = match &found.id {
-            Some(id) => core.import(&address, id).await,
-            None => {
-                core.import_by_identity(&address, Expression::of(&found.identity).value())
-                    .await
-            }
-        };
-        match imported {
-            Err(Failure::Refused(_)) if resource.operations.list.is_none() => return Ok(None),
-            other => other?,
-        }
-        let state = core.value(&address).await?;
         let parents = self.parents(resource, found);
         let mut builder = Builder::new(
+            resource,
             format!("{type_name} {}", found.name),
             &parents,
             &mut self.variables,
         );
-        let mut configuration = builder.build(resource, &state, Detail::Full);
+        let mut configuration = builder.build(&state, Detail::WithoutDefaults);
         let mut plan_problem = why_plan_changes(core, &address, &configuration).await;
-        if plan_problem.is_some() {
-            // Servers fill in values that their own document forbids in a request.
-            let minimal = builder.build(resource, &state, Detail::Minimal);
-            if why_plan_changes(core, &address, &minimal).await.is_none() {
-                (configuration, plan_problem) = (minimal, None);
+        for detail in [Detail::Full, Detail::Minimal] {
+            if plan_problem.is_none() {
+                break;
+            }
+            let other = builder.build(&state, detail);
+            if why_plan_changes(core, &address, &other).await.is_none() {
+                (configuration, plan_problem) = (other, None);
             }
         }
-        core.set_state(&address, None);
         let paths = route::request(resource).into_iter().flat_map(Prefix::all);
         let parents =
             paths.filter_map(|path| Some(self.ids.get(&location(&path, found)?)?.0.clone()));
@@ -80,7 +91,7 @@ impl Importer {
             parents: parents.collect(),
         };
         self.ids.extend(reference(resource, found));
-        Ok(Some((imported, plan_problem)))
+        (imported, plan_problem)
     }
 
     /// The attributes that name a parent: a reference if it is imported too, otherwise its id.
@@ -147,11 +158,13 @@ async fn why_plan_changes(
                 planned != prior && (unknown_counts || planned.is_wholly_known())
             })
             .map(|((step, _), _)| step.trim_start_matches('.').to_owned())
-            .filter(|name| !configuration.ignored.contains(name))
+            .filter(|name| {
+                !configuration.ignored.contains(name) && !configuration.resent.contains(name)
+            })
             .collect()
     };
     let mut names = changed(false);
-    if names.is_empty() && configuration.ignored.is_empty() {
+    if names.is_empty() && configuration.ignored.is_empty() && configuration.resent.is_empty() {
         names = changed(true);
     }
     (!names.is_empty()).then(|| format!("its plan changes `{}`", names.join("`, `")))

@@ -3,10 +3,11 @@
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, project, report, whole_file};
-use crate::adopt::{self, Adoption, Selection, Severity};
+use crate::adopt::{self, Adoption, Condition, Managed, Selection, Severity};
 use crate::diagnostic::harmless;
 use crate::files::Problem;
 use crate::model::Provider;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 const OTHER_FOLDER: &str = "choose another folder with `--out`";
@@ -17,7 +18,9 @@ The endpoint and the credentials come from the provider's environment variables.
 Examples:
   ACME_TOKEN=... gen import
   gen import --type pet --type store --out pets
-  gen import --set region=north --set region=south";
+  gen import --set region=north --set region=south
+  gen import --where 'name=prod-*' --where labels.team!=qa
+  terraform state pull | gen import --state -";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -33,6 +36,17 @@ pub struct Arguments {
     /// The id of a parent to look in; repeat it for several
     #[arg(long, value_name = "ATTRIBUTE=VALUE", value_parser = assignment)]
     set: Vec<(String, String)>,
+
+    /// Only objects whose attribute has this value, in which `*` is any text; `!=` leaves them out
+    ///
+    /// With a type, as in `zone:name=example.com`, the condition selects only the objects of that type, and those below
+    /// them. Of several `=` conditions on one attribute, one must hold; all others must hold together.
+    #[arg(long = "where", value_name = "[TYPE:]ATTRIBUTE=PATTERN")]
+    conditions: Vec<Condition>,
+
+    /// Leave out the objects that this Terraform state manages; `-` reads it from standard input
+    #[arg(long = "state", value_name = "FILE")]
+    states: Vec<PathBuf>,
 
     /// Give up on a list that has more objects than this
     #[arg(long, value_name = "OBJECTS", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
@@ -87,6 +101,8 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
     let selection = Selection {
         types: &arguments.types,
         parents: &arguments.set,
+        conditions: &arguments.conditions,
+        managed: &managed(&arguments.states, model)?,
         limit: arguments.limit,
     };
     let runtime = crate::runtime().map_err(|error| Problem::bug(&error.to_string()))?;
@@ -94,6 +110,29 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
     let adoption = runtime.block_on(adopt::adopt(model, selection))?;
     create_all(&arguments.out, &adoption)?;
     Ok(adoption)
+}
+
+fn managed(states: &[PathBuf], model: &Provider) -> Result<Managed, Problem> {
+    let mut managed = Managed::default();
+    for path in states {
+        let source = path.display().to_string();
+        let text = read_state(path).map_err(|error| Problem {
+            sentence: format!("cannot read the state `{source}`: {error}"),
+            help: "pass a state file, or run `terraform state pull | gen import --state -`"
+                .to_owned(),
+        })?;
+        managed.add(model, &source, &text)?;
+    }
+    Ok(managed)
+}
+
+fn read_state(path: &Path) -> std::io::Result<Vec<u8>> {
+    if path != Path::new("-") {
+        return std::fs::read(path);
+    }
+    let mut text = Vec::new();
+    std::io::stdin().read_to_end(&mut text)?;
+    Ok(text)
 }
 
 /// Refuses a path at which there is anything, even a dangling link.
@@ -132,6 +171,15 @@ fn summary(arguments: &Arguments, adoption: &Adoption) -> String {
         // After a failure, 0 would claim that the server has none.
         if !(addresses.is_empty() && has_failed(adoption)) {
             text += &format!("{:>5} {type_name}\n", addresses.len());
+        }
+    }
+    let left_out = &adoption.left_out;
+    for (count, why) in [
+        (left_out.unselected, "left out by `--where`"),
+        (left_out.managed, "already in the state"),
+    ] {
+        if count > 0 {
+            text += &format!("{count:>5} {why}\n");
         }
     }
     for notes in adoption.notes.chunk_by(|a, b| a.severity == b.severity) {

@@ -35,7 +35,7 @@ paths:
       - {name: team_id, in: path, required: true, schema: {type: string}}
       - {name: member_id, in: path, required: true, schema: {type: string}}
     get: {responses: {"200": {description: ok, content: *member}}}
-    put: *write_member
+    patch: *write_member
     delete: {responses: {"204": {description: gone}}}
   /regions/{region}/halls:
     parameters:

@@ -25,15 +25,15 @@ fn hostile() -> impl Strategy<Value = String> {
     proptest::string::string_regex(HOSTILE).expect("a pattern")
 }
 
-struct Club {
-    project: Project,
+pub(super) struct Club {
+    pub project: Project,
     api: FakeApi,
     workspace: Workspace,
 }
 
 impl Club {
     /// `objects` are responses by path; a number is a status. A list has the objects below its path.
-    fn start(objects: Json) -> Self {
+    pub fn start(objects: Json) -> Self {
         let api = FakeApi::scripted(move |line, _| {
             let path = line.trim_start_matches("GET ").trim_end_matches("?page=1");
             let all = objects.as_object().expect("paths").iter();
@@ -56,7 +56,7 @@ impl Club {
     }
 
     #[track_caller]
-    fn run(&self, words: &str, code: i32) -> String {
+    pub fn run(&self, words: &str, code: i32) -> String {
         let mut command = self.project.command(words);
         command
             .arg("--out")
@@ -74,7 +74,7 @@ impl Club {
         text
     }
 
-    fn file(&self, name: &str) -> String {
+    pub fn file(&self, name: &str) -> String {
         std::fs::read_to_string(self.workspace.path().join(name)).unwrap_or_default()
     }
 

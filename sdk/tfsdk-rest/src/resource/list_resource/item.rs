@@ -66,7 +66,7 @@ impl RestListResource {
                 locators.join(", ")
             )));
         }
-        let name = display_name(attributes, &state).unwrap_or_default();
+        let name = display_name(declaration, exchange, &state).unwrap_or_default();
         Ok(Some(ListItem {
             display_name: exchange.shown_text(name).to_string(),
             identity,
@@ -154,9 +154,27 @@ fn state_from(
     compare(attributes, &known, object, Against::State).value
 }
 
-fn display_name<'s>(attributes: &'static [Attribute], state: &'s Value) -> Option<&'s str> {
-    id::DISPLAYED.iter().find_map(|name| {
-        let attribute = named(attributes, name).filter(|attribute| !attribute.sensitive)?;
-        state.attribute(attribute.name)?.as_str()
+/// The object's name or title, or else a value by which its data source finds it, such as a `username`.
+fn display_name<'s>(
+    declaration: &declaration::Resource,
+    exchange: &Exchange<'_>,
+    state: &'s Value,
+) -> Option<&'s str> {
+    let mut sources = exchange
+        .client
+        .provider
+        .iter()
+        .flat_map(|provider| provider.data_sources);
+    let search = sources
+        .find(|one| one.type_name == declaration.type_name)
+        .and_then(|one| one.search);
+    let searched = search.map_or(&[][..], |search| search.by);
+    id::DISPLAYED.iter().chain(searched).find_map(|name| {
+        let attribute =
+            named(declaration.attributes, name).filter(|attribute| !attribute.sensitive)?;
+        state
+            .attribute(attribute.name)?
+            .as_str()
+            .filter(|text| !text.is_empty())
     })
 }
