@@ -139,7 +139,8 @@ impl Inventory {
     }
 
     /// Gives an address to each of the `listed` objects, which have their display name and parent by their identity.
-    fn named(managed: &Managed,
+    fn named(
+        managed: &Managed,
         type_name: &str,
         resource: &Resource,
         listed: BTreeMap<Value, (String, Scope)>,

@@ -129,7 +129,12 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
         adoption,
     };
     for type_name in routes.parents_first(&wanted) {
-        let listed = inventory.list(run.core, (&routes, selection.managed), type_name, &mut run.adoption);
+        let listed = inventory.list(
+            run.core,
+            (&routes, selection.managed),
+            type_name,
+            &mut run.adoption,
+        );
         match listed.await {
             Ok(found) => {
                 let excluded = run

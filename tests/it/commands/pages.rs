@@ -339,3 +339,33 @@ fn each_finding_about_a_page_ends_with_its_line() {
         assert_eq!(elements(&after["pages"]).len(), 4, "{finding}");
     }
 }
+
+#[test]
+fn a_bare_verb_describes_nothing_and_the_index_offers_no_foreign_login() {
+    let document = r#"
+openapi: 3.0.3
+info:
+  title: Acme
+  version: "1"
+  description: "Acme keeps bees. Log in with OAuth 2 or a session cookie. Hives are warm.\n\nTo authenticate, use:\n\n- Kerberos"
+paths:
+  /hives:
+    post:
+      summary: Create
+      requestBody: {content: &hive {application/json: {schema: &one {properties: {id: {type: string, readOnly: true}, name: {type: string}}}}}}
+      responses: &done {"200": {description: It., content: *hive}}
+    get: {summary: List all, responses: {"200": {description: All., content: {application/json: {schema: {type: array, items: *one}}}}}}
+  /hives/{id}:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get: {summary: Get, responses: *done}
+    delete: {responses: {"204": {description: Gone.}}}
+"#;
+    let model = crate::golden::model_of(document.to_owned(), None, "acme");
+    assert_eq!(model.resources["acme_hive"].description, "");
+    assert_eq!(
+        Vec::from_iter(model.data_sources.values().map(|one| &one.description)),
+        ["", ""]
+    );
+    let index = file(document, "version: 7", "docs/index.md");
+    assert_has(&index, &["Acme keeps bees. Hives are warm. ## Example"]);
+}

@@ -10,8 +10,13 @@ use tfsdk_testing::Action;
 fn shapes(object: &Json) -> [(Json, fn(Json) -> Json); 3] {
     [
         (object.clone(), |one| one),
-        (json!({"type": "array", "items": object}), |one| json!([one])),
-        (json!({"type": "object", "additionalProperties": object}), |one| json!({"a": one})),
+        (json!({"type": "array", "items": object}), |one| {
+            json!([one])
+        }),
+        (
+            json!({"type": "object", "additionalProperties": object}),
+            |one| json!({"a": one}),
+        ),
     ]
 }
 
@@ -21,10 +26,21 @@ fn object(name: &str, schema: Json) -> Json {
 
 #[tokio::test]
 async fn an_import_needs_no_unread_member_until_a_write_would_erase_it() {
-    for (schema, around) in shapes(&object("portions", json!({"type": "integer", "writeOnly": true}))) {
+    for (schema, around) in shapes(&object(
+        "portions",
+        json!({"type": "integer", "writeOnly": true}),
+    )) {
         for update in ["put", "patch"] {
-            let mut api = api(&document(update, json!({"feeder": schema})), "version: 7", Store::respond).await;
-            let (unread, whole) = (around(json!({"kind": "syrup"})), around(json!({"kind": "syrup", "portions": 2})));
+            let mut api = api(
+                &document(update, json!({"feeder": schema})),
+                "version: 7",
+                Store::respond,
+            )
+            .await;
+            let (unread, whole) = (
+                around(json!({"kind": "syrup"})),
+                around(json!({"kind": "syrup", "portions": 2})),
+            );
             let config = |name: &str, feeder: &Json| json!({"name": name, "feeder": feeder});
             let error = api.refused_plan(&config("a", &unread)).await;
             assert!(error.contains("`feeder.portions` is required"), "{error}");
@@ -54,12 +70,28 @@ fn one_action() -> Json {
 #[tokio::test]
 async fn the_only_allowed_value_is_planned_and_replaces_no_other() {
     for (schema, around) in shapes(&one_action()) {
-        let mut api = api(&document("put", json!({"when_full": schema})), "version: 7", Store::respond).await;
+        let mut api = api(
+            &document("put", json!({"when_full": schema})),
+            "version: 7",
+            Store::respond,
+        )
+        .await;
         let config = |rule: Json| json!({"name": "a", "when_full": around(rule)});
-        let error = api.refused_plan(&config(json!({"kind": "k", "action": "keep"}))).await;
+        let error = api
+            .refused_plan(&config(json!({"kind": "k", "action": "keep"})))
+            .await;
         assert!(error.contains("discard"), "{error}");
-        let (omitted, stated) = (config(json!({"kind": "k"})), config(json!({"kind": "k", "action": "discard"})));
-        assert!(api.plan(&omitted).await.planned.to_string().contains("discard"));
+        let (omitted, stated) = (
+            config(json!({"kind": "k"})),
+            config(json!({"kind": "k", "action": "discard"})),
+        );
+        assert!(
+            api.plan(&omitted)
+                .await
+                .planned
+                .to_string()
+                .contains("discard")
+        );
         api.converges(&omitted).await;
         assert_eq!(api.first()["when_full"], stated["when_full"]);
         assert_eq!(api.plan(&stated).await.action, Action::NoOp);
@@ -72,8 +104,18 @@ fn a_lock_keeps_its_constant() {
     let hidden = "resources: {widget: {attributes: {when_full.action: {const: discard}}}}";
     let mut lock = regenerated(None, &document, hidden);
     let resource = lock.resources.values_mut().next().unwrap();
-    resource.attributes.find_mut("when_full.action").unwrap().reasons = Default::default();
+    resource
+        .attributes
+        .find_mut("when_full.action")
+        .unwrap()
+        .reasons = Default::default();
     let model = regenerated(Some(&lock), &document, "version: 7");
-    let action = model.resources.values().next().unwrap().attributes.find("when_full.action");
+    let action = model
+        .resources
+        .values()
+        .next()
+        .unwrap()
+        .attributes
+        .find("when_full.action");
     assert_eq!(action.unwrap().presence, Presence::Constant);
 }

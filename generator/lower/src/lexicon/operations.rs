@@ -19,6 +19,10 @@ pub const SUMMARY_VERBS: [&str; 12] = [
     "show", "view",
 ];
 
+/// Words of a summary that name no object.
+pub const SUMMARY_FILLERS: &str =
+    "a all an and by detail details id info it item items its new one or single the";
+
 /// Words in the path of a create that name no object.
 pub const CREATE_SEGMENTS: &str = "add create json new";
 

@@ -66,7 +66,7 @@ pub fn add(
         list_attribute_name(plural_of(subject, &proposal.noun), &arguments)
             .ok_or("its parameters use every candidate name for the list attribute")?;
     let mut source = DataSource {
-        description: description::clean(&list.summary),
+        description: description::of_summary(&list.summary),
         lookup: Lookup::Many(list_attribute_name),
         arguments,
         attributes: tree.attributes.into(),

@@ -75,7 +75,10 @@ pub fn add(
         add_entries(entries, noun, &mut attributes)?;
     }
     let mut source = DataSource {
-        description: description::first([&schema.description, &read.summary]),
+        description: description::first([
+            &schema.description,
+            &description::of_summary(&read.summary),
+        ]),
         lookup: Lookup::One,
         arguments,
         attributes: attributes.into(),

@@ -6,6 +6,7 @@ use crate::naming;
 use crate::openapi::{Api, Operation};
 use crate::source::Tree;
 use std::collections::BTreeSet;
+use tfsdk_conventions::is_listed;
 
 /// The trimmed text, with HTML tags and entities converted to Markdown.
 pub fn clean(text: &str) -> String {
@@ -29,9 +30,33 @@ pub fn deprecation(deprecated: bool) -> String {
     }
 }
 
+/// The summary of an operation, unless it names no object, as `Get` and `Retrieve by ID` do.
+pub fn of_summary(summary: &str) -> String {
+    let is_about_operation = |word: &str| {
+        let word = word.to_lowercase();
+        let is_verb = |word: &str| {
+            operations::SUMMARY_VERBS.contains(&word) || naming::Verb::leading(word).is_some()
+        };
+        word.is_empty()
+            || is_listed(&word, operations::SUMMARY_FILLERS)
+            || is_verb(&word)
+            || is_verb(word.trim_end_matches('s'))
+    };
+    match summary
+        .split(|one: char| !one.is_alphanumeric())
+        .all(is_about_operation)
+    {
+        true => String::new(),
+        false => clean(summary),
+    }
+}
+
 /// Strips the verb from an operation's summary, so that it describes the resource: `Retrieve a task by ID` gives `A
 /// task`.
 pub fn subject(summary: &str) -> String {
+    if of_summary(summary).is_empty() {
+        return String::new();
+    }
     let is_verb = |word: &str| {
         let word = word.to_lowercase();
         operations::SUMMARY_VERBS.contains(&word.as_str())
@@ -241,7 +266,9 @@ mod tests {
             ("Get a key owned by a team", "A key owned by a team"),
             ("Create or update a bed", "Create or update a bed"),
             ("Settings of the garden", "Settings of the garden"),
-            ("Get", "Get"),
+            ("Get", ""),
+            ("Retrieve one by its ID.", ""),
+            ("Create or update", ""),
         ] {
             assert_eq!(super::subject(summary), wanted);
         }

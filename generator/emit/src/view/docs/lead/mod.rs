@@ -4,6 +4,7 @@
 mod filler;
 mod grammar;
 mod inherited;
+mod logins;
 mod vocabulary;
 
 pub use grammar::{plural, stems};
@@ -213,7 +214,8 @@ impl<'a> Leads<'a> {
         let is_heading = |one: &Block| matches!(one, Block::Heading(..));
         let blocks = parse(&self.provider.description, Links::Resolvable);
         let section = blocks.into_iter().skip_while(is_heading);
-        let mut section = Vec::from_iter(section.take_while(|one| !is_heading(one)));
+        let mut section =
+            logins::without_logins(section.take_while(|one| !is_heading(one)).collect());
         if print(&section).len() > LONGEST {
             section.truncate(1);
         }
