@@ -4,6 +4,8 @@ mod additions;
 mod descriptions;
 mod first_pages;
 mod handwritten;
+pub(crate) mod package;
+mod packaged;
 pub(crate) mod pages;
 mod readability;
 pub(crate) mod registry;

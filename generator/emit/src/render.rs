@@ -25,6 +25,7 @@ pub use coverage::coverage_page;
 #[doc(hidden)]
 pub use coverage::coverage_page_with_sheets;
 pub use page_size::PageSizes;
+pub use publishing::REGISTRY_MANIFEST;
 pub use unrecorded::paths_of_model;
 
 use crate::files::{Destination, Handwritten, Problem};

@@ -12,6 +12,7 @@ Examples:
   gen explain pet                # see why, and what to write to change it
   gen coverage                   # see what is used and what is not
   gen install                    # use the provider with Terraform, without Rust
+  gen package --version 1.0.0    # write a release for a registry or a mirror
   gen provider                   # write the crate
   gen diff --spec new.yaml       # see what a new document would change";
 
@@ -54,6 +55,8 @@ pub enum Command {
     Completions(CompletionArguments),
     /// Install the provider for `terraform init`, without Rust
     Install(super::install::Arguments),
+    /// Write a release for registries and mirrors, without Rust
+    Package(super::package::Arguments),
     /// Remove the packages of a provider that `gen install` wrote
     Uninstall(super::install::uninstall::Arguments),
     /// Print a short guide to writing a mapping, or to reviewing a draft

@@ -6,7 +6,7 @@
 //! | Which commands and options are there? | `commands`, `arguments`, `help` |
 //! | Where are a command's files, and how do they become a model? | `project`, `input` |
 //! | Which commands draft and explain a provider? | `init`, `review`, `set`, `explain`, `coverage`, `diff`, `print` |
-//! | Which write, install or serve it? | `provider`, `install`, `preview` |
+//! | Which write, install, package or serve it? | `provider`, `install`, `package`, `preview` |
 //! | Which executable serves an installed model? | `runtime` |
 //! | Which use an API, or a mock of it? | `test`, `mock`, `import` |
 //! | Which print the manual? | `guide`, `manual`, `skill`, with its `pages` |
@@ -35,6 +35,7 @@ mod install;
 mod manual;
 mod mock;
 mod overview;
+mod package;
 mod pages;
 mod preview;
 mod print;
@@ -112,6 +113,7 @@ fn run(origin: sdk::Origin<'_>) -> Result<u8, clap::Error> {
         Command::Model(arguments) => print::model(&arguments),
         Command::Test(arguments) => test::run(&arguments),
         Command::Install(arguments) => install::run(&arguments, release),
+        Command::Package(arguments) => package::run(&arguments, release, origin.repository),
         Command::Uninstall(arguments) => uninstall::run(&arguments),
         Command::Guide(arguments) => guide::run(&arguments),
         Command::Review(arguments) => review::run(&arguments),
@@ -133,6 +135,8 @@ fn complete(command: &mut Command) -> Result<(), u8> {
         Command::Mock(arguments) => project::complete(&mut arguments.input),
         Command::Model(arguments) => project::complete(&mut arguments.input),
         Command::Install(arguments) => project::complete_for_writing(&mut arguments.input),
+        Command::Package(arguments) if arguments.crate_folder.is_some() => Ok(()),
+        Command::Package(arguments) => project::complete_for_writing(&mut arguments.input),
         Command::Review(arguments) => project::complete(&mut arguments.input),
         Command::Set(arguments) => project::complete(&mut arguments.input),
         Command::Init(arguments) => project::complete_for_draft(&mut arguments.input),

@@ -124,7 +124,8 @@ fn is_copy(lock: &Path) -> bool {
     lock.parent().is_some_and(|folder| folder.ends_with(COPIES))
 }
 
-fn list(changes: &[Change], limit: usize) -> String {
+/// Each of the first `limit` changes on a new line.
+pub fn list(changes: &[Change], limit: usize) -> String {
     let entries = evolve::entries(changes);
     let lines = entries.iter().take(limit);
     let mut text = String::from_iter(lines.map(|entry| format!("\n  - {}", entry.sentence())));

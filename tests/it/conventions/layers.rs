@@ -223,8 +223,10 @@ fn files_and_processes_have_few_owners() {
             let rule = "only `source` knows the YAML parser";
             faults.extend(word_faults(&name, &text, "serde_yaml", rule));
         }
-        let rule = "only the SDK starts a process";
-        faults.extend(word_faults(&name, &text, "std::process::Command", rule));
+        if name != "generator/src/cli/package/signature.rs" {
+            let rule = "only the SDK and the signing of a release start a process";
+            faults.extend(word_faults(&name, &text, "std::process::Command", rule));
+        }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -14,9 +14,13 @@ macro_rules! copied {
     };
 }
 
+/// Tells a registry which plugin protocol the provider speaks.
+pub const REGISTRY_MANIFEST: &str =
+    include_str!("../../templates/release/terraform-registry-manifest.json");
+
 /// Copied verbatim, so no OpenAPI text can reach them. Those without the `@generated` marker are written once.
 const COPIED: [(&str, &str); 8] = [
-    copied!("", "terraform-registry-manifest.json"),
+    ("terraform-registry-manifest.json", REGISTRY_MANIFEST),
     copied!(".github/", "dependabot.yml"),
     copied!(".github/workflows/", "regeneration.yml"),
     copied!(".github/workflows/", "release.yml"),

@@ -61,6 +61,24 @@ impl Address {
         self.to_string() == crate::naming::default_address(&self.name).to_ascii_lowercase()
     }
 
+    /// An address with a host belongs to a private registry.
+    pub fn has_host(&self) -> bool {
+        self.host.is_some()
+    }
+
+    /// The name of one of the provider's files in a project, such as `acme_pets.lock.yaml`.
+    pub fn file_name(&self, ending: &str) -> String {
+        format!("{}.{ending}", self.to_string().replace(['/', ':'], "_"))
+    }
+
+    /// That file in the first of the `folders` that has it, or else a new one in the first.
+    pub fn file_in(&self, folders: &[PathBuf], ending: &str) -> PathBuf {
+        let name = self.file_name(ending);
+        let mut paths = folders.iter().map(|folder| folder.join(&name));
+        let first = paths.clone().next().unwrap_or_else(|| name.as_str().into());
+        paths.find(|path| path.exists()).unwrap_or(first)
+    }
+
     pub fn folders(&self, mirror: &Path) -> Vec<PathBuf> {
         Vec::from_iter(self.qualified().iter().map(|path| mirror.join(path)))
     }

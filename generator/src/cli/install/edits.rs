@@ -94,11 +94,8 @@ impl<'a> Edits<'a> {
         })
     }
 
-    pub fn write(&self) -> Result<(), Problem> {
-        let failed = |why: String| Problem {
-            sentence: format!("the provider is installed, but {why}"),
-            help: "run `gen install` in a writable folder of the project".to_owned(),
-        };
+    /// `failed` completes the reason of a failure.
+    pub fn write(&self, failed: &dyn Fn(String) -> Problem) -> Result<(), Problem> {
         let lock = self.lock.as_ref().filter(|_| self.obstacle.is_none());
         if let Some(lock) = lock {
             lock.write(&self.lock_path).map_err(failed)?;

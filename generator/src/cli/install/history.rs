@@ -7,8 +7,10 @@ use super::mirror::Mirror;
 use super::package::{self, MODEL, Package};
 use super::required_providers::Requirements;
 use super::version::Version;
+use crate::cli::arguments::InputArguments;
+use crate::cli::project;
 use crate::files::Problem;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The places that may record earlier installs.
 #[derive(Clone)]
@@ -27,8 +29,27 @@ pub enum Predecessor {
 }
 
 impl History {
+    /// Where to look for earlier installs. A new lock goes beside the file of `--out`, or else into the project's folder.
+    pub fn of(
+        input: &InputArguments,
+        out: Option<&Path>,
+        mirror: Option<&Path>,
+    ) -> Result<Self, Problem> {
+        let mut folders = Vec::from_iter(out.and_then(Path::parent).map(Path::to_owned));
+        folders.extend(project::lock_folders(input));
+        if input.project.is_some() && out.is_none() {
+            // An earlier install may have had `--out`.
+            folders.extend(project::subfolders(project::root(input)));
+        }
+        Ok(Self {
+            folders,
+            mirror: Mirror::at(mirror)?,
+            requirements: out.map(Requirements::read).transpose()?,
+        })
+    }
+
     pub fn lock_path(&self, address: &Address) -> PathBuf {
-        lock_file::path(&self.folders, address)
+        address.file_in(&self.folders, lock_file::ENDING)
     }
 
     /// Whether the address has a lock, with or without the host that a short address implies.

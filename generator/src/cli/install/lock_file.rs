@@ -11,6 +11,8 @@ use crate::source::{self, Sources};
 use std::io;
 use std::path::{Path, PathBuf};
 
+pub const ENDING: &str = "lock.yaml";
+
 const NOTICE: &str = "# Written by `gen install`. Commit it, and do not edit it.\n";
 
 pub struct LockFile {
@@ -19,18 +21,6 @@ pub struct LockFile {
     pub release: String,
     /// As YAML.
     pub model: String,
-}
-
-pub fn file_name(address: &Address) -> String {
-    format!("{}.lock.yaml", address.to_string().replace(['/', ':'], "_"))
-}
-
-/// The existing lock in one of the `folders`, or else a new one in the first.
-pub fn path(folders: &[PathBuf], address: &Address) -> PathBuf {
-    let name = file_name(address);
-    let mut paths = folders.iter().map(|folder| folder.join(&name));
-    let first = paths.clone().next().unwrap_or_else(|| name.as_str().into());
-    paths.find(|path| path.exists()).unwrap_or(first)
 }
 
 /// The only lock in the `folders` of a provider with this name and any namespace or host.

@@ -35,7 +35,11 @@ impl Package {
         })
     }
 
-    fn yaml(&self) -> &str {
+    pub fn model_file(&self) -> &str {
+        &self.model
+    }
+
+    pub fn yaml(&self) -> &str {
         self.model.split_once('\n').unwrap_or_default().1
     }
 
@@ -112,11 +116,8 @@ impl Package {
 fn files_of(old: &OldProvider) -> Vec<PathBuf> {
     let is_wanted = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let is_licence = ["LICENSE", "LICENCE", "COPYING", "NOTICE"]
-            .iter()
-            .any(|start| name.starts_with(start));
         path.is_file()
-            && (is_licence && old.licence.is_none() || name == MODEL && is_installed(path))
+            && (is_licence(&name) && old.licence.is_none() || name == MODEL && is_installed(path))
     };
     let folder = Path::new(".").join(old.executable.with_file_name(""));
     let neighbours = super::sorted_entries(&folder).into_iter().filter(is_wanted);
@@ -125,6 +126,11 @@ fn files_of(old: &OldProvider) -> Vec<PathBuf> {
         .chain(old.licence.clone())
         .chain(neighbours)
         .collect()
+}
+
+pub fn is_licence(file_name: &str) -> bool {
+    let starts = ["LICENSE", "LICENCE", "COPYING", "NOTICE"];
+    starts.iter().any(|start| file_name.starts_with(start))
 }
 
 fn is_installed(model: &Path) -> bool {

@@ -76,7 +76,7 @@ fn lock_files(folders: &[PathBuf]) -> Vec<PathBuf> {
 
 /// The locks of the address, or else those that the provider had under other addresses.
 fn locks_in(folders: &[PathBuf], source: &str, name: &str) -> Vec<PathBuf> {
-    let own_name = Address::parse(source).map(|address| lock_file::file_name(&address));
+    let own_name = Address::parse(source).map(|address| address.file_name(lock_file::ENDING));
     let (own, mut others): (Vec<_>, Vec<_>) = lock_files(folders)
         .into_iter()
         .partition(|path| own_name.as_ref().is_ok_and(|own| path.ends_with(own)));
