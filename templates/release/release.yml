@@ -94,11 +94,15 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          # With the earlier tags, a breaking change without a new major version is an error.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/download-artifact@v7
         with:
           path: dist
           merge-multiple: true
+      - run: rustup default 1.95.0
+      # This installs gen from the GEN_SOURCE of regeneration.yml, before any step has a secret.
       - run: bash scripts/release.sh package "$GITHUB_REF_NAME"
       - name: Sign
         env:

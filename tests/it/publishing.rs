@@ -25,6 +25,13 @@ struct Repository(tempfile::TempDir);
 
 const GENERATE: &str = "\"$GEN\" provider --spec openapi.yaml --out .";
 
+/// Begins a script whose `release.sh` packs a large binary: an unoptimised `gen` compresses slowly.
+pub(crate) const UNCOMPRESSED: &str = r#"
+    export REAL_GEN=$GEN GEN=uncompressed
+    uncompressed() { "$REAL_GEN" "$@" --uncompressed; }
+    export -f uncompressed
+"#;
+
 impl Repository {
     fn new(mapping: &str) -> Self {
         let repository = Self(tempfile::tempdir().expect("a folder"));

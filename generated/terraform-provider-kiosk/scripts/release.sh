@@ -10,9 +10,10 @@ usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
   verify VERSION [OS_ARCH]  have terraform, or TERRAFORM_BINARY, read the schema of the build for this machine
-  package VERSION           write zips, manifest and SHA256SUMS into dist/VERSION/release
-  sign VERSION              sign SHA256SUMS with scripts/sign.sh if it exists, else with gpg
-  mirror VERSION            copy the zips into dist/mirror, from which terraform and tofu can install
+  package VERSION           have gen write the builds into dist/VERSION/release and dist/mirror
+  sign VERSION              the same, and sign with scripts/sign.sh if it exists, else with gpg
+  mirror VERSION            the same as package, and write dist/mirror.tfrc for terraform and tofu
+  target OS_ARCH            print the Rust target of a platform
   notices FOLDER TARGET     print the licences of what the crate in FOLDER links for a Rust target, or for "host"'
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
@@ -79,11 +80,30 @@ notices() (
     END { finish() }'
 )
 
-if [[ ${1:-} == notices ]]; then
-  [[ $# -ge 3 ]] || fail "$usage"
-  notices "${@:2}"
-  exit
-fi
+rust_target() {
+  case $1 in
+    linux_amd64) echo x86_64-unknown-linux-musl ;;
+    linux_arm64) echo aarch64-unknown-linux-musl ;;
+    darwin_amd64) echo x86_64-apple-darwin ;;
+    darwin_arm64) echo aarch64-apple-darwin ;;
+    windows_amd64) echo x86_64-pc-windows-msvc ;;
+    windows_arm64) echo aarch64-pc-windows-msvc ;;
+    *) fail "not a platform like linux_amd64: $1" ;;
+  esac
+}
+
+# These need no crate.
+case ${1:-} in
+  notices)
+    [[ $# -ge 3 ]] || fail "$usage"
+    notices "${@:2}"
+    exit
+    ;;
+  target)
+    rust_target "${2:-}"
+    exit
+    ;;
+esac
 
 crate=$(cd "$(dirname "$0")/.." && pwd)
 script=$(cd "$(dirname "$0")" && pwd)/${0##*/}
@@ -105,19 +125,6 @@ namespace=${BASH_REMATCH[3]}
 name=${BASH_REMATCH[4]}
 project=terraform-provider-$name
 dist=$crate/dist/$version
-sums=${project}_${version}_SHA256SUMS
-
-rust_target() {
-  case $1 in
-    linux_amd64) echo x86_64-unknown-linux-musl ;;
-    linux_arm64) echo aarch64-unknown-linux-musl ;;
-    darwin_amd64) echo x86_64-apple-darwin ;;
-    darwin_arm64) echo aarch64-apple-darwin ;;
-    windows_amd64) echo x86_64-pc-windows-msvc ;;
-    windows_arm64) echo aarch64-pc-windows-msvc ;;
-    *) fail "not a platform like linux_amd64: $1" ;;
-  esac
-}
 
 host_platform() {
   local os
@@ -265,65 +272,46 @@ sha256() {
   if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
 
-# zip_platform OS_ARCH
-zip_platform() (
-  local file binaries=$dist/bin/$1 licences=$dist/licences/$1 archive=$dist/release/${project}_${version}_$1.zip
-  shopt -s nullglob
-  mkdir -p "$licences"
-  if [[ ! -f $licences/THIRD-PARTY-NOTICES.txt ]]; then
-    printf '%s\n' "warning: the zip for $1 lacks the licence notices of the linked crates." \
-      "Before you publish it, run this with cargo and jq on the PATH, and package again:" \
-      "  bash scripts/release.sh notices . RUST_TARGET >dist/$version/licences/$1/THIRD-PARTY-NOTICES.txt" >&2
-  fi
-  for file in "$crate"/{LICENSE,LICENCE,COPYING,NOTICE}*; do
-    if [[ -f $file && ! -e $binaries/${file##*/} ]]; then cp "$file" "$licences"; fi
-  done
-  # Workflow artifacts lose their mode. With a fixed time, equal binaries give equal zips.
-  chmod 644 "$binaries"/* "$licences"/*
-  chmod 755 "$binaries"/*
-  touch -t 198001020000 "$binaries"/* "$licences"/*
-  zip -qjX "$archive" "$binaries"/* "$licences"/*
-  [[ -d $binaries/beside ]] || exit 0
-  cd "$binaries"
-  chmod 644 beside/*
-  chmod 755 "beside/$(old_provider executable)"*
-  touch -t 198001020000 beside/*
-  zip -qX "$archive" beside/*
-)
-
-package() {
-  # The locale decides the order of the files in a zip.
-  local folder LC_ALL=C
-  need zip
-  [[ -d $dist/bin ]] || fail "version $version has not been built"
-  # An address with a host belongs to a private registry.
-  if [[ $address != */*/* ]] && ! compgen -G "$crate/[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*" >/dev/null; then
-    echo "warning: the repository has no LICENSE file, so the OpenTofu Registry will not show the provider's pages." >&2
-  fi
-  rm -rf "$dist/release"
-  mkdir "$dist/release"
-  for folder in "$dist"/bin/*; do zip_platform "${folder##*/}"; done
-  cp "$crate/terraform-registry-manifest.json" "$dist/release/${project}_${version}_manifest.json"
-  (cd "$dist/release" && sha256 "$project"_*.zip "$project"_*_manifest.json >"$sums")
+# Prints the command of gen. A workflow that lacks it gets the one of its checks.
+gen_command() {
+  local tools=$crate/dist/tools
+  if command -v "${GEN:-gen}"; then return; fi
+  [[ -n ${CI:-} ]] || fail "gen is not on the PATH: install it, or set GEN to its path"
+  [[ -x $tools/bin/gen ]] || bash "$crate/scripts/install-gen.sh" --root "$tools" >&2 || exit
+  echo "$tools/bin/gen"
 }
 
-# Registries require a detached signature that is not ASCII-armored.
-sign() {
-  local file=$dist/release/$sums
-  [[ -f $dist/release/$sums ]] || fail "version $version has not been packaged"
-  if [[ -f $crate/scripts/sign.sh ]]; then
-    bash "$crate/scripts/sign.sh" "$file" "$file.sig"
-  else
-    gpg --batch --yes --no-armor --pinentry-mode loopback --passphrase-fd 0 \
-      --local-user "${GPG_FINGERPRINT:?set it to the fingerprint of the signing key}" \
-      --output "$file.sig" --detach-sign "$file" <<<"${GPG_PASSPHRASE:-}"
+# Prints the highest tag of a release below this version, if there is one.
+previous_tag() {
+  local own=v${version%%-*}
+  { git -C "$crate" tag --merged HEAD 2>/dev/null || true; echo "$own"; } |
+    grep -E '^v[0-9]+\.[0-9]+\.[0-9]+$' | sort -uV | awk -v own="$own" '$0 == own { print previous } { previous = $0 }'
+}
+
+# package [OPTION...]. gen refuses a breaking change since the previous tag, unless the major version rises.
+package() (
+  local gen tag scratch
+  gen=$(gen_command)
+  tag=$(previous_tag)
+  scratch=$(mktemp -d)
+  trap 'rm -rf "$scratch"' EXIT
+  if [[ -n $tag ]] && git -C "$crate" show "$tag:./model.yaml" >"$scratch/$tag.yaml" 2>/dev/null; then
+    set -- "$@" --previous "$tag=$scratch/$tag.yaml"
   fi
-  [[ -s $file.sig ]] || fail "no signature was written"
+  "$gen" package --version "$version" --crate "$crate" "$@"
+)
+
+sign() {
+  if [[ -f $crate/scripts/sign.sh ]]; then
+    package --sign-script "$crate/scripts/sign.sh"
+  else
+    package --sign "${GPG_FINGERPRINT:?set it to the fingerprint of the signing key}"
+  fi
 }
 
 dry_run() {
   local binary=$1
-  need zip
+  gen_command >/dev/null
   [[ -n $binary ]] || binary=$(compile)
   [[ -f $binary ]] || fail "not a file: $binary"
   # A given binary needs no Rust. Packaging warns of missing notices.
@@ -331,19 +319,13 @@ dry_run() {
     collect_notices "$(host_platform)" host || [[ -n $1 ]]
   fi
   stage "$binary" "$(host_platform)"
-  package
   mirror
 }
 
 mirror() {
-  local host mirror=$crate/dist/mirror
-  [[ -f $dist/release/$sums ]] || fail "version $version has not been packaged"
-  for host in $hosts; do
-    mkdir -p "$mirror/$host/$namespace/$name"
-    cp "$dist"/release/*.zip "$mirror/$host/$namespace/$name"
-  done
+  local mirror=$crate/dist/mirror
+  package
   printf 'provider_installation {\n  filesystem_mirror {\n    path = "%s"\n  }\n}\n' "$mirror" >"$mirror.tfrc"
-  printf 'To install %s %s:\n  TF_CLI_CONFIG_FILE=%q terraform init\n' "$address" "$version" "$mirror.tfrc"
 }
 
 # install_locally PROFILE. Fills the implied local mirror, which needs no CLI configuration.

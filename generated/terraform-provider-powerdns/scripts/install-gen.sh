@@ -5,6 +5,8 @@
 #   FILE#sha256=HEX  the URL or path of a wheel or archive of gen; needs no Rust
 #   URL#REVISION     a git repository to compile; arguments go to `cargo install`
 #   empty            the git revision that Cargo.toml takes the SDK from
+#
+# If the variable is not set, it has the value that .github/workflows/regeneration.yml gives it.
 set -euo pipefail
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
@@ -14,6 +16,12 @@ sha256() { if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 25
 sdk() {
   sed -n -e '/^tfsdk-rest[ .=]/p' -e '/^\[dependencies\.tfsdk-rest]/,/^\[/p' "$(dirname "$0")/../Cargo.toml" |
     sed -n "s/.*$1 *= *[\"']\([^\"']*\).*/\1/p"
+}
+
+workflow_source() {
+  local workflow
+  workflow=$(dirname "$0")/../.github/workflows/regeneration.yml
+  [[ ! -f $workflow ]] || tr -d "\"'\r" <"$workflow" | awk '$1 == "GEN_SOURCE:" && $2 !~ /^#/ { print $2; exit }'
 }
 
 # prebuilt FILE HEX [--root FOLDER]
@@ -54,11 +62,13 @@ prebuilt() {
     rm "$binary"
     fail "The gen in GEN_SOURCE does not run on this machine: use a build for $(uname -sm)"
   fi
+  [[ ! -f $1-runtime ]] || install "$1-runtime" "$root/bin"
   mv -f "$binary" "$root/bin/${1##*/}"
   echo "Installed $root/bin/${1##*/}"
 }
 
-origin=${GEN_SOURCE:-$(sdk git)#$(sdk rev)}
+origin=${GEN_SOURCE-$(workflow_source)}
+origin=${origin:-$(sdk git)#$(sdk rev)}
 if [[ $origin == ?*#sha256=* ]]; then
   prebuilt "${origin%#sha256=*}" "${origin##*#sha256=}" "$@"
 elif [[ $origin =~ \.(whl|tar\.gz)([?#].*)?$ ]]; then

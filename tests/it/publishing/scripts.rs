@@ -1,10 +1,13 @@
 //! The scripts of a generated crate, run as its workflows run them.
 
-use super::{GENERATE, Repository, assert_has};
+use super::{GENERATE, Repository, UNCOMPRESSED, assert_has};
 use tests::build;
 use tfsdk_testing::terraform::{Mirror, Workspace};
 
 const MAPPING: &str = "provider: {registry: acme/prefect}\n";
+
+const COMMIT: &str =
+    "git -c user.name=a -c user.email=a@example.com commit --no-gpg-sign --allow-empty -m a";
 
 /// A repository whose dependencies are small local crates, so that cargo lists them without a network.
 fn with_local_dependencies() -> Repository {
@@ -47,12 +50,12 @@ const NO_COMPILER: &str = r#"
     export -f rustup cargo"#;
 
 #[test]
-#[ignore = "needs Terraform, zip and jq"]
+#[ignore = "needs Terraform and jq"]
 fn terraform_installs_the_dry_run() {
     let repository = with_local_dependencies();
     let binary = build::program("terraform-provider-prefect");
     repository.shell(
-        &format!("ZIPOPT=-0 bash scripts/release.sh dry-run v1.2.3 {binary:?}"),
+        &format!("{UNCOMPRESSED} bash scripts/release.sh dry-run v1.2.3 {binary:?}"),
         0,
     );
     let workspace = Workspace::with_mirror(&Mirror::new(repository.path().join("dist/mirror")));
@@ -92,7 +95,7 @@ fn only_a_build_that_serves_its_schema_on_this_machine_is_verified() {
 }
 
 #[test]
-#[ignore = "needs zip, unzip, jq and sha256sum"]
+#[ignore = "needs unzip, jq and sha256sum"]
 fn a_release_has_the_names_that_registries_expect() {
     let repository = with_local_dependencies();
     repository.write("scripts/sign.sh", "cp \"$1\" \"$2\"");
@@ -123,7 +126,7 @@ fn a_release_has_the_names_that_registries_expect() {
 }
 
 #[test]
-#[ignore = "needs zip, unzip and jq"]
+#[ignore = "needs unzip and jq"]
 fn a_zip_carries_the_licences_of_what_is_linked_for_its_platform() {
     let repository = with_local_dependencies();
     let script = r#"
@@ -160,10 +163,10 @@ fn a_zip_carries_the_licences_of_what_is_linked_for_its_platform() {
 }
 
 #[test]
-#[ignore = "needs zip and unzip"]
+#[ignore = "needs unzip"]
 fn a_given_binary_is_packaged_without_cargo_and_jq_with_a_warning() {
     let repository = Repository::new(MAPPING);
-    let tools = "bash chmod cp dirname mkdir rm sed sha256sum touch tr uname zip";
+    let tools = "awk bash cp dirname grep mkdir mktemp rm sed sort tr uname";
     repository.shell(
         &format!("mkdir tools; ln -s $(command -v {tools}) tools"),
         0,
@@ -184,7 +187,7 @@ fn a_given_binary_is_packaged_without_cargo_and_jq_with_a_warning() {
             &["warning: ", "lacks the licence notices"],
         );
         let files = repository.shell("unzip -Z1 dist/1.2.3/release/*.zip", 0);
-        assert_eq!(files, format!("{binary}\n{licence}"));
+        assert_eq!(files, format!("{licence}{binary}\n"));
     }
 }
 
@@ -195,6 +198,7 @@ fn the_archive_of_gen_carries_the_licences_of_its_dependencies() {
     let archive = build::root().join("scripts/archive");
     let script = format!(
         r#"tar -xzf "$({archive:?} --binary "$GEN" --out .)"
+        gen-*/bin/gen-runtime --version
         cp gen-*/share/doc/gen/THIRD-PARTY-NOTICES.txt ."#
     );
     repository.shell(&script, 0);
@@ -205,7 +209,7 @@ fn the_archive_of_gen_carries_the_licences_of_its_dependencies() {
 }
 
 #[test]
-#[ignore = "needs zip, jq and gpg"]
+#[ignore = "needs jq and gpg"]
 fn gpg_verifies_the_signature_of_a_mirrored_release() {
     let script = r#"
         export GNUPGHOME=$PWD/keys GPG_FINGERPRINT=a@example.com GPG_PASSPHRASE='two words'
@@ -220,9 +224,46 @@ fn gpg_verifies_the_signature_of_a_mirrored_release() {
         gpg --verify dist/1.2.3/release/*SUMS{.sig,}
         for copy in dist/mirror/*/acme/prefect/*.zip; do cmp "$copy" dist/1.2.3/release/*.zip; done"#;
     let repository = with_local_dependencies();
-    let too_early = repository.shell("bash scripts/release.sh sign 1.2.3", 1);
-    assert_has(&too_early, &["has not been packaged"]);
+    let too_early = repository.shell("GPG_FINGERPRINT=a bash scripts/release.sh sign 1.2.3", 1);
+    assert_has(&too_early, &["has not been built"]);
     repository.shell(script, 0);
+}
+
+#[test]
+fn a_tag_that_breaks_the_previous_one_needs_a_major_version() {
+    let repository = Repository::new(MAPPING);
+    let release = |version: &str, code| {
+        let script = format!(
+            "install -D README.md dist/{version}/bin/linux_arm64/terraform-provider-prefect_v{version}
+            bash scripts/release.sh package v{version}"
+        );
+        repository.shell(&script, code)
+    };
+    repository.shell(&format!("git init; git add .; {COMMIT}; git tag v1.9.0; git tag v1.10.0"), 0);
+    release("1.11.0", 0);
+    let renamed = "resources: {variable: {attributes: {tags: {rename: labels}}}}";
+    repository.write("mapping.yaml", &format!("{MAPPING}{renamed}"));
+    repository.shell(&format!("{GENERATE}; git add .; {COMMIT}; git tag v1.11.0"), 0);
+    assert_has(&release("1.11.0", 1), &["would break the users of 1.10.0", "`labels`"]);
+    release("2.0.0-rc1", 0);
+}
+
+#[test]
+#[ignore = "needs sha256sum"]
+fn a_workflow_without_gen_packages_with_the_one_of_its_checks() {
+    let repository = Repository::new(MAPPING);
+    let script = r#"
+        mkdir -p release/bin
+        printf '#!/bin/sh\nexec "%s" "$@"\n' "$GEN" >release/bin/gen
+        tar -czf gen.tar.gz release
+        source=$PWD/gen.tar.gz#sha256=$(sha256sum gen.tar.gz | cut -c 1-64)
+        sed -i "s|GEN_SOURCE: .*|GEN_SOURCE: '$source'|" .github/workflows/regeneration.yml
+        install -D README.md dist/1.2.3/bin/linux_arm64/terraform-provider-prefect_v1.2.3
+        export GEN=absent
+        if CI= bash scripts/release.sh package 1.2.3; then exit 9; fi
+        CI=true bash scripts/release.sh package 1.2.3"#;
+    let wanted = ["gen is not on the PATH", "Packaged acme/prefect 1.2.3"];
+    assert_has(&repository.shell(script, 0), &wanted);
 }
 
 #[test]
@@ -249,6 +290,7 @@ fn a_prebuilt_gen_is_installed_only_with_its_checksum() {
     let repository = Repository::new(MAPPING);
     repository.write("provider_gen-1.data/scripts/gen", "#!/bin/sh\necho wheel\n");
     repository.write("gen-1/bin/gen", "#!/bin/sh\necho archive\n");
+    repository.write("gen-1/bin/gen-runtime", "runtime");
     repository.write("broken/bin/gen", "#!/bin/sh\nexit 1\n");
     let pack = r#"
         zip -qr gen.whl provider_gen-1.data
@@ -269,6 +311,7 @@ fn a_prebuilt_gen_is_installed_only_with_its_checksum() {
     assert_eq!(installed(), "wheel\n");
     install("file://$PWD/gen.tar.gz#sha256=$(sum gen.tar.gz)", 0);
     assert_eq!(installed(), "archive\n");
+    assert_eq!(repository.read("tools/bin/gen-runtime"), "runtime");
     for (source, message) in [
         ("gen.whl", "needs its checksum"),
         ("gen.whl#abc123", "needs its checksum"),
@@ -284,8 +327,6 @@ fn a_prebuilt_gen_is_installed_only_with_its_checksum() {
 
 #[test]
 fn the_report_follows_a_pull_request() {
-    const COMMIT: &str =
-        "git -c user.name=a -c user.email=a@example.com commit --no-gpg-sign --allow-empty -m a";
     const REPORT: &str = "bash scripts/regeneration.sh HEAD --spec openapi.yaml";
     let repository = Repository::new(MAPPING);
     let report = |code, parts: &[&str]| assert_has(&repository.shell(REPORT, code), parts);
@@ -322,14 +363,10 @@ fn linters_accept_scripts_and_workflows() {
 #[test]
 fn a_namespace_may_have_an_underscore() {
     let repository = Repository::new("provider: {registry: tf.example.com/my_org/prefect}");
-    repository.write(
-        "dist/1.2.3/release/terraform-provider-prefect_1.2.3_SHA256SUMS",
-        "",
-    );
-    repository.write("dist/1.2.3/release/a.zip", "packaged");
+    repository.write("dist/1.2.3/bin/linux_arm64/terraform-provider-prefect_v1.2.3", "built");
     repository.shell("bash scripts/release.sh mirror 1.2.3", 0);
-    let copy = repository.read("dist/mirror/tf.example.com/my_org/prefect/a.zip");
-    assert_eq!(copy, "packaged");
+    let index = repository.read("dist/mirror/tf.example.com/my_org/prefect/1.2.3.json");
+    assert_has(&index, &["terraform-provider-prefect_1.2.3_linux_arm64.zip"]);
 
     let installed = repository.shell("\"$GEN\" install --spec openapi.yaml --mirror mirror", 0);
     assert_has(&installed, &["needs Terraform 1.16 or later"]);

@@ -13,7 +13,17 @@ defaults:
     shell: bash
 
 jobs:
+  # The tests, and `gen provider --check`.
+  check:
+    uses: ./.github/workflows/regeneration.yml
+    # GitHub requires all permissions that the called jobs declare. Nothing comments for a tag.
+    permissions:
+      contents: read
+      pull-requests: write
+
+  # Without a cache, so that a release is built from its sources alone.
   build:
+    needs: check
     strategy:
       fail-fast: false
       matrix:
@@ -45,19 +55,54 @@ jobs:
           path: dist
           if-no-files-found: error
 
-  publish:
+  # Each executable serves its schema to Terraform on its own platform.
+  verify:
     needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { platform: linux_amd64, runner: ubuntu-24.04 }
+          - { platform: linux_arm64, runner: ubuntu-24.04-arm }
+          - { platform: darwin_amd64, runner: macos-26-intel }
+          - { platform: darwin_arm64, runner: macos-latest }
+          - { platform: windows_amd64, runner: windows-latest }
+          - { platform: windows_arm64, runner: windows-11-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 15
+    env:
+      PLATFORM: ${{ matrix.platform }}
+    steps:
+      - run: git config --global core.autocrlf false && git config --global core.longpaths true
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: hashicorp/setup-terraform@v4
+        with:
+          terraform_wrapper: false
+      - uses: actions/download-artifact@v7
+        with:
+          name: ${{ matrix.platform }}
+          path: dist
+      - run: bash scripts/release.sh verify "$GITHUB_REF_NAME" "$PLATFORM"
+
+  publish:
+    needs: verify
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
       - uses: actions/checkout@v5
         with:
+          # With the earlier tags, a breaking change without a new major version is an error.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/download-artifact@v7
         with:
           path: dist
           merge-multiple: true
+      - run: rustup default 1.95.0
+      # This installs gen from the GEN_SOURCE of regeneration.yml, before any step has a secret.
       - run: bash scripts/release.sh package "$GITHUB_REF_NAME"
       - name: Sign
         env:

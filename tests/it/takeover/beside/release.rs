@@ -1,6 +1,7 @@
-//! A crate with an old provider, and the packages of its release script.
+//! A crate with an old provider, and the packages of its release script and of `gen package`.
 
 use super::{ENDPOINT, OLD, Project, assert_has, mapping, project, widget_server};
+use crate::publishing::UNCOMPRESSED;
 use std::process::Command;
 use tests::build;
 use tfsdk_testing::terraform::{Mirror, Workspace};
@@ -10,6 +11,7 @@ fn shell(project: &Project, script: &str, code: i32) -> String {
     let mut bash = Command::new("bash");
     let output = bash
         .args(["-ec", script])
+        .env("GEN", build::program("gen"))
         .current_dir(project.path(""))
         .output()
         .expect("bash runs");
@@ -67,7 +69,7 @@ const NO_COMPILER: &str = r#"
 "#;
 
 #[test]
-#[ignore = "needs Terraform, zip and jq"]
+#[ignore = "needs Terraform and jq"]
 fn terraform_runs_both_providers_of_a_release() {
     let widgets = widget_server();
     let project = project(&mapping(&format!("licence: TERMS, {ENDPOINT}"), ""));
@@ -82,7 +84,7 @@ fn terraform_runs_both_providers_of_a_release() {
     let binary = build::linked(&project.path("crate"));
     shell(
         &project,
-        &format!("{NO_COMPILER} ZIPOPT=-0 bash crate/scripts/release.sh dry-run 3.0.0 {binary:?}"),
+        &format!("{NO_COMPILER}{UNCOMPRESSED} bash crate/scripts/release.sh dry-run 3.0.0 {binary:?}"),
         0,
     );
     let workspace = Workspace::with_mirror(&Mirror::new(project.path("crate/dist/mirror")));
@@ -153,4 +155,32 @@ fn a_release_packs_only_pinned_executables_with_their_licences() {
     ] {
         assert_has(&release(script, 1), &[message]);
     }
+}
+
+#[test]
+#[ignore = "needs zip and unzip"]
+fn the_runtime_is_packaged_only_with_pinned_executables_and_their_licences() {
+    let files = "mkdir arm; echo for arm >arm/old; echo Terms >arm/LICENSE; echo for windows >terraform-provider-kiosk.exe
+        zip -qj windows.zip terraform-provider-kiosk.exe arm/LICENSE";
+    let project = project(&mapping("platforms: {linux_arm64: arm/old, windows_amd64: windows.zip}", ""));
+    shell(&project, files, 0);
+    crate::publishing::package::write_runtimes(&project.path("runtimes"));
+    let package = "\"$GEN\" package --spec openapi.yaml --runtimes runtimes";
+    let script = format!(
+        "{package} --version 3.0.0 --platform linux_arm64,windows_amd64
+        unzip -q dist/3.0.0/release/*linux_arm64.zip -d linux; test -x linux/beside/{OLD}; cat linux/beside/*
+        unzip -p dist/3.0.0/release/*windows_amd64.zip beside/{OLD}.exe beside/LICENSE"
+    );
+    let packed = shell(&project, &script, 0);
+    assert_has(&packed, &["for arm", "for windows"]);
+    assert_eq!(packed.matches("Terms").count(), 2, "{packed}");
+    let missing = shell(&project, &format!("{package} --version 3.0.0 --platform darwin_arm64"), 1);
+    assert_has(&missing, &["darwin_arm64 is not in the mapping"]);
+    let unlicensed = shell(&project, &format!("rm arm/LICENSE; {package} --version 3.0.0 --platform linux_arm64"), 1);
+    assert_has(&unlicensed, &["no licence file"]);
+
+    let pinned = format!("platforms: {{linux_arm64: {{file: arm/old, sha256: {}}}}}", "a".repeat(64));
+    project.write("mapping.yaml", &mapping(&pinned, ""));
+    let replaced = shell(&project, &format!("{package} --version 3.0.1 --platform linux_arm64"), 1);
+    assert_has(&replaced, &["does not have the pinned checksum"]);
 }
