@@ -31,7 +31,7 @@ shell_scripts() {
 }
 
 part_format() {
-  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade scripts/check/released-locks .ci/cross/lifecycle)
+  local scripts python=(scripts/book scripts/check/local-lines scripts/check/upgrade scripts/check/released-locks scripts/measure/package .ci/cross/lifecycle)
   needs programs
   mapfile -t scripts < <(shell_scripts)
   check "rustfmt" cargo fmt --all --check
@@ -215,10 +215,18 @@ emulated() {
   executable=$(.ci/cross/build "$1") && .ci/cross/lifecycle "$1" "$executable"
 }
 
+# emulated_package PLATFORM
+emulated_package() {
+  local runtime
+  runtime=$(.ci/cross/build "$1" runtime) && .ci/cross/package "$1" "$runtime"
+}
+
 part_emulated() {
   needs root programs cross_tools linted_tests
   check "the example provider for Windows, under Wine" emulated windows_amd64
   check "the example provider for ARM64 Linux, under QEMU" emulated linux_arm64
+  check "the zip of gen package for Windows, under Wine" emulated_package windows_amd64
+  check "the zip of gen package for ARM64 Linux, under QEMU" emulated_package linux_arm64
 }
 
 part_windows() {
@@ -238,7 +246,15 @@ static_package() {
     scripts/release/chroot "$scratch/bin/gen"
 }
 
+# With the `gen` of that archive, and a runtime that is built apart from it, as for a release.
+released_package() {
+  local runtime
+  runtime=$(scripts/release/runtime linux_amd64 "$scratch/runtimes" --profile dev) &&
+    GEN=$scratch/bin/gen .ci/cross/package linux_amd64 "$runtime"
+}
+
 part_package() {
   needs root programs musl
   check "a static package in an empty root folder" static_package
+  check "the zip of gen package, with the runtime of a release" released_package
 }

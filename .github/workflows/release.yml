@@ -1,4 +1,4 @@
-# Publishes a tag: the archives and wheels of gen as a GitHub release, and the book on GitHub Pages.
+# Publishes a tag: the archives, wheels and runtimes of gen as a GitHub release, and the book on GitHub Pages.
 # The logic is in scripts/release, where it can be rehearsed.
 name: Release
 
@@ -63,6 +63,42 @@ jobs:
           path: target/packages
           if-no-files-found: error
 
+  # What `gen package` puts into a provider's zips. Each is started on its own platform.
+  runtimes:
+    needs: tag
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { platform: linux_amd64, runner: ubuntu-24.04 }
+          - { platform: linux_arm64, runner: ubuntu-24.04-arm }
+          - { platform: darwin_amd64, runner: macos-15-intel }
+          - { platform: darwin_arm64, runner: macos-15 }
+          - { platform: windows_amd64, runner: windows-latest }
+          - { platform: windows_arm64, runner: windows-11-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    env:
+      PLATFORM: ${{ matrix.platform }}
+      CC_aarch64_unknown_linux_musl: musl-gcc
+    steps:
+      - run: git config --global core.autocrlf false && git config --global core.longpaths true
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Install the toolchain of rust-toolchain.toml
+        run: rustup toolchain install && rustup target add "$(bash templates/release/release.sh target "$PLATFORM")"
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install --yes musl-tools
+      - run: |
+          runtime=$(scripts/release/runtime "$PLATFORM" target/packages)
+          "$runtime" --version
+      - uses: actions/upload-artifact@v6
+        with:
+          name: packages-${{ matrix.platform }}
+          path: target/packages
+          if-no-files-found: error
+
   book:
     needs: tag
     runs-on: ubuntu-24.04
@@ -80,7 +116,7 @@ jobs:
           path: target/book
 
   publish:
-    needs: [checks, packages, book]
+    needs: [checks, packages, runtimes, book]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -28,8 +28,9 @@ fn with_all_packages() -> Repository {
     let wheels = WHEELS.map(|platform| format!("provider_gen-{VERSION}-py3-none-{platform}.whl"));
     for file in archives.iter().chain(&wheels) {
         folder.write(file, file);
-        folder.shell(&format!("sha256sum {file} >{file}.sha256"), 0);
     }
+    super::package::write_runtimes(folder.path());
+    folder.shell("for file in *; do sha256sum $file >$file.sha256; done", 0);
     folder
 }
 
@@ -67,8 +68,16 @@ fn a_release_has_every_package_and_its_checksum() {
     );
     let checked = folder.shell("sha256sum --check SHA256SUMS", 0);
     let files = Vec::from_iter(checked.lines().filter_map(|line| line.strip_suffix(": OK")));
-    assert_eq!(files.len(), 8, "{checked}");
+    assert_eq!(files.len(), 20, "{checked}");
     assert_has(&command, &files);
+
+    let project = super::package::project(serde_json::json!({}));
+    let runtimes = folder.path();
+    let packaged = project.shell(
+        &format!("\"$GEN\" package --version 1.0.0 --runtimes {runtimes:?}"),
+        0,
+    );
+    assert!(!packaged.contains("warning"), "{packaged}");
 }
 
 #[test]
@@ -76,6 +85,7 @@ fn a_release_has_every_package_and_its_checksum() {
 fn nothing_is_published_with_a_missing_or_damaged_package() {
     for (fault, message) in [
         ("rm *macosx*arm64.whl", "arm64.whl is missing"),
+        ("rm gen-runtime-windows_arm64.exe", "arm64.exe is missing"),
         ("echo more | tee -a *darwin-arm64.tar.gz", "FAILED"),
         ("touch provider_gen-0-macosx_arm64.whl", "Several packages"),
     ] {

@@ -239,12 +239,21 @@ fn a_tag_that_breaks_the_previous_one_needs_a_major_version() {
         );
         repository.shell(&script, code)
     };
-    repository.shell(&format!("git init; git add .; {COMMIT}; git tag v1.9.0; git tag v1.10.0"), 0);
+    repository.shell(
+        &format!("git init; git add .; {COMMIT}; git tag v1.9.0; git tag v1.10.0"),
+        0,
+    );
     release("1.11.0", 0);
     let renamed = "resources: {variable: {attributes: {tags: {rename: labels}}}}";
     repository.write("mapping.yaml", &format!("{MAPPING}{renamed}"));
-    repository.shell(&format!("{GENERATE}; git add .; {COMMIT}; git tag v1.11.0"), 0);
-    assert_has(&release("1.11.0", 1), &["would break the users of 1.10.0", "`labels`"]);
+    repository.shell(
+        &format!("{GENERATE}; git add .; {COMMIT}; git tag v1.11.0"),
+        0,
+    );
+    assert_has(
+        &release("1.11.0", 1),
+        &["would break the users of 1.10.0", "`labels`"],
+    );
     release("2.0.0-rc1", 0);
 }
 
@@ -363,10 +372,16 @@ fn linters_accept_scripts_and_workflows() {
 #[test]
 fn a_namespace_may_have_an_underscore() {
     let repository = Repository::new("provider: {registry: tf.example.com/my_org/prefect}");
-    repository.write("dist/1.2.3/bin/linux_arm64/terraform-provider-prefect_v1.2.3", "built");
+    repository.write(
+        "dist/1.2.3/bin/linux_arm64/terraform-provider-prefect_v1.2.3",
+        "built",
+    );
     repository.shell("bash scripts/release.sh mirror 1.2.3", 0);
     let index = repository.read("dist/mirror/tf.example.com/my_org/prefect/1.2.3.json");
-    assert_has(&index, &["terraform-provider-prefect_1.2.3_linux_arm64.zip"]);
+    assert_has(
+        &index,
+        &["terraform-provider-prefect_1.2.3_linux_arm64.zip"],
+    );
 
     let installed = repository.shell("\"$GEN\" install --spec openapi.yaml --mirror mirror", 0);
     assert_has(&installed, &["needs Terraform 1.16 or later"]);

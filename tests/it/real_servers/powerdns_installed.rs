@@ -149,6 +149,7 @@ fn install_wheel(home: &Path) -> PathBuf {
         .args(["-m", "venv"])
         .arg(&environment));
     run(Command::new(environment.join("bin/pip")).args(["install", "--no-index", wheel.trim()]));
+    run(Command::new(environment.join("bin/gen-runtime")).arg("--version"));
     environment
 }
 
@@ -162,6 +163,7 @@ fn unpack_gen(prefix: &Path) -> PathBuf {
         .args(["-xzf", archive.trim(), "--strip-components", "1"])
         .current_dir(prefix));
     for file in [
+        "../bin/gen-runtime",
         "doc/gen/LICENSE-MIT",
         "man/man1/gen-provider.1",
         "zsh/site-functions/_gen",

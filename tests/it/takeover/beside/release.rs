@@ -84,7 +84,9 @@ fn terraform_runs_both_providers_of_a_release() {
     let binary = build::linked(&project.path("crate"));
     shell(
         &project,
-        &format!("{NO_COMPILER}{UNCOMPRESSED} bash crate/scripts/release.sh dry-run 3.0.0 {binary:?}"),
+        &format!(
+            "{NO_COMPILER}{UNCOMPRESSED} bash crate/scripts/release.sh dry-run 3.0.0 {binary:?}"
+        ),
         0,
     );
     let workspace = Workspace::with_mirror(&Mirror::new(project.path("crate/dist/mirror")));
@@ -162,7 +164,10 @@ fn a_release_packs_only_pinned_executables_with_their_licences() {
 fn the_runtime_is_packaged_only_with_pinned_executables_and_their_licences() {
     let files = "mkdir arm; echo for arm >arm/old; echo Terms >arm/LICENSE; echo for windows >terraform-provider-kiosk.exe
         zip -qj windows.zip terraform-provider-kiosk.exe arm/LICENSE";
-    let project = project(&mapping("platforms: {linux_arm64: arm/old, windows_amd64: windows.zip}", ""));
+    let project = project(&mapping(
+        "platforms: {linux_arm64: arm/old, windows_amd64: windows.zip}",
+        "",
+    ));
     shell(&project, files, 0);
     crate::publishing::package::write_runtimes(&project.path("runtimes"));
     let package = "\"$GEN\" package --spec openapi.yaml --runtimes runtimes";
@@ -174,13 +179,28 @@ fn the_runtime_is_packaged_only_with_pinned_executables_and_their_licences() {
     let packed = shell(&project, &script, 0);
     assert_has(&packed, &["for arm", "for windows"]);
     assert_eq!(packed.matches("Terms").count(), 2, "{packed}");
-    let missing = shell(&project, &format!("{package} --version 3.0.0 --platform darwin_arm64"), 1);
+    let missing = shell(
+        &project,
+        &format!("{package} --version 3.0.0 --platform darwin_arm64"),
+        1,
+    );
     assert_has(&missing, &["darwin_arm64 is not in the mapping"]);
-    let unlicensed = shell(&project, &format!("rm arm/LICENSE; {package} --version 3.0.0 --platform linux_arm64"), 1);
+    let unlicensed = shell(
+        &project,
+        &format!("rm arm/LICENSE; {package} --version 3.0.0 --platform linux_arm64"),
+        1,
+    );
     assert_has(&unlicensed, &["no licence file"]);
 
-    let pinned = format!("platforms: {{linux_arm64: {{file: arm/old, sha256: {}}}}}", "a".repeat(64));
+    let pinned = format!(
+        "platforms: {{linux_arm64: {{file: arm/old, sha256: {}}}}}",
+        "a".repeat(64)
+    );
     project.write("mapping.yaml", &mapping(&pinned, ""));
-    let replaced = shell(&project, &format!("{package} --version 3.0.1 --platform linux_arm64"), 1);
+    let replaced = shell(
+        &project,
+        &format!("{package} --version 3.0.1 --platform linux_arm64"),
+        1,
+    );
     assert_has(&replaced, &["does not have the pinned checksum"]);
 }
