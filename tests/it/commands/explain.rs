@@ -215,6 +215,15 @@ fn a_candidate_has_the_ids_of_its_doubts() {
 }
 
 #[test]
+fn a_symptom_begins_with_its_recipe_and_not_with_fixes_that_share_a_common_word() {
+    let project = Project::new(GARDEN);
+    let mut command = project.command("explain");
+    let symptom = command.arg("server lowercases the name");
+    let text = String::from_utf8(symptom.output().unwrap().stdout).unwrap();
+    assert!(text.starts_with("Recipe: The server lowercases"), "{text}");
+}
+
+#[test]
 fn a_symptom_in_a_reviewers_words_leads_to_its_fix() {
     let project = Project::new(GARDEN);
     for (symptom, fix) in [
@@ -230,7 +239,6 @@ fn a_symptom_in_a_reviewers_words_leads_to_its_fix() {
             "stop a running pipeline before a change of its code",
             "requires: {status: stopped}",
         ),
-        ("server lowercases the name", "equal: case_insensitive"),
         ("reading the links back", "into: groups"),
         ("ids are only the ends of IRIs", r#"split("/")"#),
         (

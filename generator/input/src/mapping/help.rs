@@ -71,6 +71,11 @@ impl KeyHelp {
         all_keys().map(|(_, key)| key.name)
     }
 
+    /// The name and the description of every meaning, without the cost of finding its example.
+    pub fn descriptions() -> impl Iterator<Item = (&'static str, &'static str)> {
+        all_keys().map(|(_, key)| (key.name, key.description))
+    }
+
     /// Whether the text of a mapping has this key.
     pub fn is_used_in(&self, mapping: &str) -> bool {
         settings(mapping)

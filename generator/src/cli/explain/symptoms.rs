@@ -10,8 +10,11 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 const MOST_FIXES: usize = 4;
-const MOST_RECIPES: usize = 2;
+const MOST_RECIPES: usize = 3;
 const MOST_KEYS: usize = 3;
+
+/// The share of the best score that a passage must exceed.
+const LEAST_SHARE: f64 = 0.4;
 
 /// They say nothing about a fault.
 const FILLERS: [&str; 30] = [
@@ -27,7 +30,7 @@ pub struct Matches {
     keys: Vec<Passage>,
 }
 
-#[derive(Clone, Copy, Serialize)]
+#[derive(Clone, Copy, PartialEq, Serialize)]
 struct Passage {
     title: &'static str,
     text: &'static str,
@@ -41,10 +44,18 @@ pub fn is_symptom(subject: &str) -> bool {
 
 pub fn search(symptom: &str) -> Matches {
     let words = stems(symptom);
+    let fixes = passages(pages::fixes());
+    let remedies = fitting(&words, [fixes.clone(), passages(pages::recipes())].concat());
+    let (mut fixes, mut recipes): (Vec<_>, Vec<_>) =
+        remedies.into_iter().partition(|one| fixes.contains(one));
+    let mut keys = fitting(&words, passages(KeyHelp::descriptions()));
+    fixes.truncate(MOST_FIXES);
+    recipes.truncate(MOST_RECIPES);
+    keys.truncate(MOST_KEYS);
     Matches {
-        fixes: best(&words, passages(pages::fixes()), MOST_FIXES),
-        recipes: best(&words, passages(pages::recipes()), MOST_RECIPES),
-        keys: best(&words, keys(), MOST_KEYS),
+        fixes,
+        recipes,
+        keys,
     }
 }
 
@@ -52,17 +63,8 @@ fn passages(titled: impl Iterator<Item = (&'static str, &'static str)>) -> Vec<P
     Vec::from_iter(titled.map(|(title, text)| Passage { title, text }))
 }
 
-fn keys() -> Vec<Passage> {
-    let meanings = BTreeSet::from_iter(KeyHelp::names())
-        .into_iter()
-        .flat_map(KeyHelp::of);
-    Vec::from_iter(meanings.map(|help| Passage {
-        title: help.name,
-        text: help.description,
-    }))
-}
-
-fn best(words: &BTreeSet<String>, passages: Vec<Passage>, most: usize) -> Vec<Passage> {
+/// The best first, without those that only share a common word with the symptom.
+fn fitting(words: &BTreeSet<String>, passages: Vec<Passage>) -> Vec<Passage> {
     let indexed = Vec::from_iter(passages.iter().map(|one| [one.title, one.text].map(stems)));
     let mut scores = vec![0.0; passages.len()];
     for word in words {
@@ -78,10 +80,11 @@ fn best(words: &BTreeSet<String>, passages: Vec<Passage>, most: usize) -> Vec<Pa
             *score += count * rarity;
         }
     }
+    let least = scores.iter().copied().fold(0.0, f64::max) * LEAST_SHARE;
     let mut ranked = Vec::from_iter(scores.into_iter().zip(passages));
-    ranked.retain(|(score, _)| *score > 0.0);
+    ranked.retain(|(score, _)| *score > least);
     ranked.sort_by(|(one, _), (other, _)| other.total_cmp(one));
-    ranked.into_iter().take(most).map(|(_, one)| one).collect()
+    ranked.into_iter().map(|(_, one)| one).collect()
 }
 
 fn stems(text: &str) -> BTreeSet<String> {
