@@ -2,6 +2,14 @@
 //!
 //! Each has a seed on which it must occur, so the test fails once the fault is fixed. A random run with `--nocapture`
 //! prints the seeds on which they do.
+//!
+//! These seeds fail, and nothing excuses them:
+//!
+//! | Test | Seeds | What happens |
+//! | --- | --- | --- |
+//! | `round_trip` | 314243046, 314244173 | The server has the right value, but the apply warns of an unknown or a replaced variant |
+//! | `sweep::whole` | 314243277 | A new mapping replaces the object needlessly |
+//! | `sweep::whole::relay` | 314243987 | A removal is needlessly sent in a second way |
 
 use crate::convergence::sequences::server::{Behaviour, Omitted};
 use crate::live_hazards::world::{Hazards, Ids, Key};

@@ -37,7 +37,7 @@ blocks! {
         Specs = "specs": List(&Either(&[Text, Object(&SPEC)])) => "The OpenAPI documents to read, relative to this file. With `specs`, you can omit the `--spec` flag; if you give both, `gen` reads all the documents.";
         Overlays = "overlays" [Appended]: TEXTS => "OpenAPI Overlay 1.0 files, relative to this file. `gen` applies them to the OpenAPI documents before it infers anything.";
         Endpoint = "endpoint": Text => "The API's base URL. `endpoint: URL` is short for `server: {url: URL}`.";
-        Server = "server": Object(&SERVER) => "The API's base URL. Default: the first server of the document that has a host.";
+        Server = "server": Object(&SERVER) => "The API's base URL. Default: the document's production server, or else its first that is neither a mock nor for tests.";
         Parameters = "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "API parameters and body properties that users can set once in the provider block for all resources. `shop: ACME_SHOP` is short for `shop: {default_env: ACME_SHOP}`, which names the environment variable.";
         Headers = "headers": CONSTANTS => "Headers to send with every request. In a value, `{version}` becomes the provider's version and `{terraform_version}` Terraform's.";
         Auth = "auth": Map(&Object(&AUTH)) => "Authentication methods, each under the name of its attribute in the provider block, such as `api_key`. Default: the OpenAPI document's security schemes.";
