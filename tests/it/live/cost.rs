@@ -65,6 +65,49 @@ fn a_harmful_line_does_not_take_the_others_along() {
     }
 }
 
+/// The requests of a passing run for shelves whose `finish` cannot change, with an unused `PUT` if `has_put`.
+fn requests_with_replacement(has_put: bool, is_declared: bool) -> usize {
+    let shop = shop(
+        "finish: {type: string, enum: [matt, gloss]}",
+        has_put,
+        |call| call.usual(),
+    );
+    shop.project.edit_document(|document| {
+        let mut update = document["components"]["schemas"]["Shelf"].clone();
+        update["properties"]
+            .as_object_mut()
+            .unwrap()
+            .retain(|name, _| is_declared || name != "finish");
+        for method in ["patch", "put"] {
+            if let Some(operation) = document["paths"]["/shelves/{id}"].get_mut(method) {
+                operation["requestBody"] =
+                    json!({"content": {"application/json": {"schema": update}}});
+            }
+        }
+    });
+    let line = if is_declared {
+        "{finish: {replace: true}}"
+    } else {
+        "{}"
+    };
+    shop.project.write(
+        "mapping.yaml",
+        &format!("resources: {{shelf: {{update: 'PATCH /shelves/{{id}}', attributes: {line}}}}}"),
+    );
+    let report = shop.project.json("shelf --fix", 0);
+    assert_eq!(super::sound(&report), 1, "{report}");
+    shop.api.take().len()
+}
+
+#[test]
+fn a_replacement_starts_no_search_if_it_is_declared_or_no_other_update_can_end_it() {
+    for is_declared in [true, false] {
+        let [alone, beside_put] =
+            [false, true].map(|has_put| requests_with_replacement(has_put, is_declared));
+        assert_eq!(alone, beside_put, "{is_declared}");
+    }
+}
+
 #[test]
 fn a_server_whose_reads_lag_keeps_the_whole_wait() {
     let mut stale: Option<(Instant, Json)> = None;

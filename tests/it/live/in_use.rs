@@ -199,6 +199,8 @@ fn an_optional_name_that_cannot_be_removed_is_left_to_the_server() {
     shop.project.edit_document(|document| {
         document["components"]["schemas"]["Shelf"]["required"] = json!([])
     });
+    shop.project
+        .write("mapping.yaml", "defaults: {server_defaults: never}\n");
     let report = shop.project.json("van", 1);
     assert!(
         report["resources"]["shop_van"]["arguments"]["name"]["remove"]["failed"].is_string(),

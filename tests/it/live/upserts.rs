@@ -134,6 +134,10 @@ fn the_objects_of_others_do_not_decide_which_kind_is_tested() {
         },
     );
     fill(&shop, &["kind"], json!([{"kind": "wall"}]));
+    shop.project.write(
+        "mapping.yaml",
+        "resources: {shelf: {attributes: {hooks: {optional: true}}}}",
+    );
     let report = harmless_run(&shop, "shelf", 1);
     let import = &report["resources"]["shop_shelf"]["arguments"]["hooks"]["import"];
     assert!(import["failed"].is_string(), "{report}");
@@ -141,25 +145,38 @@ fn the_objects_of_others_do_not_decide_which_kind_is_tested() {
 
 #[test]
 fn a_documented_upsert_gets_no_taken_value_of_an_optional_argument() {
-    for (kind, theirs) in [
-        (KIND, "wall"),
-        (KIND, "floor"),
-        (
-            "kind: {type: string, enum: [wall, floor, roof], default: wall}",
-            "wall",
-        ),
+    for (theirs, default) in [
+        ("wall", Json::Null),
+        ("floor", Json::Null),
+        ("wall", json!("wall")),
     ] {
         let mut keyed = keyed_by(&["kind"]);
-        let shop = shop(kind, false, move |call| {
-            if kind.contains("default") && call.method == "POST" && call.body["kind"].is_null() {
-                call.body["kind"] = "wall".into();
+        let shop = shop(KIND, false, move |call| {
+            if call.method == "POST" && call.body["kind"].is_null() {
+                call.body["kind"] = default.clone();
             }
             keyed(call)
         });
         fill(&shop, &[], json!([{"kind": theirs}]));
         describe_as_upsert(&shop, "/shelves");
-        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{kind}");
+        shop.project.write(
+            "mapping.yaml",
+            "resources: {shelf: {attributes: {kind: {default: server}}}}",
+        );
+        assert_eq!(sound(&harmless_run(&shop, "shelf", 0)), 1, "{theirs}");
     }
+}
+
+#[test]
+fn the_raw_creates_of_a_search_and_an_experiment_avoid_a_taken_choice_too() {
+    let mut create = keyed_by(&["kind"]);
+    let shop = shop(KIND, false, move |call| match call.method {
+        "POST" => create(call),
+        _ => call.usual(),
+    });
+    fill(&shop, &["kind"], json!([{"kind": "wall"}]));
+    let report = harmless_run(&shop, "shelf --fix --explore", 0);
+    assert_eq!(sound(&report), 1, "{report}");
 }
 
 #[test]

@@ -51,6 +51,8 @@ pub struct Adjustments {
     pub exclusive: Vec<String>,
     /// The arguments and values with which a create was not sent, because somebody else's object has them.
     pub avoided: Vec<(String, Json)>,
+    /// Whether a second object with the values in their place has been tried.
+    pub has_tried_twin: bool,
     /// The values of somebody else's objects for an argument that is a key, or may be that of a documented upsert.
     pub taken: Vec<(String, Json)>,
     /// By the argument that the server took only with them.

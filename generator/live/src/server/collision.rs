@@ -11,7 +11,7 @@ use super::keys;
 use crate::body::{self, covers, members, normalised};
 use crate::marks::has_mark;
 use crate::plan::TestPlan;
-use gen_model::model::{Attribute, Kind, Presence, Resource, Validator};
+use gen_model::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use tfsdk_conventions::id;
@@ -29,9 +29,9 @@ pub struct PossibleKey {
     is_identifier: bool,
     /// Whether it has so few values that objects often share one.
     is_common: bool,
-    /// Whether it is an enumeration with several members, so that the test can take another.
-    has_choices: bool,
-    /// Whether it is such an enumeration or a number, and the test has chosen its value.
+    /// The members of an enumeration.
+    choices: Vec<String>,
+    /// Whether it is a number or has several choices, and the test has chosen its value.
     is_variable: bool,
     has_default: bool,
     /// Whether the overrides have chosen its value.
@@ -64,8 +64,9 @@ impl PossibleKey {
                 is_identifier: identifiers.any(|own| own == name) && !is_choice
                     || identity == [name.clone()],
                 is_given: false,
-                has_choices: has_choices(one),
-                is_variable: has_choices(one) || is_number && !is_choice,
+                choices: crate::plan::choices(one).unwrap_or_default().to_vec(),
+                is_variable: one.sent != Sent::OnUpdate
+                    && (has_choices(one) || is_number && !is_choice),
                 has_default: has_default(one),
                 is_common: is_choice || is_number,
             }
@@ -86,8 +87,9 @@ impl PossibleKey {
         (self.is_identifier || self.is_required) && !self.has_default
     }
 
+    /// Whether it is an enumeration with several members, so that the test can take another.
     pub fn has_choices(&self) -> bool {
-        self.has_choices
+        self.choices.len() > 1
     }
 
     pub fn is_in(&self, element: &Json) -> bool {
@@ -114,7 +116,7 @@ fn has_choices(attribute: &Attribute) -> bool {
 }
 
 /// A possible key, and its value in the request.
-type Sent<'a> = (&'a PossibleKey, &'a Json);
+type KeyValue<'a> = (&'a PossibleKey, &'a Json);
 
 /// Why a request is not sent.
 pub struct Collision {
@@ -124,7 +126,7 @@ pub struct Collision {
 }
 
 impl Collision {
-    fn new(problem: &str, keys: &[Sent]) -> Self {
+    fn new(problem: &str, keys: &[KeyValue]) -> Self {
         let attributes = Vec::from_iter(keys.iter().map(|(key, _)| key.attribute.clone()));
         let message = format!(
             "{problem} `{}`, and the request may overwrite that object; give a value that is unique to the run in the `--overrides` file",
@@ -186,6 +188,10 @@ impl<'a> Create<'a> {
         }
         refuse(TAKEN, suspects.clone().find(|one| self.is_taken(one)))?;
         self.check_unique_values()?;
+        refuse(
+            "if it is omitted, the server may choose an existing object's",
+            self.omitted_key(),
+        )?;
         // The rest of a partial list may have an identifier that the run has not made up.
         let is_unproven = !self.is_complete && !self.has_unique_name;
         let unproven = suspects.find(|(key, _)| is_unproven && key.is_identifier && key.is_given);
@@ -204,7 +210,7 @@ impl<'a> Create<'a> {
     /// Names the arguments.
     pub fn check_unique_values(&self) -> Result<(), Collision> {
         let theirs = self.theirs();
-        let is_suspect = |(key, value): &Sent| {
+        let is_suspect = |(key, value): &KeyValue| {
             let may_be_key = match self.has_unique_name {
                 true => key.is_variable,
                 // One listed object is too little evidence of uniqueness to refuse a value that the user chose.
@@ -215,7 +221,7 @@ impl<'a> Create<'a> {
         let suspects = Vec::from_iter(self.deciding().into_iter().filter(is_suspect));
         let agreement = |other: &&Json| {
             let agrees =
-                |(key, value): &Sent| key.value(other).is_some_and(|own| covers(own, value));
+                |(key, value): &KeyValue| key.value(other).is_some_and(|own| covers(own, value));
             Vec::from_iter((0..suspects.len()).filter(|at| agrees(&suspects[*at])))
         };
         for positions in BTreeSet::from_iter(theirs.iter().map(agreement)) {
@@ -260,16 +266,31 @@ impl<'a> Create<'a> {
                 .all(|one| seen.insert(one))
     }
 
+    /// An enumeration that a documented upsert omits although it may be the key, and that has a free member.
+    fn omitted_key(&self) -> Option<KeyValue<'a>> {
+        let has_free_choice = |key: &PossibleKey| {
+            let is_taken = |choice: &String| self.is_taken(&(key, &choice.as_str().into()));
+            key.choices.iter().any(is_taken) && !key.choices.iter().all(is_taken)
+        };
+        let keys = self
+            .keys
+            .iter()
+            .filter(|_| self.may_upsert && self.has_assigned_id);
+        let mut omitted = keys.filter(|key| key.is_variable && key.value(self.sent).is_none());
+        let key = omitted.find(|key| has_free_choice(key) && self.may_be_key(&[*key]))?;
+        Some((key, &Json::Null))
+    }
+
     /// A required value that the test has chosen for a documented upsert.
-    fn unverified_key(&self) -> Option<Sent<'a>> {
-        let is_unverified = |(key, _): &Sent| key.is_required && key.is_variable;
+    fn unverified_key(&self) -> Option<KeyValue<'a>> {
+        let is_unverified = |(key, _): &KeyValue| key.is_required && key.is_variable;
         let mut values = self.values().into_iter();
         values
             .find(is_unverified)
             .filter(|_| self.may_upsert && self.has_assigned_id)
     }
 
-    fn values(&self) -> Vec<Sent<'a>> {
+    fn values(&self) -> Vec<KeyValue<'a>> {
         let keys = self
             .keys
             .iter()
@@ -279,7 +300,7 @@ impl<'a> Create<'a> {
     }
 
     /// The required values. Without any, or in a documented upsert, also the optional ones that lack the marker.
-    fn deciding(&self) -> Vec<Sent<'a>> {
+    fn deciding(&self) -> Vec<KeyValue<'a>> {
         let mut values = self.values();
         let takes_optional = self.may_upsert || values.iter().all(|(key, _)| !key.is_required);
         values.retain(|(key, value)| key.is_required || takes_optional && !self.is_own(value));
@@ -287,16 +308,16 @@ impl<'a> Create<'a> {
     }
 
     /// A key is rarely made of common values alone where the object also requires a distinctive one.
-    fn is_distinct(&self, deciding: &[Sent]) -> bool {
+    fn is_distinct(&self, deciding: &[KeyValue]) -> bool {
         let is_free =
-            |one: &Sent| self.existing.is_some() && !one.0.is_common && !self.is_taken(one);
+            |one: &KeyValue| self.existing.is_some() && !one.0.is_common && !self.is_taken(one);
         self.has_unique_name
             || deciding
                 .iter()
                 .any(|one| self.is_own(one.1) || is_free(one))
     }
 
-    fn is_taken(&self, (key, value): &Sent) -> bool {
+    fn is_taken(&self, (key, value): &KeyValue) -> bool {
         let listed = self.existing.unwrap_or_default().iter();
         listed
             .filter_map(|one| key.value(one))
@@ -315,6 +336,6 @@ impl<'a> Create<'a> {
     }
 }
 
-fn refuse(problem: &str, suspect: Option<Sent>) -> Result<(), Collision> {
+fn refuse(problem: &str, suspect: Option<KeyValue>) -> Result<(), Collision> {
     suspect.map_or(Ok(()), |one| Err(Collision::new(problem, &[one])))
 }

@@ -257,7 +257,11 @@ impl Server {
     }
 
     pub fn expect_create(&self, intent: Option<Intent>) {
-        self.worker().intent = intent;
+        let mut worker = self.worker();
+        if intent.is_some() {
+            worker.collision = None;
+        }
+        worker.intent = intent;
     }
 
     /// The worker's exchanges since the last call.

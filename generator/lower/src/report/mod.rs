@@ -62,6 +62,26 @@ impl Analysis {
         found.map_or(&[], Vec::as_slice)
     }
 
+    /// The document's operations with one of `methods` whose path, as the model spells it, starts with `prefix`.
+    pub fn operations_from(
+        &self,
+        methods: &[model::Method],
+        prefix: &str,
+    ) -> Vec<&openapi::Operation> {
+        let mut indexes = Vec::new();
+        for method in methods {
+            let later = self.operations.range((*method, prefix.to_owned())..);
+            let below =
+                later.take_while(|((own, path), _)| own == method && path.starts_with(prefix));
+            indexes.extend(below.flat_map(|(_, all)| all.iter().copied()));
+        }
+        indexes.sort_unstable();
+        indexes
+            .into_iter()
+            .map(|index: usize| &self.api.operations[index])
+            .collect()
+    }
+
     /// The operation of the document that `call` stands for.
     pub fn documented(&self, call: &model::Operation) -> Option<&openapi::Operation> {
         self.indexes(call)

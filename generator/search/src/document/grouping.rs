@@ -44,14 +44,30 @@ pub fn families(api: &Api, is_allowed: impl Fn(usize) -> bool) -> Vec<Family> {
         .map(|(topic, _)| topic)
         .filter(|one| !is_lone(one))
         .collect();
+    let mut by_word = BTreeMap::<&str, Vec<&Topic>>::new();
+    for topic in by_topic.keys() {
+        for word in topic {
+            by_word.entry(*word).or_default().push(topic);
+        }
+    }
     let family = |(own, create): &(Topic, &Operation)| {
-        let is_narrower = |one: &&&Topic| **one != own && one.is_superset(own);
-        let narrower = Vec::from_iter(resource_topics.iter().filter(is_narrower));
+        let with_rarest_word = own
+            .iter()
+            .map(|word| &by_word[word])
+            .min_by_key(|all| all.len());
+        let mut topics = with_rarest_word
+            .cloned()
+            .unwrap_or_else(|| by_topic.keys().collect());
+        topics.retain(|other| other.is_superset(own));
+        let is_narrower = |one: &&Topic| *one != own && resource_topics.contains(*one);
+        let narrower = Vec::from_iter(topics.iter().copied().filter(is_narrower));
         // `team member role` belongs to `team member`, if that is a resource, and not to `team`.
-        let near = by_topic.iter().filter(|(other, _)| {
-            other.is_superset(own) && !narrower.iter().any(|one| other.is_superset(one))
-        });
-        let near = Vec::from_iter(near.flat_map(|(_, all)| all.iter().copied()));
+        topics.retain(|other| !narrower.iter().any(|one| other.is_superset(one)));
+        let near = Vec::from_iter(
+            topics
+                .iter()
+                .flat_map(|topic| by_topic[*topic].iter().copied()),
+        );
         Family::of(create, own, &near)
     };
     creates.iter().map(family).collect()

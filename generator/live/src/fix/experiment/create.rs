@@ -80,6 +80,7 @@ impl Experiment<'_> {
             self.configure(instance).await?;
             let rejected = match self.create(instance).await {
                 Ok(exchange) => return Some(exchange),
+                Err(_) if self.fixture.avoid_collision(self.test_plan, instance) => continue,
                 Err(rejected) => rejected,
             };
             // A failed create is repeated only if it has left no object, or `is_rejected` could delete that.

@@ -68,7 +68,7 @@ impl Searches {
         all.extend(self.of_resource(analysis, type_name));
         all.extend(other_updates(analysis, resource, family.as_ref()));
         // If a delete is refused, the provider suggests an operation such as `POST /pets/{id}/deactivate`.
-        if let Some(call) = analysis.model.deactivations().remove(type_name) {
+        if let Some(call) = self.deactivation(analysis, type_name) {
             let is_meant = |one: &&openapi::Operation| {
                 let (method, path) = spelled(one);
                 one.call() == call || format!("{} {path}", method.as_str()) == call
@@ -81,6 +81,14 @@ impl Searches {
             );
         }
         all
+    }
+
+    fn deactivation(&self, analysis: &Analysis, type_name: &str) -> Option<&str> {
+        let all = self.deactivations.get_or_init(|| {
+            let found = analysis.model.deactivations().into_iter();
+            found.map(|(name, call)| (name.to_owned(), call)).collect()
+        });
+        all.get(type_name).map(String::as_str)
     }
 }
 

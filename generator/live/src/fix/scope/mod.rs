@@ -43,7 +43,7 @@ pub(crate) use other_writes::{put_beside, writes_at};
 use crate::draft::Addition;
 use crate::plan::Listed;
 use gen_search::Family;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The searches of a run.
@@ -63,6 +63,8 @@ pub struct Searches {
     before_assumption: BTreeMap<String, Vec<Listed>>,
     /// The reason for each create for which no resource was found, by its call.
     unresolved: RefCell<BTreeMap<String, String>>,
+    /// The call that may have to precede each type's delete. One walk through the model finds all.
+    deactivations: OnceCell<BTreeMap<String, String>>,
 }
 
 impl Searches {

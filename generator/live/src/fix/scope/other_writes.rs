@@ -29,7 +29,9 @@ pub(crate) fn writes_at<'a>(
     analysis: &'a Analysis,
     url: &'a str,
 ) -> impl Iterator<Item = &'a Operation> {
-    analysis.api.operations.iter().filter(move |operation| {
+    let methods = [Method::Put, Method::Patch, Method::Post];
+    let nearby = analysis.operations_from(&methods, url.trim_end_matches('/'));
+    nearby.into_iter().filter(move |operation| {
         may_change_object(analysis, operation, url)
             && operation.body().is_some()
             && may_try(analysis, operation)
@@ -73,7 +75,7 @@ pub(crate) fn put_beside<'a>(
         return None;
     }
     let put = (Method::Put, path.to_owned());
-    let mut operations = analysis.api.operations.iter();
+    let mut operations = analysis.operations_from(&[Method::Put], path).into_iter();
     operations.find(|operation| spelled(operation) == put && may_try(analysis, operation))
 }
 

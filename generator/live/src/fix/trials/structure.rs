@@ -7,10 +7,12 @@
 //! otherwise after such a result ([`ResourceTest::may_lack_operations`]).
 
 use super::ResourceTest;
-use crate::fix::scope::uses;
+use super::proposals::lacks_delete;
+use crate::body;
+use crate::fix::scope::{Names, uses};
 use crate::fix::search;
 use crate::outcome::{Cause, Step};
-use crate::plan::TestPlan;
+use crate::plan::{TestPlan, is_stated};
 
 impl ResourceTest<'_, '_> {
     /// Whether a lifecycle without a search for the operations could lose objects.
@@ -73,8 +75,19 @@ impl ResourceTest<'_, '_> {
         let Some(test_plan) = self.test_plan() else {
             return false;
         };
-        let lacks_write = !test_plan.can_delete() || self.replaces_on_change(&test_plan);
-        lacks_write && self.has_unused_write(&test_plan)
+        let (analysis, Some(family)) = (
+            &self.best.analysis,
+            self.context.options.searches.family(self.type_name),
+        ) else {
+            return false;
+        };
+        let writes = family.updates.iter().chain(&family.deletes);
+        let mut unused = writes.filter(|write| !uses(analysis, &test_plan.resource, write.index));
+        if lacks_delete(analysis, &test_plan) {
+            return unused.next().is_some();
+        }
+        self.replaces_on_change(&test_plan)
+            && unused.any(|write| !self.repeats_update(&test_plan, write.index))
     }
 
     /// Whether a check of the whole object has failed, or an update.
@@ -85,20 +98,31 @@ impl ResourceTest<'_, '_> {
         })
     }
 
-    /// Whether a change of some argument forces replacement, although that argument does not name or address the object.
+    /// Whether a change of some argument forces replacement, although that argument does not name or address the object,
+    /// and the mapping does not say so.
     fn replaces_on_change(&self, test_plan: &TestPlan) -> bool {
+        let is_declared = |path: &str| {
+            test_plan
+                .attribute(body::root(path))
+                .is_some_and(|one| is_stated(one, &["replace"]))
+        };
         self.best.outcome.cells.keys().any(|(step, path)| {
-            *step == Step::Update && test_plan.replaces(path) && !test_plan.is_key(path)
+            *step == Step::Update
+                && test_plan.replaces(path)
+                && !test_plan.is_key(path)
+                && !is_declared(path)
         })
     }
 
-    /// Whether the document has an update or a delete that the search may try, and that the resource does not use.
-    fn has_unused_write(&self, test_plan: &TestPlan) -> bool {
-        let Some(family) = self.context.options.searches.family(self.type_name) else {
-            return false;
-        };
-        let mut writes = family.updates.iter().chain(&family.deletes);
-        writes.any(|write| !uses(&self.best.analysis, &test_plan.resource, write.index))
+    /// Whether the operation takes the same inputs as the resource's update, as a `PUT` beside a `PATCH` often does.
+    fn repeats_update(&self, test_plan: &TestPlan, index: usize) -> bool {
+        let analysis = &self.best.analysis;
+        let inputs =
+            |index: usize| Names::of_request(&analysis.api, &analysis.api.operations[index]).names;
+        let update = test_plan.resource.operations.update.as_ref();
+        update
+            .and_then(|update| analysis.index_of(update))
+            .is_some_and(|update| inputs(index) == inputs(update))
     }
 
     /// Adds the lines for the structure that a search finds. Returns whether there are any.

@@ -115,6 +115,10 @@ impl gen_search::Server for Host<'_> {
     }
 
     async fn revise(&mut self, rejected: &Response) -> Option<Sample> {
+        // The create was held back, and its values have been changed already.
+        if rejected.status == NOT_SENT {
+            return self.next_sample().await;
+        }
         let rejected = table::Response {
             status: rejected.status,
             body: rejected.body.clone(),
@@ -143,11 +147,15 @@ impl gen_search::Server for Host<'_> {
         let instance = self.instances.last().cloned().unwrap_or_default();
         let response = self.send_create(call, &instance).await;
         let was_sent = response.status != NOT_SENT;
-        if !was_sent {
+        let may_repeat = !was_sent
+            && self
+                .fixture
+                .avoid_collision(self.fixture.test_plan, &instance);
+        if !was_sent && !may_repeat {
             self.obstacle = response.body.as_str().map(str::to_owned);
         }
         // A failed create may have left an object. `is_rejected` deletes that, and returns whether none remains.
-        let is_rejected = was_sent && self.fixture.is_rejected(&instance).await;
+        let is_rejected = may_repeat || was_sent && self.fixture.is_rejected(&instance).await;
         self.latest = self.created_entry(&instance, &response);
         Creation {
             response,
