@@ -83,7 +83,6 @@ resources:
       because: its description is the title of an operation
   acme_list:
     at: /lists
-    description: Lists
     attributes:
       id:
         wire: id
@@ -154,8 +153,6 @@ resources:
       because: '`id` fills `{id}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
-    - rule: page.borrowed
-      because: its description is the title of an operation
   acme_server:
     at: /servers
     description: Launch a server
@@ -257,7 +254,6 @@ data_sources:
     - rule: page.borrowed
       because: its description is the title of an operation
   acme_list:
-    description: Lists
     lookup: one
     arguments:
       id:
@@ -278,8 +274,6 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it uses the read operation of the resource
-    - rule: page.borrowed
-      because: its description is the title of an operation
   acme_server:
     description: Launch a server
     lookup: one

@@ -59,16 +59,19 @@ resources:
             kind:
               wire: kind
               kind: string
-              presence: constant
-              plan: as_configured
+              presence: optional_computed
+              plan: keeps_prior_value
               sent: always
               returned: always
               equality: exact
               default:
                 string: round
+              validators:
+              - one_of:
+                - round
               reasons:
-              - rule: presence.constant
-                because: requests require it, and only one value is allowed
+              - rule: presence.only_value
+                because: requests require it, and its only allowed value is its default
             width:
               wire: width
               kind: number
