@@ -10,7 +10,7 @@
 
 use super::credentials::{is_credential_name, require};
 use crate::model::{Authentication, KeyLocation, Provider};
-use crate::openapi::{Api, Location, Method, Operation, SecurityScheme};
+use crate::openapi::{Api, Location, Method, Operation, SecurityScheme, Shape};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -126,7 +126,10 @@ pub(crate) fn withdraw_field(api: &mut Api, name: &str) {
             .filter(|one| one.is_form())
             .filter_map(|one| one.schema.as_mut())
         {
-            let rest = api.without(&api.schema(position), &[name.to_owned()]);
+            let mut rest = api.without(&api.schema(position), &[name.to_owned()]);
+            if let Shape::Object(object) = &mut rest.shape {
+                object.required.retain(|one| one != name);
+            }
             is_emptied |= rest.properties().is_empty();
             *position = api.derive(position, &format!("without {name}"), rest);
         }
