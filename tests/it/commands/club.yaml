@@ -35,7 +35,18 @@ paths:
       - {name: team_id, in: path, required: true, schema: {type: string}}
       - {name: member_id, in: path, required: true, schema: {type: string}}
     get: {responses: {"200": {description: ok, content: *member}}}
-    patch: *write_member
+    patch:
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: {type: string}
+                password: {type: string, format: password, writeOnly: true}
+                pin: {type: string, format: password}
+                invited_by: {type: string, writeOnly: true}
+      responses: {"200": {description: ok, content: *member}}
     delete: {responses: {"204": {description: gone}}}
   /regions/{region}/halls:
     parameters:

@@ -167,7 +167,7 @@ fn a_value_that_every_update_sends_is_not_ignored() {
     let club = club();
     club.project.write(
         "openapi.yaml",
-        &DOCUMENT.replace("patch: *write_member", "put: *write_member"),
+        &DOCUMENT.replace("    patch:", "    put:"),
     );
     let report = club.run("import --type member", 0);
     assert_has(

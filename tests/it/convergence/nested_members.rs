@@ -2,12 +2,14 @@
 
 use super::api::{Store, api, document};
 use crate::language::regenerated;
-use generator::model::Presence;
+use generator::model::{PlanRule, Presence};
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
 
-/// A schema, and the value that has one `object` of it.
-fn shapes(object: &Json) -> [(Json, fn(Json) -> Json); 3] {
+/// A schema, and the function that gives its value with one object.
+type Shape = (Json, fn(Json) -> Json);
+
+fn shapes(object: &Json) -> [Shape; 3] {
     [
         (object.clone(), |one| one),
         (json!({"type": "array", "items": object}), |one| {
@@ -101,14 +103,11 @@ async fn the_only_allowed_value_is_planned_and_replaces_no_other() {
 #[test]
 fn a_lock_keeps_its_constant() {
     let document = document("put", json!({"when_full": one_action()}));
-    let hidden = "resources: {widget: {attributes: {when_full.action: {const: discard}}}}";
-    let mut lock = regenerated(None, &document, hidden);
+    let mut lock = regenerated(None, &document, "version: 7");
     let resource = lock.resources.values_mut().next().unwrap();
-    resource
-        .attributes
-        .find_mut("when_full.action")
-        .unwrap()
-        .reasons = Default::default();
+    let action = resource.attributes.find_mut("when_full.action").unwrap();
+    (action.presence, action.plan) = (Presence::Constant, PlanRule::AsConfigured);
+    (action.validators, action.reasons) = Default::default();
     let model = regenerated(Some(&lock), &document, "version: 7");
     let action = model
         .resources
