@@ -36,7 +36,10 @@ async fn it_is_set_once_and_sent_where_each_request_takes_it() {
         (forms(FORM, false), stated, "access_token=t%261&name=a"),
     ] {
         let (model, messages) = model(&document, mapping);
-        assert!(!is_argument(&model) && !messages.contains("access_token"), "{messages}");
+        assert!(
+            !is_argument(&model) && !messages.contains("access_token"),
+            "{messages}"
+        );
         let api = FakeApi::with_log(one_widget);
         let mut core = core(&document, mapping, None).await;
         create(&mut core, json!({"endpoint": api.url, "api_key": "t&1"}))

@@ -165,10 +165,8 @@ fn values_that_equal_their_defaults_are_omitted() {
 #[test]
 fn a_value_that_every_update_sends_is_not_ignored() {
     let club = club();
-    club.project.write(
-        "openapi.yaml",
-        &DOCUMENT.replace("    patch:", "    put:"),
-    );
+    club.project
+        .write("openapi.yaml", &DOCUMENT.replace("    patch:", "    put:"));
     let report = club.run("import --type member", 0);
     assert_has(
         &report,

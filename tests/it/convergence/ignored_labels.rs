@@ -73,6 +73,7 @@ async fn ignored_entries_cause_no_diff_and_survive_each_update() {
                 Store::respond,
             )
             .await;
+            println!("{update} {schema}");
             ignore(&mut api).await;
             let config = json!({"name": "w", "labels": labels(&["team=a"])});
             api.converges(&config).await;
@@ -120,6 +121,7 @@ async fn an_entry_that_the_server_adds_to_a_create_stays() {
             respond,
         )
         .await;
+        println!("{schema}");
         ignore(&mut api).await;
         for team in ["team=a", "team=b"] {
             let config = json!({"name": "w", "labels": labels(&[team])});

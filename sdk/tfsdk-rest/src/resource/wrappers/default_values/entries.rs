@@ -151,6 +151,12 @@ impl Entries {
         }
     }
 
+    /// Whether two collections have the same entries, in any order.
+    pub(crate) fn are_same(self, first: &Value, second: &Value) -> bool {
+        let (first, second) = (self.entries(first), self.entries(second));
+        first.len() == second.len() && second.iter().all(|entry| first.contains(entry))
+    }
+
     /// The keys that are known.
     pub(crate) fn keys(self, all: &Value) -> impl Iterator<Item = &str> {
         self.entries(all).into_iter().filter_map(|entry| entry.key)

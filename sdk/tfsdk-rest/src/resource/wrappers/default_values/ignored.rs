@@ -10,9 +10,11 @@
 
 use super::split::Split;
 use crate::failure::Failure;
+use crate::private_state::Record;
 use crate::value::{elements, member, planned_at};
 use tfsdk::resource::{ReadRequest, ReadResponse, Resource, UpdateRequest};
-use tfsdk::{AttributePath, Diagnostics, Value};
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Diagnostic, Diagnostics, PrivateState, Value};
 use tfsdk_conventions::default_values::{
     IGNORED_KEYS, IGNORED_PREFIXES, default_name, ignore_name,
 };
@@ -69,64 +71,138 @@ impl Split {
             default_name(self.address),
             ignore_name(self.address),
         );
-        let path = address
-            .split('.')
-            .fold(AttributePath::root(), |path, name| path.attribute(name));
         let text = format!(
             "`{address}` or the provider's `{defaults}` sets a key that the provider's `{ignore}` ignores."
         );
         Err(Failure::new(text)
-            .at(path)
+            .at(self.path())
             .advise(&format!("Remove that entry, or narrow `{ignore}`.")))
     }
 
-    /// All entries that the object has now, or null if no key is ignored. `None` after an error.
-    pub(super) async fn read_entries(
+    /// The declared views of the configuration, the plan and the prior state of an update, with the ignored entries that
+    /// the object has now.
+    pub(super) async fn declared_update(
         &self,
         inner: &dyn Resource,
         request: &UpdateRequest<'_>,
-        diagnostics: &mut Diagnostics,
-    ) -> Option<Value> {
+        private: &mut PrivateState,
+    ) -> Result<[Value; 3], Diagnostics> {
+        let mut config = self.declared_config(request.config, request.prior);
+        let (plan, prior) = (
+            self.declared_plan(request.plan),
+            self.declared_state(request.prior),
+        );
         if self.ignored.is_empty() {
-            return Some(Value::Null);
+            return Ok([config, plan, prior]);
         }
-        let prior = &self.declared_state(request.prior);
+        let (context, identity) = (request.context, request.identity);
+        let current = self
+            .read_entries(
+                inner,
+                ReadRequest {
+                    context,
+                    prior: &prior,
+                    identity,
+                },
+            )
+            .await?;
+        let (ignored, _) = self
+            .entries
+            .partition(&current, |key| self.ignored.contains(key));
+        if ignored.is_null() {
+            return Ok([config, plan, prior]);
+        }
+        let with_ignored = |declared: Value| {
+            let all = planned_at(&declared, self.address);
+            if all.is_unknown() {
+                return declared;
+            }
+            let others = self.without_ignored(all, &Value::Null);
+            let all = self.entries.merged(&ignored, &others, &current);
+            self.declared_with(declared, all)
+        };
+        // The update keeps entries that are left to the server anyway, and they must not count as configured afterwards.
+        if !self.is_server_chosen(&config) {
+            config = with_ignored(config);
+            self.mark_as_configured(private);
+        }
+        Ok([config, with_ignored(plan), with_ignored(prior)])
+    }
+
+    /// The plan has saved which arguments it saw, and the update would take other entries for a work of `ignore_changes`.
+    fn mark_as_configured(&self, private: &mut PrivateState) {
+        let saved = Record::load(private);
+        let mut record = saved.clone();
+        if let Some(outline) = &mut record.planned {
+            outline.insert(
+                &format!("/{}", self.address.replace('.', "/")),
+                Json::Bool(true),
+            );
+        }
+        record.save(&saved, private);
+    }
+
+    /// Drops the warnings of a write about the collection if it differs from the `written` state only in ignored entries,
+    /// which a server may add at once. That costs a read.
+    pub(super) async fn excuse_ignored(
+        &self,
+        inner: &dyn Resource,
+        written: ReadRequest<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let path = self.path();
+        let is_about_entries = |one: &Diagnostic| {
+            one.path
+                .as_ref()
+                .is_some_and(|own| own.steps().starts_with(path.steps()))
+        };
+        if self.ignored.is_empty()
+            || diagnostics.has_errors()
+            || !diagnostics.iter().any(is_about_entries)
+        {
+            return;
+        }
+        let prior = &self.declared_state(written.prior);
+        let Ok(current) = self
+            .read_entries(inner, ReadRequest { prior, ..written })
+            .await
+        else {
+            return;
+        };
+        let others = self.without_ignored(&current, &Value::Null);
+        if others != current
+            && self
+                .entries
+                .are_same(&others, planned_at(prior, self.address))
+        {
+            let all = std::mem::take(diagnostics);
+            for other in all.iter().filter(|one| !is_about_entries(one)) {
+                diagnostics.push(other.clone());
+            }
+        }
+    }
+
+    /// All entries that the object has now; null if it is gone.
+    async fn read_entries(
+        &self,
+        inner: &dyn Resource,
+        request: ReadRequest<'_>,
+    ) -> Result<Value, Diagnostics> {
         // Without the private state, which hides entries that the server has added to an earlier write.
         let mut read = ReadResponse {
-            state: Some(prior.clone()),
+            state: Some(request.prior.clone()),
             identity: request.identity.clone(),
             ..ReadResponse::default()
         };
-        let (context, identity) = (request.context, request.identity);
-        inner
-            .read(
-                ReadRequest {
-                    context,
-                    prior,
-                    identity,
-                },
-                &mut read,
-            )
-            .await;
-        if read.diagnostics.has_errors() {
-            diagnostics.extend(read.diagnostics);
-            return None;
+        inner.read(request, &mut read).await;
+        match read.diagnostics.has_errors() {
+            true => Err(read.diagnostics),
+            false => Ok(planned_at(&read.state.unwrap_or_default(), self.address).clone()),
         }
-        // The update reports an object that is gone.
-        Some(planned_at(&read.state.unwrap_or_default(), self.address).clone())
     }
 
-    /// The `declared` view of a configuration, plan or state, with the ignored ones of the `current` entries.
-    pub(super) fn with_ignored(&self, declared: Value, current: &Value) -> Value {
-        let (ignored, _) = self
-            .entries
-            .partition(current, |key| self.ignored.contains(key));
-        let all = planned_at(&declared, self.address);
-        if ignored.is_null() || all.is_unknown() {
-            return declared;
-        }
-        let others = self.without_ignored(all, &Value::Null);
-        let all = self.entries.merged(&ignored, &others, current);
-        self.declared_with(declared, all)
+    fn path(&self) -> AttributePath {
+        let names = self.address.split('.');
+        names.fold(AttributePath::root(), |path, name| path.attribute(name))
     }
 }

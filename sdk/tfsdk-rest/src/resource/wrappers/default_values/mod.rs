@@ -170,6 +170,16 @@ impl Resource for WithDefaults {
         // Both views have the same attribute paths.
         let keep_paths = |_: &mut Diagnostics| {};
         forward::create(&*self.inner, declared, response, present, keep_paths).await;
+        if let Some(prior) = &response.state().cloned() {
+            let written = ReadRequest {
+                context: request.context,
+                prior,
+                identity: &response.identity,
+            };
+            split
+                .excuse_ignored(&*self.inner, written, &mut response.diagnostics)
+                .await;
+        }
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
@@ -183,16 +193,11 @@ impl Resource for WithDefaults {
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let split = &self.split;
-        let current = split.read_entries(&*self.inner, &request, &mut response.diagnostics);
-        let Some(current) = current.await else {
-            return;
+        let declared = split.declared_update(&*self.inner, &request, &mut response.private);
+        let [config, plan, prior] = match declared.await {
+            Ok(declared) => declared,
+            Err(diagnostics) => return response.diagnostics.extend(diagnostics),
         };
-        let [config, plan, prior] = [
-            split.declared_config(request.config, request.prior),
-            split.declared_plan(request.plan),
-            split.declared_state(request.prior),
-        ]
-        .map(|declared| split.with_ignored(declared, &current));
         let declared = UpdateRequest {
             config: &config,
             plan: &plan,
@@ -205,6 +210,14 @@ impl Resource for WithDefaults {
             true => split.presented(state, request.prior),
             false => split.as_planned(state, request.plan),
         };
+        let written = ReadRequest {
+            context: request.context,
+            prior: &response.state,
+            identity: &response.identity,
+        };
+        split
+            .excuse_ignored(&*self.inner, written, &mut response.diagnostics)
+            .await;
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {

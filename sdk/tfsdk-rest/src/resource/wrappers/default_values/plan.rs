@@ -112,7 +112,7 @@ impl Split {
     }
 
     /// Whether the server chooses the resource's own entries, because they are computed and not configured.
-    fn is_server_chosen(&self, config: &Value) -> bool {
+    pub(super) fn is_server_chosen(&self, config: &Value) -> bool {
         let mut addresses = self.parents().chain([self.address]);
         let outermost_unset = addresses.find(|address| planned_at(config, address).is_null());
         outermost_unset.is_some_and(|address| self.is_computed(address))
