@@ -13,6 +13,7 @@
 //! | How is another provider's schema compared with ours? | `provider_schema` |
 //! | How is a document fetched by its URL? | `remote` |
 //! | How does a crate get its copy of the SDK? | `vendor` |
+//! | Which program is installed with `gen`? | `runtime_main` |
 
 pub mod adopt;
 pub mod cli;

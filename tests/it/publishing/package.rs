@@ -173,6 +173,16 @@ fn an_install_and_a_release_continue_one_lock() {
         &["# Version 0.0.2", "schema_version: 1"],
     );
     assert!(!project.path().join(LOCK).exists());
+
+    // Not even a major version may forget a state upgrade.
+    project.write("mapping.yaml", MAPPING);
+    project.write(&lock, &installed);
+    assert_has(&package(&project, "3.0.0", 1), &["`acme_widget` has an earlier schema version"]);
+    project.shell(&format!("rm {lock}"), 0);
+    assert_has(&package(&project, "3.0.0", 1), &["no lock is used", &format!("--lock {RECORD}")]);
+    project.write("mapping.yaml", &format!("{MAPPING}{retyped}"));
+    package(&project, &format!("2.0.1 --lock {RECORD}"), 0);
+    assert_has(&project.read(LOCK), &["schema_version: 1"]);
 }
 
 #[test]
@@ -258,7 +268,7 @@ fn gpg_signs_a_release_or_nothing_is_written() {
         export SOURCE_DATE_EPOCH=2000000
         {PACKAGE} 1.0.0 --sign a@example.com
         {PACKAGE} 1.0.0 --sign a@example.com --out again
-        diff -r dist again
+        diff -r -x .gitignore dist again
         {PACKAGE} 1.0.0
         gpg --verify dist/1.0.0/release/*SUMS{{.sig,}}
         {PACKAGE} 1.0.0 --platform linux_amd64

@@ -82,6 +82,13 @@ pub struct Successor {
     is_shared: bool,
 }
 
+impl Successor {
+    /// Whether no lock has shaped it.
+    pub fn is_fresh(&self) -> bool {
+        self.is_first && !self.has_taken_over
+    }
+}
+
 impl Request<'_> {
     pub fn successor(&self) -> Result<Successor, Stop> {
         let (input, history) = (self.input, self.history);

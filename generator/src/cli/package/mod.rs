@@ -179,6 +179,9 @@ fn package_model(
     let release = arguments.release(&next.address);
     let record = Record::find(&project::lock_folders(input), &next.address);
     if let Some(previous) = arguments.previous(&record)? {
+        if next.is_fresh() {
+            return Err(previous.lost_lock("no lock is used").into());
+        }
         previous.admit(release.version, &next.model, input)?;
     }
     let edits = request.edits(&next)?;

@@ -48,7 +48,11 @@ impl<'a> Staged<'a> {
         arguments: &Arguments,
     ) -> Result<Self, Problem> {
         let failed = unwritable(out);
+        let is_new_default = arguments.out.is_none() && !out.exists();
         fs::create_dir_all(out).map_err(failed)?;
+        if is_new_default {
+            fs::write(out.join(".gitignore"), "*\n").map_err(failed)?;
+        }
         let folder = tempfile::Builder::new().prefix(".gen-").tempdir_in(out);
         let mut staged = Self {
             out: out.to_owned(),

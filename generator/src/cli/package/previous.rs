@@ -7,7 +7,8 @@
 //! | 1.2.1, 1.3.0 | Without a breaking change |
 //! | 2.0.0, 2.0.0-rc1 | Always |
 //!
-//! Below 1.0.0, a new minor version counts as a major one.
+//! Below 1.0.0, a new minor version counts as a major one. No version may go back to an earlier schema, because
+//! Terraform could not open the states of the previous release.
 
 use crate::cli::arguments::InputArguments;
 use crate::cli::install::Stop;
@@ -49,8 +50,7 @@ impl Previous {
     ) -> Result<(), Stop> {
         let (previous, path) = (&self.version, self.path.display());
         let what = match version.cmp(previous) {
-            Ordering::Greater if *version >= self.next_major("0") => return Ok(()),
-            Ordering::Greater => return self.refuse_breaking(version, model, input),
+            Ordering::Greater => return self.admit_higher(version, model, input),
             Ordering::Equal if self.has(model)? => return Ok(()),
             Ordering::Equal => format!("version {version} has been packaged with another provider"),
             Ordering::Less => {
@@ -64,6 +64,17 @@ impl Previous {
                 before, or delete it if that was the first version; nothing was written"
             ),
         }))
+    }
+
+    /// The error for a provider that does not continue this release, as `evidence` shows.
+    pub fn lost_lock(&self, evidence: &str) -> Problem {
+        Problem {
+            sentence: format!("the provider may not open the states of version {}: {evidence}", self.version),
+            help: format!(
+                "restore the lock from version control, or run once with `--lock {}`; nothing was written",
+                report::shell_word(&self.path)
+            ),
+        }
     }
 
     /// The first version that may break this one. The pre-release `0` is below all others.
@@ -87,7 +98,7 @@ impl Previous {
             .eq(yaml.lines().filter(is_content)))
     }
 
-    fn refuse_breaking(
+    fn admit_higher(
         &self,
         version: &Version,
         model: &Provider,
@@ -102,6 +113,12 @@ impl Previous {
             report::diagnostics(&sink, &sources, input);
             return Err(Stop::Reported);
         };
+        if let Some(name) = with_earlier_schema(released, model) {
+            return Err(self.lost_lock(&format!("`{name}` has an earlier schema version")).into());
+        }
+        if *version >= self.next_major("0") {
+            return Ok(());
+        }
         let mut changes = evolve::diff(released, model);
         changes.retain(|change| change.breaking);
         if changes.is_empty() {
@@ -119,4 +136,10 @@ impl Previous {
             ),
         }))
     }
+}
+
+fn with_earlier_schema<'a>(released: &Provider, model: &'a Provider) -> Option<&'a String> {
+    model.resources.iter().find_map(|(name, resource)| {
+        (resource.schema_version < released.resources.get(name)?.schema_version).then_some(name)
+    })
 }
