@@ -177,9 +177,15 @@ fn an_install_and_a_release_continue_one_lock() {
     // Not even a major version may forget a state upgrade.
     project.write("mapping.yaml", MAPPING);
     project.write(&lock, &installed);
-    assert_has(&package(&project, "3.0.0", 1), &["`acme_widget` has an earlier schema version"]);
+    assert_has(
+        &package(&project, "3.0.0", 1),
+        &["`acme_widget` has an earlier schema version"],
+    );
     project.shell(&format!("rm {lock}"), 0);
-    assert_has(&package(&project, "3.0.0", 1), &["no lock is used", &format!("--lock {RECORD}")]);
+    assert_has(
+        &package(&project, "3.0.0", 1),
+        &["no lock is used", &format!("--lock {RECORD}")],
+    );
     project.write("mapping.yaml", &format!("{MAPPING}{retyped}"));
     package(&project, &format!("2.0.1 --lock {RECORD}"), 0);
     assert_has(&project.read(LOCK), &["schema_version: 1"]);

@@ -69,7 +69,10 @@ impl Previous {
     /// The error for a provider that does not continue this release, as `evidence` shows.
     pub fn lost_lock(&self, evidence: &str) -> Problem {
         Problem {
-            sentence: format!("the provider may not open the states of version {}: {evidence}", self.version),
+            sentence: format!(
+                "the provider may not open the states of version {}: {evidence}",
+                self.version
+            ),
             help: format!(
                 "restore the lock from version control, or run once with `--lock {}`; nothing was written",
                 report::shell_word(&self.path)
@@ -114,7 +117,9 @@ impl Previous {
             return Err(Stop::Reported);
         };
         if let Some(name) = with_earlier_schema(released, model) {
-            return Err(self.lost_lock(&format!("`{name}` has an earlier schema version")).into());
+            return Err(self
+                .lost_lock(&format!("`{name}` has an earlier schema version"))
+                .into());
         }
         if *version >= self.next_major("0") {
             return Ok(());
